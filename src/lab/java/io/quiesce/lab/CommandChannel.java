@@ -31,7 +31,7 @@ final class CommandChannel extends ChannelSession {
     }
 
     /** Sends the exit status or the exit signal to the client. The channel stays open. */
-    void tell(ProcessEnding ending) throws IOException {
+    void sendExit(ProcessEnding ending) throws IOException {
         if (ending.signal().isEmpty()) {
             sendExitStatus(ending.code());
             return;

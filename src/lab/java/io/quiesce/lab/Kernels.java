@@ -1,6 +1,6 @@
 package io.quiesce.lab;
 
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ final class Kernels {
             }
             Files.deleteIfExists(root.resolve("var/run/reboot-required"));
         } catch (IOException e) {
-            throw new LabFailure("cannot change the kernel in " + root, e);
+            throw new LabException("cannot change the kernel in " + root, e);
         }
     }
 }

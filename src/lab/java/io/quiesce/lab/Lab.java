@@ -1,9 +1,9 @@
 package io.quiesce.lab;
 
-import io.quiesce.lab.bmc.ControllerAccess;
+import io.quiesce.lab.bmc.LabBmcAccess;
 import io.quiesce.lab.state.DirectoryLock;
 import io.quiesce.lab.state.KeyFiles;
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import io.quiesce.lab.state.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
 public final class Lab implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Lab.class);
-    private static final long LOOK_EVERY_MILLIS = 25;
+    private static final long POLL_MILLIS = 25;
 
     /** Polling goes on while the lab is idle, to pick up state files that are edited by hand. */
-    private static final long LOOK_WHEN_IDLE_MILLIS = 500;
+    private static final long IDLE_POLL_MILLIS = 500;
 
     /** How long polling stays fast after activity. A command may leave a process behind that changes the node later. */
     private static final Duration BUSY_FOR = Duration.ofSeconds(10);
@@ -42,7 +42,7 @@ public final class Lab implements AutoCloseable {
     private final LabPrograms programs;
     private final Launcher launcher;
     private final KeyPair client;
-    private final ControllerAccess controllerAccess;
+    private final LabBmcAccess labBmcAccess;
     private final Ports ports = new Ports();
     private final LabScheduler scheduler;
     private final List<LabCluster> clusters = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class Lab implements AutoCloseable {
         this.directory = directory;
         programs = LabPrograms.extract(resources, directory.resolve("programs"));
         client = KeyFiles.keyPair(directory.resolve("identity"), "quiesce-lab");
-        controllerAccess = new ControllerAccess(directory);
+        labBmcAccess = new LabBmcAccess(directory);
         launcher = new Launcher(programs.python(), programs.file(LabPrograms.LAUNCHER), directory.resolve(".pipes"));
         scheduler = new LabScheduler(options);
     }
@@ -64,7 +64,7 @@ public final class Lab implements AutoCloseable {
     /**
      * Starts the lab in a directory, and continues from any state that is stored there.
      *
-     * @throws LabFailure if Python 3 is missing, or the directory cannot be used
+     * @throws LabException if Python 3 is missing, or the directory cannot be used
      */
     public static Lab start(Path directory, LabOptions options) {
         return start(directory, options, "lab");
@@ -76,7 +76,7 @@ public final class Lab implements AutoCloseable {
         try {
             real = Files.createDirectories(directory).toRealPath();
         } catch (IOException e) {
-            throw new LabFailure("the lab cannot use the directory " + directory, e);
+            throw new LabException("the lab cannot use the directory " + directory, e);
         }
         DirectoryLock lock = DirectoryLock.take(real);
         Lab lab;
@@ -99,9 +99,9 @@ public final class Lab implements AutoCloseable {
         for (Path definition : programs.clusterDefinitions()) {
             clusters.add(new LabCluster(this, directory.resolve(LabPrograms.clusterName(definition)), definition));
         }
-        LabInventoryFiles.write(directory, clusters, controllerAccess);
-        clusters.forEach(cluster -> cluster.nodes().forEach(LabNode::look));
-        scheduler.repeat(this::look, this::millisUntilNextLook);
+        LabInventoryFiles.write(directory, clusters, labBmcAccess);
+        clusters.forEach(cluster -> cluster.nodes().forEach(LabNode::updateState));
+        scheduler.repeat(this::pollNodes, this::millisUntilNextPoll);
     }
 
     /** Switches to fast polling, because a node has received a command, is going down or is booting. */
@@ -109,15 +109,15 @@ public final class Lab implements AutoCloseable {
         lastActivityNanos = System.nanoTime();
     }
 
-    private long millisUntilNextLook() {
-        return System.nanoTime() - lastActivityNanos < BUSY_FOR.toNanos() ? LOOK_EVERY_MILLIS : LOOK_WHEN_IDLE_MILLIS;
+    private long millisUntilNextPoll() {
+        return System.nanoTime() - lastActivityNanos < BUSY_FOR.toNanos() ? POLL_MILLIS : IDLE_POLL_MILLIS;
     }
 
-    private void look() {
+    private void pollNodes() {
         for (LabCluster cluster : clusters) {
             for (LabNode node : cluster.nodes()) {
                 try {
-                    node.look();
+                    node.updateState();
                 } catch (RuntimeException e) {
                     log.warn("{}/{} could not be looked after", cluster.name(), node.name(), e);
                 }
@@ -143,11 +143,11 @@ public final class Lab implements AutoCloseable {
     /**
      * Clears a cluster's state, journals, effects and faults, and switches all nodes on. Ports and keys stay the same.
      *
-     * @throws LabFailure if there is no such cluster
+     * @throws LabException if there is no such cluster
      */
     public void reset(String cluster) {
         cluster(cluster)
-                .orElseThrow(() -> new LabFailure("there is no cluster " + cluster + " in this lab"))
+                .orElseThrow(() -> new LabException("there is no cluster " + cluster + " in this lab"))
                 .reset();
     }
 
@@ -175,8 +175,8 @@ public final class Lab implements AutoCloseable {
         return client.getPublic();
     }
 
-    ControllerAccess controllerAccess() {
-        return controllerAccess;
+    LabBmcAccess bmcAccess() {
+        return labBmcAccess;
     }
 
     Ports ports() {
@@ -192,14 +192,14 @@ public final class Lab implements AutoCloseable {
         scheduler.execute(() -> cluster(cluster).ifPresent(it -> {
             try {
                 it.settle();
-            } catch (LabFailure e) {
+            } catch (LabException e) {
                 log.warn("the files of {} may be old: {}", cluster, e.getMessage());
             }
         }));
     }
 
     /** Every second shutdown cuts the caller's connection before the exit status is sent. */
-    boolean nextShutdownCutsItsOwnLine() {
+    boolean nextShutdownDropsConnection() {
         return shutdowns.getAndIncrement() % 2 == 1;
     }
 

@@ -2,7 +2,7 @@ package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import io.quiesce.lab.state.StateFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public final class LabCluster {
             names.add(node.isObject() ? node.path("name").asText() : node.asText());
         }
         if (names.isEmpty()) {
-            throw new LabFailure(directory.resolve("cluster.json") + " names no nodes");
+            throw new LabException(directory.resolve("cluster.json") + " names no nodes");
         }
         return names;
     }

@@ -2,9 +2,9 @@ package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.lab.bmc.ControllerAccess;
+import io.quiesce.lab.bmc.LabBmcAccess;
 import io.quiesce.lab.state.KeyFiles;
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import io.quiesce.lab.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,12 +20,12 @@ final class LabInventoryFiles {
 
     private LabInventoryFiles() {}
 
-    static void write(Path directory, List<LabCluster> clusters, ControllerAccess access) {
+    static void write(Path directory, List<LabCluster> clusters, LabBmcAccess access) {
         try {
             Files.writeString(directory.resolve("known_hosts"), knownHosts(clusters));
             Files.writeString(directory.resolve("inventory.yml"), inventory(directory, clusters, access));
         } catch (IOException e) {
-            throw new LabFailure("cannot write the inventory of the lab to " + directory, e);
+            throw new LabException("cannot write the inventory of the lab to " + directory, e);
         }
     }
 
@@ -40,7 +40,7 @@ final class LabInventoryFiles {
         return lines.toString();
     }
 
-    private static String inventory(Path directory, List<LabCluster> clusters, ControllerAccess access) {
+    private static String inventory(Path directory, List<LabCluster> clusters, LabBmcAccess access) {
         StringBuilder yaml = new StringBuilder("# The simulated clusters of the lab; written anew at each start.\n");
         yaml.append("quiesce:\n  ssh: { user: root, identity: %s, known-hosts: %s, connect-timeout: 5s }\n"
                 .formatted(quoted(directory.resolve("identity")), quoted(directory.resolve("known_hosts"))));
@@ -79,7 +79,7 @@ final class LabInventoryFiles {
         }
     }
 
-    private static String nodeEntry(LabNode node, List<String> roles, ControllerAccess access) {
+    private static String nodeEntry(LabNode node, List<String> roles, LabBmcAccess access) {
         return """
                 - name: %s
                   address: 127.0.0.1
@@ -92,8 +92,8 @@ final class LabInventoryFiles {
                         node.name(),
                         node.port(),
                         String.join(", ", roles),
-                        quoted("https://127.0.0.1:" + node.controllerPort()),
-                        ControllerAccess.USER,
+                        quoted("https://127.0.0.1:" + node.bmcPort()),
+                        LabBmcAccess.USER,
                         quoted(access.passwordFile()),
                         quoted(access.certificate()));
     }

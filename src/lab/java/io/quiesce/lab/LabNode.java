@@ -2,11 +2,11 @@ package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.lab.bmc.ControlledMachine;
-import io.quiesce.lab.bmc.ControllerJournal;
+import io.quiesce.lab.bmc.BmcJournal;
+import io.quiesce.lab.bmc.ManagedHost;
 import io.quiesce.lab.state.Faults;
 import io.quiesce.lab.state.Journal;
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import io.quiesce.lab.state.LabPowerState;
 import io.quiesce.lab.state.PortMode;
 import io.quiesce.lab.state.PowerFile;
@@ -26,22 +26,22 @@ import org.slf4j.LoggerFactory;
 /**
  * One simulated node: its ports, its power, its faults and the commands that it received.
  *
- * <p>The state is stored in the node's directory. The lab calls {@link #look} often to apply changes that depend on
+ * <p>The state is stored in the node's directory. The lab calls {@link #updateState} often to apply changes that depend on
  * time. Thread-safe.
  */
-public final class LabNode implements ControlledMachine {
+public final class LabNode implements ManagedHost {
 
     private static final Logger log = LoggerFactory.getLogger(LabNode.class);
     private static final double BOOT_MILLIS = 10_000;
     /** After a shutdown begins, the connections and the port close at a random moment within this time. */
-    private static final double CUT_WITHIN_MILLIS = 600;
+    private static final double MAX_CUT_DELAY_MILLIS = 600;
 
     private final Path directory;
     private final Lab lab;
     private final Journal journal;
     private final Faults faults;
     private final NodeServer server;
-    private final ControllerServer controller;
+    private final BmcServer bmc;
     private final PowerFile powerFile;
     private boolean goingDown;
     private boolean shutdownAnswered;
@@ -56,8 +56,7 @@ public final class LabNode implements ControlledMachine {
         this.powerFile = new PowerFile(directory.resolve("power.json"));
         ObjectNode known = StateFile.read(directory.resolve("node.json"));
         this.server = new NodeServer(this, lab, known.path("port").asInt(0));
-        this.controller =
-                new ControllerServer(this, lab, known.path("controllerPort").asInt(0));
+        this.bmc = new BmcServer(this, lab, known.path("controllerPort").asInt(0));
         rememberPorts();
     }
 
@@ -86,16 +85,16 @@ public final class LabNode implements ControlledMachine {
         return server.port().number();
     }
 
-    public int controllerPort() {
-        return controller.port().number();
+    public int bmcPort() {
+        return bmc.port().number();
     }
 
-    public ControllerJournal controllerJournal() {
-        return controller.journal();
+    public BmcJournal bmcJournal() {
+        return bmc.journal();
     }
 
-    synchronized boolean controllerAnswers() {
-        return controller.port().isOpen();
+    synchronized boolean bmcAnswers() {
+        return bmc.port().isOpen();
     }
 
     public Journal journal() {
@@ -131,7 +130,7 @@ public final class LabNode implements ControlledMachine {
     }
 
     synchronized boolean admitsLogins() {
-        return !goingDown && !faults.on("login-refused");
+        return !goingDown && !faults.isOn("login-refused");
     }
 
     /** Returns the complete environment of a command. The command inherits no other variable. */
@@ -152,7 +151,7 @@ public final class LabNode implements ControlledMachine {
 
     /** Runs a received command now, later or never, depending on the transport faults. */
     void admit(String line, Runnable run) {
-        if (faults.on("hangs")) {
+        if (faults.isOn("hangs")) {
             return;
         }
         if (faults.dropsLine(line, "before")) {
@@ -173,21 +172,21 @@ public final class LabNode implements ControlledMachine {
     boolean cutsThisAnswer() {
         lab.noteActivity();
         synchronized (this) {
-            look();
+            updateState();
             if (!goingDown || shutdownAnswered) {
                 return false;
             }
             shutdownAnswered = true;
         }
-        return lab.nextShutdownCutsItsOwnLine();
+        return lab.nextShutdownDropsConnection();
     }
 
     /** Advances a shutdown or a boot according to the power file and the clock, and opens or closes the ports. */
-    synchronized void look() {
+    synchronized void updateState() {
         if (closed) {
             return;
         }
-        controller.port().become(mode("bmc-dead"));
+        bmc.port().switchTo(mode("bmc-dead"));
         ObjectNode power = powerFile.read();
         double now = seconds();
         boolean on = isRunning(power);
@@ -203,7 +202,7 @@ public final class LabNode implements ControlledMachine {
         goingDown = false;
         shutdownAnswered = false;
         JsonNode bootingUntil = power.path("bootingUntil");
-        if (!on && bootingUntil.isNumber() && now >= bootingUntil.asDouble() && !faults.on("does-not-boot")) {
+        if (!on && bootingUntil.isNumber() && now >= bootingUntil.asDouble() && !faults.isOn("does-not-boot")) {
             finishBoot();
         } else {
             setSshPortOpen(on);
@@ -214,9 +213,9 @@ public final class LabNode implements ControlledMachine {
         if (!goingDown) {
             goingDown = true;
             cutAtMillis = System.currentTimeMillis()
-                    + lab.options().scaledMillis(ThreadLocalRandom.current().nextDouble(CUT_WITHIN_MILLIS));
+                    + lab.options().scaledMillis(ThreadLocalRandom.current().nextDouble(MAX_CUT_DELAY_MILLIS));
         }
-        if (powerOffIsDue && !faults.on("hangs-in-shutdown")) {
+        if (powerOffIsDue && !faults.isOn("hangs-in-shutdown")) {
             switchOff(NodeProcesses::endAll, powerFile.read().path("reboots").asBoolean());
         } else {
             // sshd stops early in a shutdown, so the port closes long before the power goes off
@@ -225,7 +224,7 @@ public final class LabNode implements ControlledMachine {
     }
 
     private void setSshPortOpen(boolean on) {
-        server.port().become(on ? mode("unreachable") : PortMode.CLOSED);
+        server.port().switchTo(on ? mode("unreachable") : PortMode.CLOSED);
     }
 
     /** Returns the mode of a port under this fault: silent or closed while the fault is on, otherwise open. */
@@ -273,7 +272,7 @@ public final class LabNode implements ControlledMachine {
 
     @Override
     public synchronized LabPowerState powerState() {
-        look();
+        updateState();
         return LabPowerState.of(
                 powerFile.read(), seconds(), lab.options().scaledMillis(LabPowerState.BETWEEN_MILLIS) / 1000.0);
     }
@@ -313,7 +312,7 @@ public final class LabNode implements ControlledMachine {
     /** Runs {@code shutdown} on the node, faults included. A node that is booting or hangs ignores the button. */
     @Override
     public void pressButton() {
-        if (isRunning(StateFile.read(directory.resolve("power.json"))) && !faults.on("hangs")) {
+        if (isRunning(StateFile.read(directory.resolve("power.json"))) && !faults.isOn("hangs")) {
             NodeProcesses.run(
                     home(), environment(), directory.resolve("bin/shutdown").toString(), "-h", "now");
         }
@@ -334,12 +333,12 @@ public final class LabNode implements ControlledMachine {
         close();
         NodeProcesses.killAll(directory);
         journal.clear();
-        controller.journal().clear();
+        bmc.journal().clear();
         try {
             Files.deleteIfExists(directory.resolve("effects.jsonl"));
             Files.deleteIfExists(directory.resolve("faults.json"));
         } catch (IOException e) {
-            throw new LabFailure("cannot clear " + directory, e);
+            throw new LabException("cannot clear " + directory, e);
         }
     }
 
@@ -350,19 +349,19 @@ public final class LabNode implements ControlledMachine {
         goingDown = false;
         shutdownAnswered = false;
         closed = false;
-        look();
+        updateState();
     }
 
     synchronized void close() {
         closed = true;
         setSshPortOpen(false);
-        controller.port().become(PortMode.CLOSED);
+        bmc.port().switchTo(PortMode.CLOSED);
     }
 
     private void rememberPorts() {
         Path file = directory.resolve("node.json");
         ObjectNode known = StateFile.read(file);
-        ObjectNode now = known.deepCopy().put("port", port()).put("controllerPort", controllerPort());
+        ObjectNode now = known.deepCopy().put("port", port()).put("controllerPort", bmcPort());
         if (!now.equals(known)) {
             StateFile.write(file, now);
         }

@@ -1,6 +1,6 @@
 package io.quiesce.lab;
 
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -42,14 +42,14 @@ final class LabPrograms {
         try {
             Set<Path> written = copyFolder(folder, directory);
             if (written.isEmpty()) {
-                throw new LabFailure("the lab's programs are missing: no resources under " + folder);
+                throw new LabException("the lab's programs are missing: no resources under " + folder);
             }
             Path launcher = directory.resolve(LAUNCHER);
             copy(new ClassPathResource(LAUNCHER, LabPrograms.class), launcher);
             written.add(launcher);
             removeOthers(directory, written);
         } catch (IOException e) {
-            throw new LabFailure("cannot write the lab's programs to " + directory, e);
+            throw new LabException("cannot write the lab's programs to " + directory, e);
         }
         return new LabPrograms(directory, LabPython.find());
     }
@@ -113,7 +113,7 @@ final class LabPrograms {
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {
-            throw new LabFailure("cannot list the lab's clusters", e);
+            throw new LabException("cannot list the lab's clusters", e);
         }
     }
 
@@ -153,10 +153,10 @@ final class LabPrograms {
         try {
             runToSuccess(program, builder);
         } catch (IOException e) {
-            throw new LabFailure("the lab's program " + program + " cannot run", e);
+            throw new LabException("the lab's program " + program + " cannot run", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LabFailure("interrupted while waiting for " + program);
+            throw new LabException("interrupted while waiting for " + program);
         }
     }
 
@@ -169,7 +169,7 @@ final class LabPrograms {
                 process.destroyForcibly();
             }
             if (!ended || process.exitValue() != 0) {
-                throw new LabFailure("the lab's program " + program + " failed: "
+                throw new LabException("the lab's program " + program + " failed: "
                         + Files.readString(output).strip());
             }
         } finally {

@@ -1,6 +1,6 @@
 package io.quiesce.lab;
 
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public final class LabPython {
     /**
      * Returns the real interpreter. A wrapper in PATH may not work in a node's environment.
      *
-     * @throws LabFailure if there is no Python 3.9 or later
+     * @throws LabException if there is no Python 3.9 or later
      */
     public static Path find() {
         return firstUsable(CANDIDATES);
@@ -39,7 +39,7 @@ public final class LabPython {
                 return found.get();
             }
         }
-        throw new LabFailure("the lab's programs need Python 3.9 or later, but each of " + candidates
+        throw new LabException("the lab's programs need Python 3.9 or later, but each of " + candidates
                 + " is missing, older or broken; install it (Debian: apt install python3), or set quiesce.inventory"
                 + " to use real clusters");
     }
@@ -57,7 +57,7 @@ public final class LabPython {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LabFailure("interrupted while waiting for " + program);
+            throw new LabException("interrupted while waiting for " + program);
         }
     }
 }

@@ -32,8 +32,8 @@ final class LabView {
         view.put("power", node.power());
         view.put("changing", node.isChanging());
         view.putObject("controller")
-                .put("port", node.controllerPort())
-                .put("answers", node.controllerAnswers())
+                .put("port", node.bmcPort())
+                .put("answers", node.bmcAnswers())
                 .put("power", node.powerState().redfish());
         view.set("faults", node.faults().all());
         return view;
@@ -57,7 +57,7 @@ final class LabView {
         ArrayNode nodes = view.putArray("nodes");
         for (LabNode node : cluster.nodes()) {
             ObjectNode each = nodes.addObject().setAll(node(node));
-            addMachines(each.putArray("vms"), node);
+            addVirtualMachines(each.putArray("vms"), node);
             ArrayNode owned = each.putArray("volumes");
             for (JsonNode volume : volumes) {
                 if (volume.path("owner").asText().equals(node.name())) {
@@ -75,7 +75,7 @@ final class LabView {
         return view;
     }
 
-    private static void addMachines(ArrayNode machines, LabNode node) {
+    private static void addVirtualMachines(ArrayNode machines, LabNode node) {
         for (JsonNode machine : StateFile.readAny(node.directory().resolve("vms.json"))) {
             machines.addObject()
                     .put("name", machine.path("name").asText())

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.lab.state.FaultCatalogue;
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import io.quiesce.lab.state.StateFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -34,10 +34,10 @@ public class LabWeb {
     private static final String NODE = CLUSTER + "/nodes/{node}";
 
     /** The request's path names a cluster, node or fault that does not exist. */
-    private static final class NotThere extends RuntimeException {
+    private static final class LabNotFoundException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        NotThere(String sentence) {
+        LabNotFoundException(String sentence) {
             super(sentence);
         }
     }
@@ -60,14 +60,14 @@ public class LabWeb {
                         request -> json(node(lab, request).journal().entries()))
                 .GET(
                         NODE + "/controller",
-                        request -> json(node(lab, request).controllerJournal().entries()))
+                        request -> json(node(lab, request).bmcJournal().entries()))
                 .GET(NODE + "/effects", request -> effects(lab, request))
                 .POST(NODE + "/power", request -> power(lab, request))
                 .PUT(NODE + "/faults/{fault}", request -> switchOn(lab, faults, request))
                 .DELETE(NODE + "/faults/{fault}", request -> switchOff(lab, faults, request))
-                .onError(NotThere.class, (problem, request) -> refusal(404, problem))
+                .onError(LabNotFoundException.class, (problem, request) -> refusal(404, problem))
                 .onError(IllegalArgumentException.class, (problem, request) -> refusal(400, problem))
-                .onError(LabFailure.class, (problem, request) -> refusal(500, problem))
+                .onError(LabException.class, (problem, request) -> refusal(500, problem))
                 .build();
     }
 
@@ -122,7 +122,7 @@ public class LabWeb {
 
     /** Applies a switched fault at once. A VxVM fault would otherwise wait until a program next reads the state. */
     private static void switched(LabCluster cluster, LabNode node) {
-        node.look();
+        node.updateState();
         if (cluster.stack().equals("vxvm")) {
             settle(cluster);
         }
@@ -140,21 +140,23 @@ public class LabWeb {
         return json(node.faults().all());
     }
 
-    private static NotThere noFault(String fault, LabCluster cluster, FaultCatalogue faults) {
-        return new NotThere("there is no fault " + fault + " for " + cluster.name() + "; there are "
+    private static LabNotFoundException noFault(String fault, LabCluster cluster, FaultCatalogue faults) {
+        return new LabNotFoundException("there is no fault " + fault + " for " + cluster.name() + "; there are "
                 + String.join(", ", faults.names(cluster.stack())));
     }
 
     private static LabCluster cluster(Lab lab, ServerRequest request) {
         String name = request.pathVariable("cluster");
-        return lab.cluster(name).orElseThrow(() -> new NotThere("there is no cluster " + name + " in this lab"));
+        return lab.cluster(name)
+                .orElseThrow(() -> new LabNotFoundException("there is no cluster " + name + " in this lab"));
     }
 
     private static LabNode node(Lab lab, ServerRequest request) {
         LabCluster cluster = cluster(lab, request);
         String name = request.pathVariable("node");
         return cluster.node(name)
-                .orElseThrow(() -> new NotThere("there is no node " + name + " in the cluster " + cluster.name()));
+                .orElseThrow(() ->
+                        new LabNotFoundException("there is no node " + name + " in the cluster " + cluster.name()));
     }
 
     /** Parses the body as JSON. A missing body gives an empty object. */
@@ -179,7 +181,7 @@ public class LabWeb {
     private static void settle(LabCluster cluster) {
         try {
             cluster.settle();
-        } catch (LabFailure e) {
+        } catch (LabException e) {
             log.warn("what is shown of {} may be old: {}", cluster.name(), e.getMessage());
         }
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -62,7 +62,7 @@ final class Launcher implements AutoCloseable {
             builder.directory(pipes.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
             process = builder.start();
         } catch (IOException e) {
-            throw new LabFailure("the lab cannot start " + python + " " + program, e);
+            throw new LabException("the lab cannot start " + python + " " + program, e);
         }
         requests = process.getOutputStream();
         Thread reader = new Thread(this::readAnswers, "lab-launcher");
@@ -138,7 +138,7 @@ final class Launcher implements AutoCloseable {
                 requests.flush();
             }
         } catch (IOException e) {
-            throw new LabFailure("the lab's launcher is gone", e);
+            throw new LabException("the lab's launcher is gone", e);
         }
     }
 

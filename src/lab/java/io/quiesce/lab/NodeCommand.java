@@ -1,6 +1,6 @@
 package io.quiesce.lab;
 
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import java.io.Closeable;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -131,7 +131,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
                         List.copyOf(pipes),
                         this);
             }
-        } catch (IOException | LabFailure e) {
+        } catch (IOException | LabException e) {
             failed(String.valueOf(e.getMessage()));
         }
     }
@@ -143,7 +143,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
         pump(processOut, out);
         pump(processErr, err);
         if (processIn != null) {
-            input.to(processIn);
+            input.pipeTo(processIn);
         }
         if (node.faults().dropsLine(unescapedLine, "during")) {
             channel.getSession().close(true);
@@ -180,7 +180,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
         }
         try {
             if (!channel.isClosing()) {
-                channel.tell(how);
+                channel.sendExit(how);
             }
         } catch (IOException e) {
             log.debug("{}: nobody waits for the exit of {}", node.name(), line, e);

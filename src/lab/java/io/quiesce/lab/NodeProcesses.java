@@ -1,6 +1,6 @@
 package io.quiesce.lab;
 
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ final class NodeProcesses {
     /** The grace period before a kill. Inferred: real systems wait 10 s or more, but lab processes end sooner. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private NodeProcesses() {}
 
@@ -40,10 +40,10 @@ final class NodeProcesses {
                 process.destroyForcibly();
             }
         } catch (IOException e) {
-            throw new LabFailure("cannot run " + line[0], e);
+            throw new LabException("cannot run " + line[0], e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LabFailure("interrupted while waiting for " + line[0]);
+            throw new LabException("interrupted while waiting for " + line[0]);
         }
     }
 
@@ -52,7 +52,7 @@ final class NodeProcesses {
         long asked = System.nanoTime();
         long left = applyToProcesses(nodeDirectory, ProcessHandle::destroy);
         while (left > 0 && System.nanoTime() - asked < GRACE.toNanos()) {
-            LockSupport.parkNanos(LOOK_EVERY.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             left = applyToProcesses(nodeDirectory, ProcessHandle::isAlive);
         }
         killAll(nodeDirectory);
@@ -68,7 +68,7 @@ final class NodeProcesses {
     }
 
     /** Applies {@code action} to each process of the node, and counts the processes for which it returns true. */
-    private static long applyToProcesses(Path nodeDirectory, Predicate<ProcessHandle> act) {
+    private static long applyToProcesses(Path nodeDirectory, Predicate<ProcessHandle> action) {
         String mark = "LAB_NODE_DIR=" + nodeDirectory;
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             return processes
@@ -77,10 +77,10 @@ final class NodeProcesses {
                     .filter(pid -> belongs(pid, mark))
                     .map(pid -> ProcessHandle.of(Long.parseLong(pid)))
                     .flatMap(Optional::stream)
-                    .filter(act)
+                    .filter(action)
                     .count();
         } catch (IOException e) {
-            throw new LabFailure("cannot list processes", e);
+            throw new LabException("cannot list processes", e);
         }
     }
 

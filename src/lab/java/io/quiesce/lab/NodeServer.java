@@ -48,7 +48,7 @@ final class NodeServer {
     }
 
     private synchronized KeyPair presentedHostKey() {
-        if (!node.faults().on("host-key-changed")) {
+        if (!node.faults().isOn("host-key-changed")) {
             return hostKey;
         }
         if (changedHostKey == null) {

@@ -55,13 +55,13 @@ final class StandardInput implements ChannelDataReceiver {
         proceed();
     }
 
-    /** Hands over the whole input once the client has ended it. It must fit one SSH window. Call this before {@link #to}. */
+    /** Hands over the whole input once the client has ended it. It must fit one SSH window. Call this before {@link #pipeTo}. */
     void whenEnded(Consumer<String> reader) {
         whole.thenAccept(reader);
     }
 
     /** Writes the buffered input and all further input to this pipe. */
-    void to(OutputStream pipe) {
+    void pipeTo(OutputStream pipe) {
         synchronized (this) {
             sink = pipe;
         }

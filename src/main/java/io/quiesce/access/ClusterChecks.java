@@ -59,18 +59,18 @@ final class ClusterChecks implements InvocationHandler {
         } else if (operation.equals(DELETE_RUN) && subject instanceof ProcessInstance run) {
             require(ClusterRight.ABORT, run.getRootProcessInstanceId(), groups);
         } else if (CHANGES_ANY_RUN.matcher(operation).matches()) {
-            ApprovalRules all = rules.get().ofAll();
+            ApprovalRules all = rules.get().findCombined();
             for (ClusterRight right : ClusterRight.values()) {
                 all.refusal(right, groups).ifPresent(why -> {
-                    throw new ReservedRight("This needs every right on every cluster. " + why, "");
+                    throw new ReservedRightException("This needs every right on every cluster. " + why, "");
                 });
             }
         }
     }
 
     private void require(ClusterRight right, String runId, List<String> groups) {
-        rules.get().ofRun(runId).refusal(right, groups).ifPresent(why -> {
-            throw new ReservedRight(why, runId);
+        rules.get().findByRun(runId).refusal(right, groups).ifPresent(why -> {
+            throw new ReservedRightException(why, runId);
         });
     }
 }

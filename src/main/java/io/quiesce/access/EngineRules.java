@@ -92,7 +92,7 @@ public final class EngineRules extends AbstractProcessEnginePlugin {
 
     static boolean isAdministrator(Authentication person) {
         List<String> groups = Objects.requireNonNullElse(person.getGroupIds(), List.of());
-        return Administrators.isOne(groups);
+        return Administrators.isAdministrator(groups);
     }
 
     /** Wraps the provider through which every change passes, with or without a login, in the engine's transaction. */
@@ -126,7 +126,7 @@ public final class EngineRules extends AbstractProcessEnginePlugin {
                 String person = Context.getCommandContext().getAuthenticatedUserId();
                 boolean isNew = IdentityOperationResult.OPERATION_CREATE.equals(done.getOperation());
                 (person == null ? IdentityChanges.BY_QUIESCE : new IdentityChanges(person))
-                        .of(method.getName(), values, isNew, setsPassword)
+                        .toAuditEvent(method.getName(), values, isNew, setsPassword)
                         .ifPresent(event -> audit.get().record(event));
             }
             return result;

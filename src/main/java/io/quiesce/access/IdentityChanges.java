@@ -21,7 +21,7 @@ public record IdentityChanges(String person) {
      * @param call a method of the engine's identity provider that has changed something
      * @param isNew whether it has created its user or group
      */
-    Optional<AuditEvent> of(String call, Object[] values, boolean isNew, boolean setsPassword) {
+    Optional<AuditEvent> toAuditEvent(String call, Object[] values, boolean isNew, boolean setsPassword) {
         return Optional.ofNullable(
                 switch (call) {
                     case "saveUser" -> saved((User) values[0], isNew, setsPassword);

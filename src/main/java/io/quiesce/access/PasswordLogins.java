@@ -2,11 +2,11 @@ package io.quiesce.access;
 
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
+import io.quiesce.access.directory.IdentityRules;
 import io.quiesce.access.directory.LoginEvents;
-import io.quiesce.access.directory.LoginEvents.Door;
 import io.quiesce.access.directory.LoginEvents.Failure;
-import io.quiesce.access.directory.NotAdmitted;
-import io.quiesce.access.directory.OneIdentity;
+import io.quiesce.access.directory.LoginEvents.LoginMethod;
+import io.quiesce.access.directory.NotAdmittedException;
 import io.quiesce.access.directory.PasswordDirectory;
 import io.quiesce.core.refusal.RequestRefused;
 import java.time.Duration;
@@ -29,14 +29,14 @@ public final class PasswordLogins {
     private final PasswordRules local;
     private final Optional<PasswordDirectory> directory;
     private final DirectoryAccounts accounts;
-    private final OneIdentity identity;
+    private final IdentityRules identity;
     private final LoginEvents events;
 
     PasswordLogins(
             PasswordRules local,
             Optional<PasswordDirectory> directory,
             DirectoryAccounts accounts,
-            OneIdentity identity,
+            IdentityRules identity,
             LoginEvents events) {
         this.local = local;
         this.directory = directory;
@@ -51,54 +51,54 @@ public final class PasswordLogins {
      *
      * @throws RequestRefused if too many attempts are waiting, the directory is not available, or its person may not log in
      */
-    public Optional<String> logIn(Door door, String typed, String password) {
+    public Optional<String> logIn(LoginMethod method, String typed, String password) {
         List<String> accepted = new ArrayList<>();
         try {
-            throttle.accept(typed, LoginEvents.address(), () -> check(door, typed, password)
+            throttle.accept(typed, LoginEvents.address(), () -> check(method, typed, password)
                     .map(accepted::add)
                     .isPresent());
         } catch (RequestRefused busy) {
             if (busy.kind() == RequestRefused.Kind.TOO_MANY) {
-                events.failed(door, knownAs(typed), Failure.TOO_MANY_ATTEMPTS);
+                events.failed(method, knownAs(typed), Failure.TOO_MANY_ATTEMPTS);
             }
             throw busy;
         }
         Optional<String> user = accepted.stream().findFirst();
-        user.filter(id -> door != Door.PASSWORD_CHECK).ifPresent(id -> events.succeeded(door, id));
+        user.filter(id -> method != LoginMethod.PASSWORD_CHECK).ifPresent(id -> events.succeeded(method, id));
         return user;
     }
 
-    private Optional<String> check(Door door, String typed, String password) {
+    private Optional<String> check(LoginMethod method, String typed, String password) {
         Optional<String> name = DirectoryPerson.idOf(typed);
         // an LDAP server may take an empty password as an anonymous login
         if (password.isEmpty() || typed.indexOf('\0') >= 0) {
-            return wrong(door, knownAs(typed));
+            return wrong(method, knownAs(typed));
         }
         if (identity.isLocal(typed)) {
-            return local.matches(typed, password) ? Optional.of(typed) : wrong(door, typed);
+            return local.matches(typed, password) ? Optional.of(typed) : wrong(method, typed);
         }
         return directory.isPresent() && name.isPresent()
-                ? inDirectory(door, name.get(), password)
-                : wrong(door, knownAs(typed));
+                ? inDirectory(method, name.get(), password)
+                : wrong(method, knownAs(typed));
     }
 
-    private Optional<String> inDirectory(Door door, String name, String password) {
+    private Optional<String> inDirectory(LoginMethod method, String name, String password) {
         try {
             PasswordDirectory.Answer answer = directory.orElseThrow().check(name, password);
             return answer.person().isPresent()
                     ? Optional.of(accounts.admit(answer.person().get()))
-                    : wrong(door, answer.isKnown() ? name : knownAs(name));
+                    : wrong(method, answer.isKnown() ? name : knownAs(name));
         } catch (RequestRefused unavailable) {
-            events.failed(door, knownAs(name), Failure.DIRECTORY_UNAVAILABLE);
+            events.failed(method, knownAs(name), Failure.DIRECTORY_UNAVAILABLE);
             throw unavailable;
-        } catch (NotAdmitted refused) {
-            events.failed(door, name, refused.reason());
+        } catch (NotAdmittedException refused) {
+            events.failed(method, name, refused.reason());
             throw RequestRefused.notAllowed(String.valueOf(refused.getMessage()));
         }
     }
 
-    private Optional<String> wrong(Door door, String knownName) {
-        events.failed(door, knownName, knownName.isEmpty() ? Failure.UNKNOWN_NAME : Failure.WRONG_PASSWORD);
+    private Optional<String> wrong(LoginMethod method, String knownName) {
+        events.failed(method, knownName, knownName.isEmpty() ? Failure.UNKNOWN_NAME : Failure.WRONG_PASSWORD);
         return Optional.empty();
     }
 
@@ -107,7 +107,7 @@ public final class PasswordLogins {
         return DirectoryPerson.idOf(typed)
                 .flatMap(id -> identity.isLocal(typed.strip())
                         ? Optional.of(typed.strip())
-                        : Optional.of(id).filter(accounts::isOne))
+                        : Optional.of(id).filter(accounts::isDirectoryAccount))
                 .orElse("");
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.access;
 
 import io.quiesce.access.directory.DirectoryAccounts;
-import io.quiesce.access.directory.LoginEvents.Door;
-import io.quiesce.access.directory.OneIdentity;
+import io.quiesce.access.directory.IdentityRules;
+import io.quiesce.access.directory.LoginEvents.LoginMethod;
 import io.quiesce.access.tokens.Tokens;
 import io.quiesce.core.basics.ServiceAccounts;
 import io.quiesce.core.basics.Starter;
@@ -39,7 +39,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
  * Hands the engine's password checks to {@link PasswordLogins}, which slows down guessing instead of locking logins.
- * Refuses short passwords, and the changes of users that {@link OneIdentity} forbids.
+ * Refuses short passwords, and the changes of users that {@link IdentityRules} forbids.
  */
 public final class PasswordRules extends AbstractProcessEnginePlugin {
 
@@ -91,7 +91,7 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
                 require(Permissions.READ, Resources.USER, typed);
             }
             Optional<String> user = beans.getBean(PasswordLogins.class)
-                    .logIn(form.isPresent() ? Door.CAMUNDA : Door.PASSWORD_CHECK, typed, password);
+                    .logIn(form.isPresent() ? LoginMethod.CAMUNDA : LoginMethod.PASSWORD_CHECK, typed, password);
             user.ifPresent(id -> form.ifPresent(request -> request.setAttribute(LOGGED_IN, id)));
             return user.filter(id -> form.isPresent() || id.equals(typed)).isPresent();
         }
@@ -208,8 +208,8 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
             });
         }
 
-        private OneIdentity identity() {
-            return beans.getBean(OneIdentity.class);
+        private IdentityRules identity() {
+            return beans.getBean(IdentityRules.class);
         }
 
         private static Optional<HttpServletRequest> camundaLogin() {

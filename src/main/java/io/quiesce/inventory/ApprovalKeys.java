@@ -21,7 +21,7 @@ public record ApprovalKeys(Optional<Boolean> secondPerson, Map<ClusterRight, Lis
     }
 
     /** Returns these keys, and the defaults for those that are not written. */
-    public ApprovalKeys over(ApprovalKeys defaults) {
+    public ApprovalKeys withDefaults(ApprovalKeys defaults) {
         Map<ClusterRight, List<String>> merged = new HashMap<>(defaults.groups);
         merged.putAll(groups);
         return new ApprovalKeys(secondPerson.or(defaults::secondPerson), merged);

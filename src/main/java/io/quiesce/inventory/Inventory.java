@@ -92,7 +92,7 @@ public final class Inventory {
     }
 
     public boolean isSiteRunbook(String runbook) {
-        return !sites().isEmpty() && Site.STACK.isOf(runbook);
+        return !sites().isEmpty() && Site.STACK.ownsRunbook(runbook);
     }
 
     public Optional<Cluster> cluster(String name) {

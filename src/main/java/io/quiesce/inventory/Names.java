@@ -41,10 +41,10 @@ public final class Names {
         return nearest(word, known, candidate -> candidate.length() < LONG ? 0 : 1);
     }
 
-    private static Optional<String> nearest(String word, Collection<String> known, ToIntFunction<String> mostWrong) {
+    private static Optional<String> nearest(String word, Collection<String> known, ToIntFunction<String> maxDistance) {
         String plain = plain(word);
         return known.stream()
-                .filter(candidate -> distance(plain, plain(candidate)) <= mostWrong.applyAsInt(candidate))
+                .filter(candidate -> distance(plain, plain(candidate)) <= maxDistance.applyAsInt(candidate))
                 .min(Comparator.comparingInt(candidate -> distance(plain, plain(candidate))));
     }
 

@@ -23,7 +23,7 @@ public record Node(
         int port,
         Set<Role> roles,
         SshAccess ssh,
-        Optional<PowerControl> power,
+        Optional<Bmc> power,
         Map<String, List<String>> facts,
         RebootSettings reboot,
         Map<String, String> silence) {
@@ -39,7 +39,7 @@ public record Node(
     }
 
     /** A node without facts and reboot settings. */
-    public Node(String name, String address, int port, Set<Role> roles, SshAccess ssh, Optional<PowerControl> power) {
+    public Node(String name, String address, int port, Set<Role> roles, SshAccess ssh, Optional<Bmc> power) {
         this(name, address, port, roles, ssh, power, Map.of(), RebootSettings.DEFAULTS, Map.of());
     }
 
@@ -50,21 +50,21 @@ public record Node(
 
     /** Whether Quiesce can switch the node on; otherwise a person presses the button. */
     public boolean canBeSwitchedOn() {
-        return power.isPresent() && !(power.get() instanceof PowerControl.PowerButton);
+        return power.isPresent() && !(power.get() instanceof Bmc.PowerButton);
     }
 
     /** Whether Quiesce can cut the power if the node does not shut down; otherwise a person does it. */
     public boolean canBeCutOff() {
-        return power.flatMap(PowerControl::controller).isPresent();
+        return power.flatMap(Bmc::bmcAddress).isPresent();
     }
 
     /** Returns the address of the node's BMC; empty if the node has none. */
-    public String controller() {
-        return power.flatMap(PowerControl::controller).orElse("");
+    public String bmcAddress() {
+        return power.flatMap(Bmc::bmcAddress).orElse("");
     }
 
     /** Whether Quiesce can read the power state; otherwise it relies on a person or on the node's reachability. */
     public boolean canShowItsPower() {
-        return power.flatMap(PowerControl::controller).isPresent();
+        return power.flatMap(Bmc::bmcAddress).isPresent();
     }
 }

@@ -54,7 +54,7 @@ public record Stack(
     }
 
     /** Whether the runbook belongs to this stack: its id begins with the stack's id and a hyphen. */
-    public boolean isOf(String runbook) {
+    public boolean ownsRunbook(String runbook) {
         return runbook.startsWith(id + "-");
     }
 
@@ -74,6 +74,6 @@ public record Stack(
 
     /** Whether one runbook id could match both stacks. */
     public boolean overlaps(Stack other) {
-        return isOf(other.id()) || other.isOf(id);
+        return ownsRunbook(other.id()) || other.ownsRunbook(id);
     }
 }

@@ -19,7 +19,7 @@ public final class StacksWithoutRunbook {
     public static List<String> sentences(Inventory inventory, Collection<String> runbooks, Collection<String> shipped) {
         List<Cluster> clusters = inventory.clusters();
         List<Cluster> without = clusters.stream()
-                .filter(cluster -> runbooks.stream().noneMatch(cluster.stack()::isOf))
+                .filter(cluster -> runbooks.stream().noneMatch(cluster.stack()::ownsRunbook))
                 .toList();
         Set<String> stacks = new TreeSet<>(shipped);
         clusters.forEach(cluster -> stacks.add(cluster.stack().id()));

@@ -10,7 +10,7 @@ final class ElementProperties {
 
     private ElementProperties() {}
 
-    static Map<String, String> of(Element element) {
+    static Map<String, String> read(Element element) {
         Map<String, String> properties = new TreeMap<>();
         for (Element extensions : element.elements("extensionElements")) {
             for (Element list : extensions.elementsNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "properties")) {

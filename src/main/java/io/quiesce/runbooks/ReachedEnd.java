@@ -15,7 +15,7 @@ final class ReachedEnd {
 
     /** An end with the property {@code sets} sets that variable. Any other end of a process sets {@code outcome} to its own id. */
     static void addListener(Element element, ScopeImpl scope, ActivityImpl end) {
-        @Nullable String sets = ElementProperties.of(element).get("sets");
+        @Nullable String sets = ElementProperties.read(element).get("sets");
         if (sets != null) {
             String[] assignment = sets.split("=", 2);
             if (assignment.length != 2) {

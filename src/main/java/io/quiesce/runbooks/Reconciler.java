@@ -3,8 +3,8 @@ package io.quiesce.runbooks;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.run.execution.Work;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.RuntimeService;
@@ -23,7 +23,7 @@ final class Reconciler {
 
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
 
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Work work;
     private final RunEnd runEnd;
     private final RuntimeService runtime;
@@ -31,8 +31,13 @@ final class Reconciler {
     private final JdbcClient jdbc;
 
     Reconciler(
-            Leases leases, Work work, RunEnd runEnd, RuntimeService runtime, ReadOnlyEnds readOnly, JdbcClient jdbc) {
-        this.leases = leases;
+            ClusterLocks locks,
+            Work work,
+            RunEnd runEnd,
+            RuntimeService runtime,
+            ReadOnlyEnds readOnly,
+            JdbcClient jdbc) {
+        this.locks = locks;
         this.work = work;
         this.runEnd = runEnd;
         this.runtime = runtime;
@@ -44,11 +49,11 @@ final class Reconciler {
     void poll() {
         try {
             endPhasesWithoutRun();
-            checkLeases();
-            readOnly.endWhatHangs();
+            checkLocks();
+            readOnly.endStuckRuns();
         } catch (RuntimeException e) {
             // the work package already logs a database outage once
-            if (DatabaseTrouble.of(e).isEmpty()) {
+            if (DatabaseTrouble.explain(e).isEmpty()) {
                 throw e;
             }
         }
@@ -80,14 +85,14 @@ final class Reconciler {
         }
     }
 
-    private void checkLeases() {
-        for (Lease lease : leases.ofAllRuns()) {
+    private void checkLocks() {
+        for (ClusterLock lock : locks.findForAllRuns()) {
             // a run that has ended since the list was read released its lock in the same transaction
-            if (!isActive(lease.runId())
-                    && !leases.isEffectUnknown(lease.runId())
-                    && leases.ofRunIfAny(lease.runId()).isPresent()
-                    && !work.isOpenBeside(lease.runId(), RunEnd.CLEAN_UP)) {
-                runEnd.deleted(lease);
+            if (!isActive(lock.runId())
+                    && !locks.isEffectUnknown(lock.runId())
+                    && locks.findHeldByRun(lock.runId()).isPresent()
+                    && !work.isOpenBeside(lock.runId(), RunEnd.CLEAN_UP)) {
+                runEnd.deleted(lock);
             }
         }
     }

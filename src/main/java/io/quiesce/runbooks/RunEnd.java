@@ -1,8 +1,8 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.core.facts.Debt;
-import io.quiesce.core.facts.DebtKind;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.OutstandingItem;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.Site;
 import io.quiesce.record.audit.AuditEvent;
@@ -10,18 +10,18 @@ import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.results.StepResults;
 import io.quiesce.record.transcript.AbortedRuns;
-import io.quiesce.record.transcript.Debts;
 import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.run.execution.Work;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.LockTaken;
-import io.quiesce.run.lease.RunTimes;
-import io.quiesce.run.lease.WaitingRun;
-import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLockListener;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.RunTimes;
+import io.quiesce.run.lock.WaitingRun;
+import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
@@ -51,39 +51,39 @@ final class RunEnd {
 
     private static final Logger log = LoggerFactory.getLogger(RunEnd.class);
 
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Work work;
     private final Transcript transcript;
     private final AbortedRuns aborted;
-    private final List<RunOver> listeners;
+    private final List<RunEndListener> listeners;
     private final ReadOnlyEnds readOnly;
     private final ChildRuns children;
     private final RunTimes times;
     private final AuditLog audit;
     private final StepResults results;
-    private final Debts debts;
+    private final OutstandingItems outstandingItems;
     private final Decisions decisions;
     private final WaitingRuns waiting;
-    private final List<LockTaken> stateWatchers;
+    private final List<ClusterLockListener> stateWatchers;
 
     RunEnd(
-            Leases leases,
+            ClusterLocks locks,
             Work work,
             Transcript transcript,
             AbortedRuns aborted,
-            List<RunOver> listeners,
+            List<RunEndListener> listeners,
             ReadOnlyEnds readOnly,
             ChildRuns children,
             RunTimes times,
             AuditLog audit,
             StepResults results,
-            Debts debts,
+            OutstandingItems outstandingItems,
             Decisions decisions,
             WaitingRuns waiting,
-            List<LockTaken> stateWatchers) {
+            List<ClusterLockListener> stateWatchers) {
         this.results = results;
-        this.debts = debts;
-        this.leases = leases;
+        this.outstandingItems = outstandingItems;
+        this.locks = locks;
         this.work = work;
         this.transcript = transcript;
         this.aborted = aborted;
@@ -106,69 +106,69 @@ final class RunEnd {
             readOnly.reachedAnEnd(process);
         }
         readOnly.ended(runId, reachedAnEnd(process));
-        children.of(runId).ifPresent(child -> work.wake(child.parentId()));
+        children.find(runId).ifPresent(child -> work.wake(child.parentId()));
         // first, since it waits for a transaction that is taking the lock
-        waiting.forUpdate(runId).ifPresent(run -> endWaiting(run, process));
+        waiting.findForUpdate(runId).ifPresent(run -> endWaiting(run, process));
         if (work.isOpenBeside(runId, WaitingRun.WATCH)) {
             work.wake(runId);
         }
-        leases.ofRunIfAny(runId).ifPresent(lease -> {
+        locks.findHeldByRun(runId).ifPresent(lock -> {
             if (reachedAnEnd(process)) {
-                results.closeAll(runId, lease.person());
-                listeners.forEach(listener -> listener.over(runId));
-                if (!leases.isEffectUnknown(runId)) {
-                    leases.release(runId);
+                results.closeAll(runId, lock.person());
+                listeners.forEach(listener -> listener.onRunEnded(runId));
+                if (!locks.isEffectUnknown(runId)) {
+                    locks.release(runId);
                 }
                 String outcome = Objects.toString(process.getVariable("outcome"), "");
                 Optional<EndEvent> end = endEvent(process, outcome);
-                boolean good = end.flatMap(reached -> ExtensionProperty.of(reached, "result"))
+                boolean good = end.flatMap(reached -> ExtensionProperty.find(reached, "result"))
                         .equals(Optional.of("good"));
-                children.keepEnd(runId, outcome, good && !leavesOpenChanges(runId));
-                if (good && !lease.settings().containsKey(NodeSelector.NODE)) {
-                    times.keep(lease);
+                children.saveEnd(runId, outcome, good && !leavesOpenChanges(runId));
+                if (good && !lock.settings().containsKey(NodeSelector.NODE)) {
+                    times.save(lock);
                 }
-                recordEnd(lease, outcome, end.map(EndEvent::getName).orElse(outcome), good);
-                log.info("run {} of {} on {} ended: {}", runId, lease.runbook(), lease.cluster(), outcome);
+                recordEnd(lock, outcome, end.map(EndEvent::getName).orElse(outcome), good);
+                log.info("run {} of {} on {} ended: {}", runId, lock.runbook(), lock.cluster(), outcome);
             } else {
                 Respondent person = Respondent.current(process.getProcessEngineServices());
-                deleted(lease, person.name(), process.getDeleteReason());
+                deleted(lock, person.name(), process.getDeleteReason());
             }
         });
     }
 
     private void endWaiting(WaitingRun run, ExecutionEntity process) {
-        Lease lease = run.lease();
-        waiting.remove(lease.runId());
+        ClusterLock lock = run.lock();
+        waiting.remove(lock.runId());
         if (!run.hasLock()) {
-            String outcome = aborted.of(lease.runId())
+            String outcome = aborted.find(lock.runId())
                     .map(UndrawnAbort::outcomeOf)
                     .orElseGet(() -> Objects.toString(process.getVariable("outcome"), "Deleted"));
             recordEnd(
-                    lease,
+                    lock,
                     outcome,
                     endEvent(process, outcome).map(EndEvent::getName).orElse(outcome),
                     false);
             // the pages trust only a state that is newer than the last run
-            if (!Site.STACK.isOf(lease.runbook())) {
-                stateWatchers.forEach(watcher -> watcher.taken(lease));
+            if (!Site.STACK.ownsRunbook(lock.runbook())) {
+                stateWatchers.forEach(watcher -> watcher.taken(lock));
             }
         }
     }
 
     /** Whether changes of the run are still in effect. A series must not count such a node as done. */
     private boolean leavesOpenChanges(String runId) {
-        return debts.of(List.of(runId)).getOrDefault(runId, List.of()).stream()
-                .anyMatch(debt -> debt.kind() == DebtKind.OPEN_CHANGES);
+        return outstandingItems.findByRuns(List.of(runId)).getOrDefault(runId, List.of()).stream()
+                .anyMatch(outstandingItem -> outstandingItem.kind() == OutstandingKind.OPEN_CHANGES);
     }
 
-    private void recordEnd(Lease lease, String outcome, String name, boolean isGoodEnd) {
-        String remarks = String.join("; ", remarks(lease.runId()));
+    private void recordEnd(ClusterLock lock, String outcome, String name, boolean isGoodEnd) {
+        String remarks = String.join("; ", remarks(lock.runId()));
         String text = ("The run ended: " + name.replaceAll("\\s+", " ")).strip();
         audit.record(AuditEvent.of(
                         AuditKind.RUN_ENDED,
-                        lease.person(),
+                        lock.person(),
                         remarks.isEmpty() ? text : "%s (%s)".formatted(text, remarks))
-                .withRun(lease.runId())
+                .withRun(lock.runId())
                 .with("outcome", outcome)
                 .with("good", isGoodEnd && remarks.isEmpty())
                 .with("remarks", remarks));
@@ -177,12 +177,12 @@ final class RunEnd {
     /** Returns the run's outstanding items, and how often people have overridden it or one of its children. */
     private List<String> remarks(String runId) {
         List<String> remarks = new ArrayList<>();
-        debts.of(List.of(runId)).getOrDefault(runId, List.of()).stream()
-                .map(Debt::phrase)
+        outstandingItems.findByRuns(List.of(runId)).getOrDefault(runId, List.of()).stream()
+                .map(OutstandingItem::phrase)
                 .forEach(remarks::add);
         long overrides = Stream.concat(
-                        Stream.of(runId), children.ofParent(runId).stream().map(child -> child.id()))
-                .flatMap(run -> decisions.of(run).stream())
+                        Stream.of(runId), children.findByParent(runId).stream().map(child -> child.id()))
+                .flatMap(run -> decisions.findByRun(run).stream())
                 .filter(Decision::overrides)
                 .count();
         if (overrides > 0) {
@@ -201,27 +201,27 @@ final class RunEnd {
     }
 
     /** Starts the clean-up of a run when it is unknown who deleted it. */
-    void deleted(Lease lease) {
-        deleted(lease, "", null);
+    void deleted(ClusterLock lock) {
+        deleted(lock, "", null);
     }
 
-    private void deleted(Lease lease, String person, @Nullable String reason) {
-        leases.keepForCleaning(lease.runId());
-        results.closeAll(lease.runId(), lease.person());
-        children.keepEnd(lease.runId(), "", false);
+    private void deleted(ClusterLock lock, String person, @Nullable String reason) {
+        locks.keepForCleaning(lock.runId());
+        results.closeAll(lock.runId(), lock.person());
+        children.saveEnd(lock.runId(), "", false);
         // an abort has already written its own note
-        if (aborted.of(lease.runId()).isEmpty()) {
-            log.info("run {} of {} on {} was deleted", lease.runId(), lease.runbook(), lease.cluster());
+        if (aborted.find(lock.runId()).isEmpty()) {
+            log.info("run {} of {} on {} was deleted", lock.runId(), lock.runbook(), lock.cluster());
             String by = person.isEmpty() ? "" : " by " + person;
             String why = reason == null || reason.isBlank() ? "." : ": " + reason;
-            transcript.note(lease.runId(), person, "The run was deleted" + by + why);
+            transcript.note(lock.runId(), person, "The run was deleted" + by + why);
             audit.record(AuditEvent.of(AuditKind.RUN_DELETED, person, "Deleted the run")
-                    .withRun(lease.runId())
+                    .withRun(lock.runId())
                     .withComment(Objects.toString(reason, "")));
         } else {
-            String outcome = UndrawnAbort.outcomeOf(aborted.of(lease.runId()).orElseThrow());
-            recordEnd(lease, outcome, outcome, false);
+            String outcome = UndrawnAbort.outcomeOf(aborted.find(lock.runId()).orElseThrow());
+            recordEnd(lock, outcome, outcome, false);
         }
-        work.beginBeside(lease.runId(), lease.runbook(), CLEAN_UP, lease.person());
+        work.beginBeside(lock.runId(), lock.runbook(), CLEAN_UP, lock.person());
     }
 }

@@ -153,7 +153,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
         UserTaskActivityBehavior asking = (UserTaskActivityBehavior) activity.getActivityBehavior();
         activity.setActivityBehavior(new AskIfNeeded(asking, activity));
-        Map<String, String> properties = ElementProperties.of(element);
+        Map<String, String> properties = ElementProperties.read(element);
         if (properties.containsKey("choices")) {
             Choices choices = Choices.of(activity.getId(), properties);
             AskedQuestion.keep(activity, element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "formRef"), choices);
@@ -188,7 +188,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         @Override
         public void performExecution(ActivityExecution execution) throws Exception {
             String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-            Question question = AskedQuestion.of(activity).orElse(Question.CUSTOM);
+            Question question = AskedQuestion.identify(activity).orElse(Question.CUSTOM);
             if (readOnly.getObject().stopsAt(runId, execution, question)) {
                 return;
             }
@@ -204,7 +204,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
 
     @Override
     public void parseEndEvent(Element element, ScopeImpl scope, ActivityImpl end) {
-        Map<String, String> properties = ElementProperties.of(element);
+        Map<String, String> properties = ElementProperties.read(element);
         boolean endsAsDone = scope instanceof ProcessDefinitionEntity
                 && !properties.containsKey("sets")
                 && Set.of("good", "remarks").contains(String.valueOf(properties.get("result")));

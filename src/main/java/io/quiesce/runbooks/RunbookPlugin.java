@@ -10,8 +10,8 @@ import io.quiesce.runbooks.deploy.EngineFiles;
 import io.quiesce.runbooks.deploy.StartForms;
 import io.quiesce.runbooks.deploy.UploadDuplicates;
 import io.quiesce.runbooks.deploy.VersionHistory;
-import io.quiesce.runbooks.questions.KeptForce;
 import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.runbooks.questions.TaskVariableOverrides;
 import io.quiesce.runbooks.refusals.RefusalInterceptor;
 import io.quiesce.runbooks.refusals.TextLimits;
 import io.quiesce.runbooks.tasks.AnsweredForms;
@@ -42,7 +42,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
     private final DeploymentCheck check;
     private final StartForms startForms;
     private final StepCatalogue steps;
-    private final ObjectProvider<KeptForce> force;
+    private final ObjectProvider<TaskVariableOverrides> force;
     private final ObjectProvider<RefusedAttempts> attempts;
     private final ObjectProvider<Transcript> transcript;
     private final ObjectProvider<JdbcClient> jdbc;
@@ -53,7 +53,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
             DeploymentCheck check,
             StartForms startForms,
             StepCatalogue steps,
-            ObjectProvider<KeptForce> force,
+            ObjectProvider<TaskVariableOverrides> force,
             ObjectProvider<RefusedAttempts> attempts,
             ObjectProvider<Transcript> transcript,
             ObjectProvider<JdbcClient> jdbc,
@@ -128,15 +128,15 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
             });
             try {
                 new Respondent(Starter.TIMER, List.of())
-                        .acts(engine.getIdentityService(), () -> engine.getCommandExecutorTxRequiresNew()
+                        .impersonate(engine.getIdentityService(), () -> engine.getCommandExecutorTxRequiresNew()
                                 .execute(start));
             } catch (RuntimeException problem) {
-                RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
+                RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
                 String request = refusal.attempt().request().isEmpty()
                         ? Objects.requireNonNullElse(runbook.getName(), runbook.getKey())
                         : refusal.attempt().request();
                 String why = request + ": " + refusal.getMessage();
-                attempts.getObject().keep(Optional.empty(), refusal.attempt().cluster(), Starter.TIMER, why, why);
+                attempts.getObject().save(Optional.empty(), refusal.attempt().cluster(), Starter.TIMER, why, why);
             }
         }
     }

@@ -49,7 +49,7 @@ public final class UndrawnAbort {
      * @throws org.camunda.bpm.engine.BadUserRequestException if it has ended already
      */
     public void abort(String runId, RecordedAbort abort) {
-        aborted.keep(runId, abort);
+        aborted.save(runId, abort);
         runtime.setVariable(runId, "outcome", outcomeOf(abort));
         runtime.deleteProcessInstance(
                 runId, "Aborted by %s: %s".formatted(abort.person(), abort.reason()), false, true, true, false);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
-import io.quiesce.access.directory.NotAdmitted;
+import io.quiesce.access.directory.NotAdmittedException;
 import io.quiesce.access.directory.Persons;
 import io.quiesce.core.basics.SamePerson;
 import io.quiesce.record.audit.AuditEntry;
@@ -36,7 +36,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
     @AfterEach
     void doraIsDeleted() {
         identities.deleteUser("dora");
-        assertThat(accounts.isOne("dora")).isFalse();
+        assertThat(accounts.isDirectoryAccount("dora")).isFalse();
     }
 
     private static DirectoryPerson dora(String source, String... groups) {
@@ -68,7 +68,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
     }
 
     @Test
-    void twoSourcesShareOneAccountAndOnlyConfirmedOnesGrantGroups() throws NotAdmitted {
+    void twoSourcesShareOneAccountAndOnlyConfirmedOnesGrantGroups() throws NotAdmittedException {
         assertThat(accounts.admit(dora("ldap", "operator"))).isEqualTo("dora");
         assertThat(accounts.admit(dora(ISSUER, "approver"))).isEqualTo("dora");
         assertThat(groupsOfDora()).containsExactlyInAnyOrder("operator", "approver");
@@ -85,7 +85,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
 
     /** A provider that takes its people from LDAP notices a removal later, and then only refuses the token. */
     @Test
-    void aPersonWhoIsDeletedFromLdapKeepsNoGroupOfASourceThatStopsConfirming() throws NotAdmitted {
+    void aPersonWhoIsDeletedFromLdapKeepsNoGroupOfASourceThatStopsConfirming() throws NotAdmittedException {
         accounts.admit(dora("ldap", "approver"));
         accounts.admit(dora(ISSUER, "approver"));
         int before = events("dora", "access-withdrawn").size();
@@ -99,7 +99,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
     }
 
     @Test
-    void anOldAnswerUndoesNoLoginUnlessTheClockWasWrong() throws NotAdmitted {
+    void anOldAnswerUndoesNoLoginUnlessTheClockWasWrong() throws NotAdmittedException {
         Instant asked = Instant.now().minusSeconds(1);
         accounts.admit(dora("ldap", "operator"));
 
@@ -114,7 +114,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
     }
 
     @Test
-    void nobodyGivesADirectoryAccountAPasswordOrAGroup() throws NotAdmitted {
+    void nobodyGivesADirectoryAccountAPasswordOrAGroup() throws NotAdmittedException {
         accounts.admit(dora("ldap", "operator"));
         Browser admin = as("admin");
         String password = "{\"password\":\"%s\",\"authenticatedUserPassword\":\"lab\"}".formatted(PASSWORD);
@@ -126,7 +126,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
         assertStatus(403, as("operator").put(REST + "/group/approver/members/dora", ""));
         assertStatus(403, as("operator").delete(REST + "/user/dora"));
 
-        assertThat(accounts.isOne("dora")).isTrue();
+        assertThat(accounts.isDirectoryAccount("dora")).isTrue();
         assertThat(groupsOfDora()).containsExactly("operator");
         assertThat(events("admin", "refused"))
                 .anySatisfy(event -> assertThat(event.details()).containsEntry("user", "dora"));
@@ -144,7 +144,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
     }
 
     @Test
-    void aLocalAccountWithTheMailOfADirectoryAccountIsTheSamePersonAndCannotHideIt() throws NotAdmitted {
+    void aLocalAccountWithTheMailOfADirectoryAccountIsTheSamePersonAndCannotHideIt() throws NotAdmittedException {
         for (String local : List.of("spare", "team")) {
             newcomer(local, PASSWORD, "approver");
             assertStatus(204, own(local, "first@example.org"));

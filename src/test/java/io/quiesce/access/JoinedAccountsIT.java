@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
-import io.quiesce.access.directory.NotAdmitted;
+import io.quiesce.access.directory.NotAdmittedException;
 import io.quiesce.access.directory.Persons;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditInMemory;
@@ -58,7 +58,7 @@ class JoinedAccountsIT extends WithDecideRunbook {
 
     /** Leaves the rows as the upgrade does, and then does what the start of the server does. */
     private void joinedByAnEarlierRelease(DirectoryPerson inLdap, DirectoryPerson atProvider)
-            throws NotAdmitted, IOException {
+            throws NotAdmittedException, IOException {
         accounts.admit(inLdap);
         accounts.admit(atProvider);
         jdbc.sql("update directory_subject set mail_verified = false, granted_by = null, password_changed_at = null")
@@ -73,10 +73,10 @@ class JoinedAccountsIT extends WithDecideRunbook {
     }
 
     @Test
-    void aNamesakeGetsInOnlyAfterAnAdministratorHasJoinedTheLogins() throws NotAdmitted {
+    void aNamesakeGetsInOnlyAfterAnAdministratorHasJoinedTheLogins() throws NotAdmittedException {
         accounts.admit(jsmith("ldap", "administrator"));
         DirectoryPerson namesake = Persons.of(ISSUER, "1", "JSmith", "", "auditor");
-        assertThatThrownBy(() -> accounts.admit(namesake)).isInstanceOf(NotAdmitted.class);
+        assertThatThrownBy(() -> accounts.admit(namesake)).isInstanceOf(NotAdmittedException.class);
         assertThat(as("admin").get("/accounts").body()).contains("Are both logins jsmith?", ISSUER);
 
         assertStatus(403, decide("operator", "join", ISSUER));
@@ -106,7 +106,7 @@ class JoinedAccountsIT extends WithDecideRunbook {
 
         assertThat(accounts.admit(jsmith("ldap", "administrator"))).isEqualTo("jsmith");
         assertThatThrownBy(() -> accounts.admit(Persons.unverified(jsmith(ISSUER, "auditor"))))
-                .isInstanceOf(NotAdmitted.class);
+                .isInstanceOf(NotAdmittedException.class);
         assertThat(groups()).containsOnly("administrator");
         assertThat(accounts.pausesTokens("jsmith"))
                 .as("the namesake may have made one")

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.RecordedDecision;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Runs;
 import java.io.ByteArrayInputStream;
@@ -53,7 +53,7 @@ class OneAloneIT {
     IdentityService identities;
 
     @Autowired
-    Leases leases;
+    ClusterLocks locks;
 
     @Autowired
     Transcript transcript;
@@ -116,7 +116,7 @@ class OneAloneIT {
     /** A run in which this person chose force. */
     private String chosen(Browser person) {
         String run = runtime.startProcessInstanceByKey("decide").getId();
-        leases.take(new Lease("test-ovs", run, "decide", ALONE, "a test", Map.of(), Instant.now()));
+        locks.take(new ClusterLock("test-ovs", run, "decide", ALONE, "a test", Map.of(), Instant.now()));
         String task = runs.awaitTask(run, "Task_Decide").getId();
         String answer = "{\"variables\":{\"decision\":{\"value\":\"destroy\"},\"comment\":{\"value\":\"now\"}}}";
         assertThat(person.post("/engine-rest/task/" + task + "/complete", answer)
@@ -150,7 +150,7 @@ class OneAloneIT {
                         runtime.deleteProcessInstance(run, "the test is over");
                     }
                 });
-        leases.release(run);
+        locks.release(run);
     }
 
     /** Returns a diagram in which the confirmation leads to a real change. */

@@ -48,9 +48,9 @@ class ArchitectureTest {
             """
             AllowedAccess AnsweredForms AnsweredTasks AskedQuestion CalendarPlugin CamundaHealth CamundaRest Claim CommandRules
             CommentsOfVisibleTasks CompiledSchemaParser Condition CronInZone DecisionCheck DecisionScopes
-            DeployedStart DeploymentCheck DeploymentRefused DiagramParser ElementProperties EndedRuns EngineFaults
-            EngineFiles EngineRules EngineTime ExpressionCheck Expressions Feel FormReader FurtherFields GivenByCall
-            HistoryPlugin JobLocks KeepShutdownRecord KeptForce ListWhatWasTaken LoginPage MissingAddresses
+            DeployedStart DeploymentCheck DeploymentRefusedException DiagramParser ElementProperties EndedRuns EngineFaults
+            EngineFiles EngineRules EngineTime ExpressionCheck Expressions Feel FormReader CustomStartFields CallActivityInputs
+            HistoryPlugin JobLocks KeepShutdownRecord TaskVariableOverrides ListWhatWasTaken LoginPage MissingAddresses
             PageTokenFilter PasswordRules PlainWordings PlanAtApproval QueriesWithoutCode ReachedEnd
             ReadOnlyExpressions ReadOnlyResolver RefusalInterceptor Respondent RestrictedParse RunEnd
             RunbookParseListener RunbookPlugin SandboxPlugin SelectNodes ShortenedExpression StartForms
@@ -88,7 +88,7 @@ class ArchitectureTest {
 
     private static Set<String> variablesSetIn(String... packages) {
         return Stream.of(packages)
-                .flatMap(name -> StepCatalogue.in(name).all().stream())
+                .flatMap(name -> StepCatalogue.scan(name).all().stream())
                 .flatMap(step -> step.sets().keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -129,13 +129,13 @@ class ArchitectureTest {
     void whatIsDecidedIsDecidedByFieldsAndNotByTheWordsOfAMessage() throws IOException {
         assertThat(readersOf("io.quiesce.run.step.Failure"))
                 .as("who hands the text of a failure on to the engine")
-                .containsExactlyInAnyOrder("StepBehavior", "StepRefused");
+                .containsExactlyInAnyOrder("StepBehavior", "StepRefusedException");
         assertThat(readersOf("io.quiesce.web.evidence.ListedNote"))
                 .as("notes are shown, as JSON")
                 .isEmpty();
         assertThat(sourcesWith(SENTENCE))
                 .as("who reads sentences that earlier releases wrote, or copies those of a plan into the audit log")
-                .isSubsetOf("ReleasedDecisions", "DecisionEvents");
+                .isSubsetOf("LegacyDecisions", "DecisionEvents");
     }
 
     /** Matches code that reads the text of a stored JSON value, or searches within one of its fields. */

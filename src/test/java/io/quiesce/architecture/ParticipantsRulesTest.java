@@ -15,10 +15,10 @@ class ParticipantsRulesTest {
             textBlock =
                     """
     # these ask about service groups, and about accepted findings after a boot
-    Decisions.skipped      | NodeRounds Surprises
+    Decisions.skipped      | NodeRounds UnexpectedChanges
     RunValues.lost         | Participants
     BatteryCode.STAYS_ON   | Participants BatteryPlans
-    LeftOutRows.of         | LeftOutHosts
+    LeftOutRows.findByRun  | LeftOutHosts
     # RunScope resolves selectors. The others check a start form, or read the clusters that a site leaves out
     LeaveOut.of            | Participants RunScope StartCheck SiteStart SiteClusters SiteTurns ShutdownRuns
     ShutdownRecord.leftOut | PowerOffPreconditions

@@ -2,7 +2,7 @@ package io.quiesce.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.inventory.yaml.FaultInInventory;
+import io.quiesce.inventory.yaml.InventoryFault;
 import io.quiesce.inventory.yaml.InventoryFolder;
 import java.time.Duration;
 import java.util.Set;
@@ -75,7 +75,7 @@ class InventoryApplicationsTest extends InventoryFolder {
     @ParameterizedTest
     @CsvSource({"probe {{prot}}, no value for 'prot'", "probe \"x:{{port}}\", inside double quotes"})
     void aPlaceholderThatCannotBeFilledIsAFault(String running, String why) {
-        FaultInInventory fault = onlyFault(shop(running, ""));
+        InventoryFault fault = onlyFault(shop(running, ""));
 
         assertThat(fault.path()).endsWith("applications[0].running");
         assertThat(fault.expected()).contains(why);
@@ -101,7 +101,7 @@ class InventoryApplicationsTest extends InventoryFolder {
 
     @Test
     void anEmptyUserDoesNotMeanRoot() {
-        FaultInInventory fault = onlyFault(ONE_NODE + "  ssh:\n    user:\n");
+        InventoryFault fault = onlyFault(ONE_NODE + "  ssh:\n    user:\n");
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh.user");
         assertThat(fault.expected()).isEqualTo("a login name");

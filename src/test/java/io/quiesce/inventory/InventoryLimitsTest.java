@@ -2,8 +2,8 @@ package io.quiesce.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.inventory.yaml.FaultInInventory;
-import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
+import io.quiesce.inventory.yaml.InventoryFault;
 import io.quiesce.inventory.yaml.InventoryFolder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,7 +28,7 @@ class InventoryLimitsTest extends InventoryFolder {
 
     @Test
     void countsTheNodesOfAllClustersTogether() {
-        FaultInInventory fault = onlyFault(ONE_NODE + clusterOf(20_000));
+        InventoryFault fault = onlyFault(ONE_NODE + clusterOf(20_000));
 
         assertThat(fault.value()).isEqualTo("more than 20,000 nodes");
         assertThat(fault.expected()).contains("divide the clusters");
@@ -36,7 +36,7 @@ class InventoryLimitsTest extends InventoryFolder {
 
     @Test
     void refusesALargeFileByItsSize() {
-        FaultInInventory fault = onlyFault(ONE_NODE + "# a comment\n".repeat(400_000));
+        InventoryFault fault = onlyFault(ONE_NODE + "# a comment\n".repeat(400_000));
 
         assertThat(fault.value()).isEqualTo("larger than 4 MiB");
         assertThat(fault.expected()).contains("divide the clusters").doesNotContain("alias");
@@ -71,7 +71,7 @@ class InventoryLimitsTest extends InventoryFolder {
 
     @Test
     void aLongListOfFaultsIsCutAndSaysSo() {
-        InventoryFaults faults = refused(ONE_NODE + "        - x\n".repeat(1_200));
+        InvalidInventoryException faults = refused(ONE_NODE + "        - x\n".repeat(1_200));
 
         assertThat(faults.getMessage())
                 .contains("has 1200 errors")

@@ -3,7 +3,7 @@ package io.quiesce.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class LabPythonTest {
     @Test
     void namesTheCandidatesIfNoneWorks() {
         assertThatThrownBy(() -> LabPython.firstUsable(List.of("/nowhere/python3", "false")))
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageContainingAll("3.9", "/nowhere/python3", "false");
     }
 }

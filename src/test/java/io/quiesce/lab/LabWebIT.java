@@ -154,8 +154,8 @@ class LabWebIT {
 
     @Test
     void showsTheControllerOfEachNodeAndWhatItWasAsked() throws Exception {
-        RedfishClient controller = RedfishClient.of(directory.resolve("inventory.yml"), "ovs-e1");
-        controller.power();
+        RedfishClient bmc = RedfishClient.of(directory.resolve("inventory.yml"), "ovs-e1");
+        bmc.power();
 
         JsonNode asked = ask("GET", NODE + "/controller", "").json();
         assertThat(asked).hasSize(1);
@@ -164,7 +164,7 @@ class LabWebIT {
         assertThat(Instant.parse(asked.at("/0/time").asText())).isBeforeOrEqualTo(Instant.now());
         assertThat(shownController().toString())
                 .isEqualTo("{\"port\":%d,\"answers\":true,\"power\":\"On\"}"
-                        .formatted(controller.url().getPort()));
+                        .formatted(bmc.url().getPort()));
     }
 
     @Test
@@ -178,17 +178,17 @@ class LabWebIT {
 
     @Test
     void shutsANodeDownByItsControllerAsByItsOwnShutdown() throws Exception {
-        RedfishClient controller = RedfishClient.of(directory.resolve("inventory.yml"), "ovs-e1");
+        RedfishClient bmc = RedfishClient.of(directory.resolve("inventory.yml"), "ovs-e1");
         ask("PUT", NODE + "/faults/ignores-shutdown", "");
-        assertThat(controller.reset("GracefulShutdown")).isEqualTo(204);
+        assertThat(bmc.reset("GracefulShutdown")).isEqualTo(204);
         assertThat(effects()).contains("shutdown ignored").doesNotContain("shutdown requested");
-        assertThat(controller.power()).isEqualTo("On");
+        assertThat(bmc.power()).isEqualTo("On");
 
         ask("DELETE", NODE + "/faults/ignores-shutdown", "");
-        assertThat(controller.reset("GracefulShutdown")).isEqualTo(204);
+        assertThat(bmc.reset("GracefulShutdown")).isEqualTo(204);
 
         assertThat(effects()).contains("shutdown requested");
-        await().until(() -> controller.power().equals("Off"));
+        await().until(() -> bmc.power().equals("Off"));
         assertThat(effects()).containsOnlyOnce("node off");
         assertThat(ask("GET", NODE + "/journal", "").text()).isEqualTo("[ ]");
     }

@@ -26,7 +26,7 @@ final class SentScript {
         Script script = new Script(NAME, "", List.of(interpreter), Map.of(NAME, text));
         Command sent = ScriptDelivery.plain(
                 new Target("lab", "node"),
-                Command.read("test", NAME, Duration.ofMinutes(1)).withScript(new ScriptCall(script, Map.of())));
+                Command.readOnly("test", NAME, Duration.ofMinutes(1)).withScript(new ScriptCall(script, Map.of())));
         try (Session session = client.startSession()) {
             Session.Command running = session.exec(sent.line());
             try (OutputStream input = running.getOutputStream()) {

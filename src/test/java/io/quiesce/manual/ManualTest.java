@@ -110,7 +110,8 @@ class ManualTest {
 
     private static List<Page> pages() throws IOException {
         List<Page> pages = new ArrayList<>();
-        for (Path file : files("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "docs", "processes", "src")) {
+        for (Path file :
+                files("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "docs", "processes", "src")) {
             if (file.toString().endsWith(".md")) {
                 pages.add(Page.read(file));
             }

@@ -34,12 +34,12 @@ class JarContentsIT {
                 Stream<Path> libraries = Files.list(jar.getPath("BOOT-INF/lib"))) {
             JsonNode sbom =
                     new ObjectMapper().readTree(Files.readString(jar.getPath("META-INF/sbom/application.cdx.json")));
-            String notices = Files.readString(jar.getPath("META-INF/THIRD-PARTY-NOTICES.txt"));
+            String notifications = Files.readString(jar.getPath("META-INF/THIRD-PARTY-NOTICES.txt"));
             List<String> listed = new ArrayList<>();
             for (JsonNode component : sbom.get("components")) {
                 String name = component.get("name").asText();
                 String version = component.get("version").asText();
-                if (notices.contains(":" + name + " " + version + "\n")) {
+                if (notifications.contains(":" + name + " " + version + "\n")) {
                     listed.add(name + "-" + version);
                 }
             }
@@ -54,10 +54,10 @@ class JarContentsIT {
             assertThat(sbom.at("/metadata/component").has("licenses"))
                     .as("Quiesce has a licence that nobody chose")
                     .isFalse();
-            assertThat(notices).contains("COMMERCIAL TERMS", "## HeroDevs NES License", "INRIA", "h2-2.");
+            assertThat(notifications).contains("COMMERCIAL TERMS", "## HeroDevs NES License", "INRIA", "h2-2.");
             for (JsonNode part : sbom.get("components").findParents("publisher")) {
                 if (part.get("publisher").asText().startsWith("HeroDevs")) {
-                    assertThat(notices)
+                    assertThat(notifications)
                             .contains("@license %s@%s\n"
                                     .formatted(
                                             part.get("name").asText(),

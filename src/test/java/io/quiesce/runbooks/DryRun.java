@@ -59,7 +59,7 @@ public final class DryRun implements AutoCloseable {
         configuration.setProcessEngineName("dry-run");
         configuration.setJdbcUrl("jdbc:h2:mem:dry-run;DB_CLOSE_DELAY=-1");
         Map<Object, Object> beans = new HashMap<>();
-        for (String step : StepCatalogue.in("io.quiesce.**.steps").names()) {
+        for (String step : StepCatalogue.scan("io.quiesce.**.steps").names()) {
             beans.put(step, (JavaDelegate) execution -> OPEN.get().perform(step, execution));
         }
         configuration.setBeans(beans);

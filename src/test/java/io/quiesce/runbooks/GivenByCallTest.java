@@ -2,7 +2,7 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ class GivenByCallTest {
         Map<String, String> given = new TreeMap<>();
 
         try (DryRun run = new DryRun(Map.of("runbook.bpmn", runbook, "phase.bpmn", phase))) {
-            run.tell("runCommand", step -> given.putAll(GivenByCall.to(step, Set.of("cost"))))
+            run.tell("runCommand", step -> given.putAll(CallActivityInputs.read(step, Set.of("cost"))))
                     .start("runbook", Map.of());
         }
 

@@ -86,7 +86,7 @@ class NamesTest {
                 Path diagram = Path.of(name.startsWith("STACK") ? "processes/stack" : "processes", name);
                 assertThat(Files.readString(picture).lines().findFirst())
                         .as(Generated.outOfDate(picture))
-                        .contains("<!-- %s -->".formatted(Sha256.of(Files.readString(diagram))));
+                        .contains("<!-- %s -->".formatted(Sha256.hex(Files.readString(diagram))));
             });
         }
     }

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.core.command.ScriptedCommandRunner;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Runs;
@@ -56,7 +56,7 @@ class PlainStackIT {
     ScriptedCommandRunner nodes;
 
     @Autowired
-    Leases leases;
+    ClusterLocks locks;
 
     @LocalServerPort
     int port;
@@ -138,7 +138,8 @@ class PlainStackIT {
 
     private void awaitOver(String run) {
         runs.awaitOver(run);
-        await().atMost(Runs.PATIENCE).until(() -> leases.of("test-plain").isEmpty());
+        await().atMost(Runs.PATIENCE)
+                .until(() -> locks.findByCluster("test-plain").isEmpty());
     }
 
     @Test

@@ -99,7 +99,7 @@ class ProcessModelTest {
 
     private static final int MAX_TEXT = 3900;
 
-    private static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
+    private static final StepCatalogue STEPS = StepCatalogue.scan("io.quiesce.**.steps");
 
     private static final Map<String, BpmnModelInstance> MODELS = readModels();
     private static final Map<String, JsonNode> SCHEMAS = readForms();

@@ -46,7 +46,7 @@ public final class LabHosts {
         requireOk(anonymous.put("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault, parameters));
     }
 
-    public void mend(String node, String fault) {
+    public void fix(String node, String fault) {
         requireOk(anonymous.delete("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault));
     }
 

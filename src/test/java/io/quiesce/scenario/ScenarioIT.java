@@ -55,7 +55,7 @@ public abstract class ScenarioIT {
                 .body();
         for (JsonNode instance : left) {
             for (String fault : List.of("unreachable", "hangs", "slow", "host-key-changed")) {
-                hosts.nodes().forEach(node -> hosts.mend(node, fault));
+                hosts.nodes().forEach(node -> hosts.fix(node, fault));
             }
             admin.delete("/engine-rest/process-instance/" + instance.path("id").asText() + "?skipCustomListeners=true");
         }
@@ -74,7 +74,7 @@ public abstract class ScenarioIT {
 
     /** Runs a command line on a node outside any run, and returns its output. */
     public String byHand(String node, String line) {
-        Command command = Command.read("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30));
+        Command command = Command.readOnly("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30));
         return ((Exited) wire.run(new Target(cluster(), node), command)).out().text();
     }
 

@@ -32,7 +32,7 @@ public final class Stubborn {
         String line = "trap '' TERM; setsid %s & (setsid sh -c '(%s &); exit 0' &); %s".formatted(sleep, sleep, sleep);
         for (String node : nodes) {
             String id = Origin.runPrefix(run.id()) + "stubborn." + node + "." + stubborn.seconds;
-            wire.run(new Target(cluster, node), Command.act(id, line, Duration.ofMillis(100)));
+            wire.run(new Target(cluster, node), Command.change(id, line, Duration.ofMillis(100)));
         }
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50)).untilAsserted(() -> assertThat(stubborn.alive())
                 .isEqualTo(OF_EACH_NODE * nodes.size()));

@@ -89,7 +89,8 @@ final class CephScripts extends ScriptedCeph {
                 change(script, () -> chosen.stream()
                         .filter(daemon -> arguments.get(0).contains(daemon.kind()))
                         .forEach(state::start));
-            default -> state.hasQuorum() ? ofCluster(script, arguments, hosts) : withoutQuorum(script, arguments);
+            default ->
+                state.hasQuorum() ? runClusterScript(script, arguments, hosts) : withoutQuorum(script, arguments);
         };
     }
 
@@ -105,7 +106,7 @@ final class CephScripts extends ScriptedCeph {
         };
     }
 
-    private Exited ofCluster(String script, List<String> arguments, List<String> hosts) {
+    private Exited runClusterScript(String script, List<String> arguments, List<String> hosts) {
         return switch (script) {
             case "may-stop", "check-may-reboot" -> mayStop(hosts, true);
             case "check-ok-to-stop" -> mayStop(hosts, false);

@@ -10,7 +10,7 @@ import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Superseded;
+import io.quiesce.record.transcript.SupersededException;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Clock;
@@ -217,10 +217,10 @@ final class Wire implements CommandRunner {
         return Optional.of(ScriptedCluster.prints(line.startsWith("job=") ? state : ""));
     }
 
-    /** {@link Superseded} is the one exception after which the engine stores nothing of a step. */
+    /** {@link SupersededException} is the one exception after which the engine stores nothing of a step. */
     private void requireEngine() {
         if (isEngineDead) {
-            throw BeanUtils.instantiateClass(Superseded.class);
+            throw BeanUtils.instantiateClass(SupersededException.class);
         }
     }
 

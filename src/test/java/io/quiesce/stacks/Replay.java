@@ -10,7 +10,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
@@ -63,7 +63,7 @@ public final class Replay {
     /** Probes with sections that all stacks share. */
     private static final Set<String> SHARED = Set.of("look-at-host", "host-tools");
 
-    /** A probe that tolerates an unreadable part keeps the message of {@link Unreadable} in its result. */
+    /** A probe that tolerates an unreadable part keeps the message of {@link UnreadableOutputException} in its result. */
     private static final Pattern TOLERATED = Pattern.compile("(?s)[^\\[{=]{0,100} printed '.*?', expected [^\\]}]*");
 
     private static final Pattern PROC_MOUNTS_ROW = Pattern.compile(
@@ -164,12 +164,12 @@ public final class Replay {
                     failedSideProbes(result).filter(TOLERATED.asPredicate().negate());
             return Stream.of(refused.stream(), failed, new Replay(command, command.out()).ignoredSections())
                     .flatMap(Function.identity());
-        } catch (Unreadable unreadable) {
+        } catch (UnreadableOutputException unreadable) {
             return Stream.of(unreadable.getMessage());
         }
     }
 
-    /** These reasons need not come from an {@link Unreadable}. */
+    /** These reasons need not come from an {@link UnreadableOutputException}. */
     private static Stream<String> failedSideProbes(Object result) {
         if (result instanceof Reading.Read<?> read) {
             return failedSideProbes(read.value());
@@ -239,7 +239,7 @@ public final class Replay {
     private Object disks() {
         Reading<List<String>> disks = new VirtualMachines(host()).disks(NODE, "guest");
         if (answer.ok() && disks instanceof Reading.NotRead<?> refused) {
-            throw new Unreadable(List.of(refused.why()));
+            throw new UnreadableOutputException(List.of(refused.why()));
         }
         return disks;
     }

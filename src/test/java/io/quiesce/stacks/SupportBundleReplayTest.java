@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.api.SupportBundle;
 import io.quiesce.core.api.SupportBundle.BundledCommand;
 import io.quiesce.core.basics.Json;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.record.mask.MaskedNames;
 import io.quiesce.record.mask.NamePatterns;
 import io.quiesce.stacks.openvstorage.report.OpenVStorageNames;
@@ -133,7 +133,7 @@ class SupportBundleReplayTest {
                 .replaceAll("(?m)^(@.*)zqz", "$1");
         try {
             return !facts(command, renamed).equals(facts(command, command.out()));
-        } catch (Unreadable unreadable) {
+        } catch (UnreadableOutputException unreadable) {
             return true;
         }
     }

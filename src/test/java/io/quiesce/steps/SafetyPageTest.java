@@ -28,7 +28,7 @@ class SafetyPageTest {
     void hasARowForEachStepThatActs() throws IOException {
         assertThat(rows())
                 .extracting(row -> row.group(1))
-                .containsAll(StepCatalogue.in("io.quiesce.**.steps").all().stream()
+                .containsAll(StepCatalogue.scan("io.quiesce.**.steps").all().stream()
                         .filter(StepDescription::destructive)
                         .map(StepDescription::name)
                         .toList());

@@ -10,9 +10,9 @@ import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.execution.HeldActs;
+import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.execution.SentChanges;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepServices;
 import java.time.Clock;
@@ -53,7 +53,7 @@ public final class StepTries {
 
     /** @param later how much time seems to have passed since each command was sent */
     public SentChanges changes(Duration later) {
-        return new SentChanges(new HeldActs(jdbc, transcript), jdbc, clock(later));
+        return new SentChanges(new HeldJobs(jdbc, transcript), jdbc, clock(later));
     }
 
     public OpenChanges openChanges() {

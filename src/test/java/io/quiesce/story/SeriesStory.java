@@ -1,7 +1,7 @@
 package io.quiesce.story;
 
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesControl;
 import io.quiesce.run.series.SeriesStore;
@@ -48,14 +48,14 @@ public abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
     @AfterEach
     void endSeries() {
         runtime.createProcessInstanceQuery().rootProcessInstances().list().stream()
-                .filter(run -> store.of(run.getId()).isPresent()
-                        && children.of(run.getId()).isEmpty())
+                .filter(run -> store.find(run.getId()).isPresent()
+                        && children.find(run.getId()).isEmpty())
                 .forEach(run -> runtime.deleteProcessInstance(run.getId(), "the story is over"));
         time.runUntil(() -> false);
     }
 
     public Series series(StoryRun run) {
-        return store.of(run.id()).orElseThrow();
+        return store.find(run.id()).orElseThrow();
     }
 
     public List<TurnState> states(StoryRun run) {
@@ -63,7 +63,7 @@ public abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
     }
 
     public List<ChildRun> children(StoryRun run, boolean planOnly) {
-        return children.ofParent(run.id()).stream()
+        return children.findByParent(run.id()).stream()
                 .filter(child -> child.planOnly() == planOnly)
                 .toList();
     }

@@ -50,12 +50,12 @@ public abstract class StatusStory<C extends ScriptedCluster> extends Story<C> {
         time.pass(Duration.ofSeconds(1));
         status.request(hosts.name(), "operator");
         settle();
-        return status.latest(hosts.name()).orElseThrow();
+        return status.findLatest(hosts.name()).orElseThrow();
     }
 
     public ClusterState after(StoryRun run) {
         settle();
-        return status.after(run.id()).orElseThrow();
+        return status.findAfterRun(run.id()).orElseThrow();
     }
 
     public void settle() {

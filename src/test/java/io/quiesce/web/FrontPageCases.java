@@ -2,7 +2,7 @@ package io.quiesce.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.support.Part;
 import io.quiesce.web.overview.Overview;
@@ -123,10 +123,10 @@ interface FrontPageCases extends TidyUpRuns {
                     .contains("href=\"/runs/" + ended + "\">ovs-lab/ovs-m1: Everything is tidy</a>")
                     .doesNotContain("Effect unknown");
 
-            bean(Leases.class).keepAsEffectUnknown(run);
+            bean(ClusterLocks.class).keepAsEffectUnknown(run);
             assertThat(get("aude", "/").body()).contains("Effect unknown");
         } finally {
-            bean(Leases.class).release(run);
+            bean(ClusterLocks.class).release(run);
         }
     }
 
@@ -175,7 +175,7 @@ interface FrontPageCases extends TidyUpRuns {
     default void clusterStateIgnoresAnUnapprovedRunUnlessItActed() {
         String ended = finish(start("because"));
         String rejected = start("because");
-        bean(Plans.class).keep(rejected, "ovs-lab", "hash", "{}", "surveyEnvironment");
+        bean(Plans.class).save(rejected, "ovs-lab", "hash", "{}", "surveyEnvironment");
         recordOutput(rejected, "df", "");
         runtime().deleteProcessInstance(rejected, "not wanted");
 
@@ -188,13 +188,13 @@ interface FrontPageCases extends TidyUpRuns {
     @Test
     default void showsAClusterAsHeldWhenTheHistoryOfItsRunIsGone() {
         lease("gone-with-history");
-        bean(Leases.class).keepAsEffectUnknown("gone-with-history");
+        bean(ClusterLocks.class).keepAsEffectUnknown("gone-with-history");
         try {
             assertThat(get("olga", "/").body())
                     .contains("Effect unknown", ">olga, for ")
                     .doesNotContain("/start/");
         } finally {
-            bean(Leases.class).release("gone-with-history");
+            bean(ClusterLocks.class).release("gone-with-history");
         }
     }
 
@@ -253,8 +253,8 @@ interface FrontPageCases extends TidyUpRuns {
                 start("because");
                 finish(start("because"));
             }
-            overview.now(false);
-            queries[round] = Queries.sentBy(() -> overview.now(false));
+            overview.frontPage(false);
+            queries[round] = Queries.sentBy(() -> overview.frontPage(false));
         }
 
         assertThat(queries[1]).isPositive().isEqualTo(queries[0]);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.PlanView.Guest;
@@ -127,7 +127,7 @@ class PlanAtApprovalIT extends WithPages {
         HttpResponse<String> refused = answer("hash-1");
 
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(bean(Plans.class).of(run).orElseThrow().approvedBy()).isNull();
+        assertThat(bean(Plans.class).find(run).orElseThrow().approvedBy()).isNull();
     }
 
     @Test
@@ -139,7 +139,7 @@ class PlanAtApprovalIT extends WithPages {
                  "findings": [{"severity": "NEEDS_CONSENT", "subject": "p1", "text": "The clock is off."}],
                  "drawn": [{"element": "x/Task_Stop", "step": "Stop", "nodes": ["p1"], "atOnce": "all",
                             "what": "systemctl stop ledger", "when": "", "forceful": false, "after": ""}]}""";
-        bean(Plans.class).keep(run, "test-plain", "old", body, "surveyHosts");
+        bean(Plans.class).save(run, "test-plain", "old", body, "surveyHosts");
 
         JsonNode view = question().at("/plan/view");
 
@@ -175,7 +175,7 @@ class PlanAtApprovalIT extends WithPages {
     }
 
     private void store(String hash, int guests) {
-        List<PlanRow> steps = PlanRow.numbered(List.of(new PlannedAct("e1", "power off")));
+        List<PlanRow> steps = PlanRow.numbered(List.of(new PlannedAction("e1", "power off")));
         PlanView view = new PlanView(
                         "shut down ovs", "a test", "olga", "30 min", null, null, steps, List.of(), null, null)
                 .withGuests(IntStream.range(0, guests)
@@ -183,7 +183,7 @@ class PlanAtApprovalIT extends WithPages {
                         .toList());
         String body = Json.write(
                 Map.of("findings", List.of(), "view", StoredView.of(view, hash).whole()));
-        bean(Plans.class).keep(run, "test-ovs", hash, body, "none");
+        bean(Plans.class).save(run, "test-ovs", hash, body, "none");
     }
 
     private JsonNode question() {

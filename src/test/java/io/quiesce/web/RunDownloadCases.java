@@ -170,7 +170,8 @@ interface RunDownloadCases extends TidyUpRuns {
             assertThat(download.headers().firstValue("Content-Disposition").orElse(""))
                     .contains("\"" + file.path("name").asText() + "\"");
             assertThat(download.body()).hasSize(file.path("bytes").asInt());
-            assertThat(Sha256.of(download.body())).isEqualTo(file.path("sha256").asText());
+            assertThat(Sha256.hex(download.body()))
+                    .isEqualTo(file.path("sha256").asText());
         });
         assertThat(page).contains("This record has only the checksums.").doesNotContain("For an issue tracker");
     }
@@ -251,9 +252,10 @@ interface RunDownloadCases extends TidyUpRuns {
 
     private void keepReport(String run, String asItIs, String masked) {
         bean(BugReports.class)
-                .keep(
+                .save(
                         run,
-                        Instant.EPOCH.plusSeconds(bean(BugReports.class).of(run).size()),
+                        Instant.EPOCH.plusSeconds(
+                                bean(BugReports.class).findByRun(run).size()),
                         new BugReportText(asItIs, asItIs, Map.of("logs/a.log", "log of " + asItIs)),
                         new BugReportText(masked, masked, Map.of("logs/a.log", "log of " + masked)),
                         number -> "report " + number);

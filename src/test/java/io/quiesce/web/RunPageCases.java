@@ -3,7 +3,7 @@ package io.quiesce.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.audit.AuditKind;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,7 +135,7 @@ interface RunPageCases extends TidyUpRuns {
             assertThat(page.statusCode()).isEqualTo(409);
             assertThat(refusalsInAuditLog()).isEqualTo(before + 1);
         } finally {
-            bean(Leases.class).release(holder);
+            bean(ClusterLocks.class).release(holder);
         }
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.search.RunsByWord;
 import io.quiesce.web.search.WordRange;
@@ -67,13 +67,13 @@ interface RunSearchCases extends TidyUpRuns {
                 List.of(WordRange.beginning("rack")),
                 List.of(WordRange.whole("rack-1")),
                 List.of(WordRange.beginning("rack"), WordRange.beginning("shelf")))) {
-            assertThat(oneByOne.having(words, runs))
-                    .containsExactlyElementsOf(atOnce.having(words, runs).toList());
+            assertThat(oneByOne.filter(words, runs))
+                    .containsExactlyElementsOf(atOnce.filter(words, runs).toList());
         }
-        assertThat(oneByOne.having(List.of(WordRange.beginning("rack")), runs))
+        assertThat(oneByOne.filter(List.of(WordRange.beginning("rack")), runs))
                 .containsExactly(runs.get(0), runs.get(2), runs.get(3));
-        assertThat(oneByOne.having(List.of(WordRange.whole("rack-1")), runs)).hasSize(2);
-        assertThat(oneByOne.having(List.of(WordRange.whole("rac")), runs)).isEmpty();
+        assertThat(oneByOne.filter(List.of(WordRange.whole("rack-1")), runs)).hasSize(2);
+        assertThat(oneByOne.filter(List.of(WordRange.whole("rac")), runs)).isEmpty();
     }
 
     @Test
@@ -82,7 +82,7 @@ interface RunSearchCases extends TidyUpRuns {
         transcript().indexStart(about, List.of("ovs-m7"), "because");
         String acting = start("because");
         recordingRunner(acting, new ScriptedCommandRunner().when("df").prints(""))
-                .run(new Target("ovs-lab", "OVS-M7"), Command.read("df", "df", Duration.ofSeconds(5)));
+                .run(new Target("ovs-lab", "OVS-M7"), Command.readOnly("df", "df", Duration.ofSeconds(5)));
         String neither = start("because ovs-m7 is well");
 
         assertThat(searchHits("node=ovs-m7")).contains(about, acting).doesNotContain(neither);
@@ -297,7 +297,7 @@ interface RunSearchCases extends TidyUpRuns {
             runtime().deleteProcessInstance(deleted, "wrong cluster");
         } finally {
             identities().clearAuthentication();
-            bean(Leases.class).release(deleted);
+            bean(ClusterLocks.class).release(deleted);
         }
         start("because", "left-early");
 

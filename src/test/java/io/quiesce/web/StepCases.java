@@ -23,7 +23,7 @@ interface StepCases extends TidyUpRuns {
     private void record(Origin origin, String line, int exit, String output) {
         transcript()
                 .runner(new ScriptedCommandRunner().when(line).exits(exit, output, ""), origin, () -> true)
-                .run(NODE, Command.read("probe", line, Duration.ofSeconds(5)));
+                .run(NODE, Command.readOnly("probe", line, Duration.ofSeconds(5)));
     }
 
     private JsonNode step(String run, String path) {

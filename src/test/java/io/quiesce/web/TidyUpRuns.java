@@ -10,8 +10,8 @@ import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,7 +83,8 @@ public interface TidyUpRuns extends PageRequests {
     }
 
     default void lease(String run) {
-        bean(Leases.class).take(new Lease("ovs-lab", run, "tidy-up", "olga", "because", Map.of(), Instant.EPOCH));
+        bean(ClusterLocks.class)
+                .take(new ClusterLock("ovs-lab", run, "tidy-up", "olga", "because", Map.of(), Instant.EPOCH));
     }
 
     default void complete(String run, String activity) {
@@ -112,7 +113,7 @@ public interface TidyUpRuns extends PageRequests {
     default void recordCommands(String run, ScriptedCommandRunner nodes, String... lines) {
         var recorded = recordingRunner(run, nodes);
         for (String line : lines) {
-            recorded.run(NODE, Command.read(line, line, Duration.ofSeconds(5)));
+            recorded.run(NODE, Command.readOnly(line, line, Duration.ofSeconds(5)));
         }
     }
 
@@ -130,7 +131,7 @@ public interface TidyUpRuns extends PageRequests {
         recordingRunner(run, new ScriptedCommandRunner().when("python2.7 -").prints(""))
                 .run(
                         NODE,
-                        Command.read("python", "python2.7 -", Duration.ofSeconds(5))
+                        Command.readOnly("python", "python2.7 -", Duration.ofSeconds(5))
                                 .withInput(input));
     }
 

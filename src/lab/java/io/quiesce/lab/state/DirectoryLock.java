@@ -18,7 +18,7 @@ public final class DirectoryLock implements AutoCloseable {
     /**
      * Locks the directory until the lock is closed or the process ends.
      *
-     * @throws LabFailure if another lab uses the directory
+     * @throws LabException if another lab uses the directory
      */
     public static DirectoryLock take(Path directory) {
         try {
@@ -29,9 +29,9 @@ public final class DirectoryLock implements AutoCloseable {
             }
             channel.close();
         } catch (IOException e) {
-            throw new LabFailure("the lab cannot use the directory " + directory, e);
+            throw new LabException("the lab cannot use the directory " + directory, e);
         }
-        throw new LabFailure("another lab uses the directory " + directory + "; end it or name another directory");
+        throw new LabException("another lab uses the directory " + directory + "; end it or name another directory");
     }
 
     private static boolean locked(FileChannel channel) throws IOException {
@@ -47,7 +47,7 @@ public final class DirectoryLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new LabFailure("the lab's lock could not be given back", e);
+            throw new LabException("the lab's lock could not be given back", e);
         }
     }
 }

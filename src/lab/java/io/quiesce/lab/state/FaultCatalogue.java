@@ -17,7 +17,7 @@ public final class FaultCatalogue {
         try {
             faults = StateFile.JSON.readTree(file.toFile());
         } catch (IOException e) {
-            throw new LabFailure("cannot read the faults of the lab", e);
+            throw new LabException("cannot read the faults of the lab", e);
         }
     }
 
@@ -29,7 +29,7 @@ public final class FaultCatalogue {
     public List<String> names(String stack) {
         List<String> names = new ArrayList<>();
         for (JsonNode fault : faults) {
-            if (isOf(fault, stack)) {
+            if (appliesTo(fault, stack)) {
                 names.add(fault.path("name").asText());
             }
         }
@@ -37,7 +37,7 @@ public final class FaultCatalogue {
     }
 
     /** A fault without a stack concerns the connection or the power, and applies to every cluster. */
-    private static boolean isOf(JsonNode fault, String stack) {
+    private static boolean appliesTo(JsonNode fault, String stack) {
         return fault.path("stack").asText(stack).equals(stack);
     }
 
@@ -48,7 +48,7 @@ public final class FaultCatalogue {
      */
     public Optional<ObjectNode> parameters(String name, String stack, JsonNode given) {
         for (JsonNode fault : faults) {
-            if (fault.path("name").asText().equals(name) && isOf(fault, stack)) {
+            if (fault.path("name").asText().equals(name) && appliesTo(fault, stack)) {
                 return Optional.of(complete(name, fault.path("parameters"), given));
             }
         }

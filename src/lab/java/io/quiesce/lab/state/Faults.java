@@ -25,7 +25,7 @@ public final class Faults {
         return parameters(fault).map(p -> p.path("delay").asLong(byDefault)).orElse(0L);
     }
 
-    public synchronized boolean on(String fault) {
+    public synchronized boolean isOn(String fault) {
         return current.has(fault);
     }
 

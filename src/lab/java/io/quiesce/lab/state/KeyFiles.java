@@ -35,7 +35,7 @@ public final class KeyFiles {
                 return keys.iterator().next();
             }
         } catch (IOException | GeneralSecurityException e) {
-            throw new LabFailure("cannot use the key " + file, e);
+            throw new LabException("cannot use the key " + file, e);
         }
     }
 

@@ -37,7 +37,7 @@ public final class LabPort {
         return mode == PortMode.OPEN;
     }
 
-    public void become(PortMode wanted) {
+    public void switchTo(PortMode wanted) {
         ports.release(port);
         if (wanted == mode) {
             return;
@@ -56,7 +56,7 @@ public final class LabPort {
             };
             mode = wanted;
         } catch (IOException e) {
-            throw new LabFailure(owner + " cannot listen on port " + port, e);
+            throw new LabException(owner + " cannot listen on port " + port, e);
         }
     }
 }

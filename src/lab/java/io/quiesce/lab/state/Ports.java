@@ -52,7 +52,7 @@ public final class Ports {
             try {
                 socket.close();
             } catch (IOException e) {
-                throw new LabFailure("cannot let go of port " + port, e);
+                throw new LabException("cannot let go of port " + port, e);
             }
         }
     }

@@ -32,7 +32,7 @@ public final class PowerFile {
         } catch (NoSuchFileException e) {
             content = StateFile.object();
         } catch (IOException e) {
-            throw new LabFailure("cannot read " + file, e);
+            throw new LabException("cannot read " + file, e);
         }
         return content;
     }

@@ -30,7 +30,7 @@ public final class StateFile {
         if (readAny(file) instanceof ObjectNode object) {
             return object;
         }
-        throw new LabFailure(file + " must hold a JSON object");
+        throw new LabException(file + " must hold a JSON object");
     }
 
     /** As {@link #read}, for a file that may hold an array. */
@@ -38,7 +38,7 @@ public final class StateFile {
         try {
             return Files.exists(file) ? JSON.readTree(file.toFile()) : object();
         } catch (IOException e) {
-            throw new LabFailure("cannot read " + file, e);
+            throw new LabException("cannot read " + file, e);
         }
     }
 
@@ -48,7 +48,7 @@ public final class StateFile {
             Files.writeString(fresh, JSON.writeValueAsString(content) + "\n");
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new LabFailure("cannot write " + file, e);
+            throw new LabException("cannot write " + file, e);
         }
     }
 
@@ -58,7 +58,7 @@ public final class StateFile {
         try {
             Files.write(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            throw new LabFailure("cannot write " + file, e);
+            throw new LabException("cannot write " + file, e);
         }
     }
 
@@ -66,7 +66,7 @@ public final class StateFile {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw new LabFailure("cannot clear " + file, e);
+            throw new LabException("cannot clear " + file, e);
         }
     }
 
@@ -83,7 +83,7 @@ public final class StateFile {
                 }
             }
         } catch (IOException e) {
-            throw new LabFailure("cannot read " + file, e);
+            throw new LabException("cannot read " + file, e);
         }
         return read;
     }

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * then has only the groups that all sources grant. If that would remove its administrator rights, only the identity
  * that grants them may use the account instead.
  */
-record Account(List<Subject> subjects) {
+record Account(List<DirectorySubject> subjects) {
 
     boolean isInDoubt() {
-        return present().count() > 1 && subjects.stream().anyMatch(Subject::isInDoubt);
+        return present().count() > 1 && subjects.stream().anyMatch(DirectorySubject::isInDoubt);
     }
 
     /** Whether all sources have verified the same mail address, which proves that the identities are one person. */
@@ -32,7 +32,7 @@ record Account(List<Subject> subjects) {
         if (!isInDoubt()) {
             return groupsOf(present().filter(subject -> subject.isConfirmedAfter(limit)));
         }
-        return soleOwner().map(Subject::groups).orElseGet(() -> groupsOf(present()).stream()
+        return soleOwner().map(DirectorySubject::groups).orElseGet(() -> groupsOf(present()).stream()
                 .filter(group -> present().allMatch(subject -> subject.groups().contains(group)))
                 .collect(Collectors.toSet()));
     }
@@ -43,9 +43,9 @@ record Account(List<Subject> subjects) {
     }
 
     /** Returns the subject that alone may use the account until the doubt is settled. */
-    Optional<Subject> soleOwner() {
-        List<Subject> administrators = present()
-                .filter(subject -> Administrators.isOne(subject.groups()))
+    Optional<DirectorySubject> soleOwner() {
+        List<DirectorySubject> administrators = present()
+                .filter(subject -> Administrators.isAdministrator(subject.groups()))
                 .toList();
         boolean shareOne = Administrators.GROUPS.stream().anyMatch(group -> present()
                 .allMatch(subject -> subject.groups().contains(group)));
@@ -58,11 +58,11 @@ record Account(List<Subject> subjects) {
                         .noneMatch(subject -> subject.isConfirmedAfter(limit));
     }
 
-    private Stream<Subject> present() {
+    private Stream<DirectorySubject> present() {
         return subjects.stream().filter(subject -> !subject.groups().isEmpty());
     }
 
-    private static Set<String> groupsOf(Stream<Subject> some) {
+    private static Set<String> groupsOf(Stream<DirectorySubject> some) {
         return some.flatMap(subject -> subject.groups().stream()).collect(Collectors.toSet());
     }
 }

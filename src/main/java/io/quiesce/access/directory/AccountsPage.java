@@ -15,9 +15,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 final class AccountsPage {
 
-    private final Joins joins;
+    private final AccountJoins joins;
 
-    AccountsPage(Joins joins) {
+    AccountsPage(AccountJoins joins) {
         this.joins = joins;
     }
 
@@ -51,7 +51,7 @@ final class AccountsPage {
 
     /** Refuses tokens too: by joining accounts, a token's holder could keep access after its revocation. */
     private static void requireAdministrator(Authentication login) {
-        if (!Administrators.isOne(AuthorityUtils.authorityListToSet(login.getAuthorities()))) {
+        if (!Administrators.isAdministrator(AuthorityUtils.authorityListToSet(login.getAuthorities()))) {
             throw RequestRefused.notAllowed("Only administrators may decide whether two logins are one person.");
         }
         if (TokenUse.of(login).isPresent()) {

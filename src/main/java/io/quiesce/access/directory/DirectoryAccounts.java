@@ -1,7 +1,7 @@
 package io.quiesce.access.directory;
 
 import io.quiesce.access.directory.DirectoryPerson.Standing;
-import io.quiesce.access.directory.NotAdmitted.Reason;
+import io.quiesce.access.directory.NotAdmittedException.Reason;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
@@ -48,17 +48,17 @@ public final class DirectoryAccounts {
     }
 
     /** Admits a person who has proved who they are, and returns their user's id. Creates the user at the first login. */
-    public String admit(DirectoryPerson person) throws NotAdmitted {
-        Optional<Subject> known = rows.find(person.source(), person.subject());
+    public String admit(DirectoryPerson person) throws NotAdmittedException {
+        Optional<DirectorySubject> known = rows.find(person.source(), person.subject());
         known.ifPresent(subject -> update(subject.user(), person, Instant.MAX));
         if (person.standing().isLocked()) {
-            throw new NotAdmitted(Reason.LOCKED, person.name());
+            throw new NotAdmittedException(Reason.LOCKED, person.name());
         }
         if (known.isPresent() && !known.get().uncertainGroups(person).isEmpty()) {
-            throw new NotAdmitted(Reason.GROUPS_UNKNOWN, person.name());
+            throw new NotAdmittedException(Reason.GROUPS_UNKNOWN, person.name());
         }
         if (person.groups().isEmpty()) {
-            throw new NotAdmitted(Reason.NO_GROUP, person.name());
+            throw new NotAdmittedException(Reason.NO_GROUP, person.name());
         }
         if (known.isPresent()) {
             String user = known.get().user();
@@ -66,7 +66,7 @@ public final class DirectoryAccounts {
                     .soleOwner()
                     .filter(owner -> !owner.isOf(person.source(), person.subject()))
                     .isPresent()) {
-                throw new NotAdmitted(Reason.NOT_JOINED, user);
+                throw new NotAdmittedException(Reason.NOT_JOINED, user);
             }
             return user;
         }
@@ -96,7 +96,7 @@ public final class DirectoryAccounts {
 
     /** The source no longer confirms the person, and does not say why. The account lapses now, and keeps its groups. */
     public void suspend(String source, String subject) {
-        change(() -> rows.find(source, subject).ifPresent(known -> {
+        runSerialized(() -> rows.find(source, subject).ifPresent(known -> {
             rows.suspend(source, subject);
             audit.record(
                     AuditEvent.of(AuditKind.ACCESS_WITHDRAWN, known.user(), "Is no longer confirmed by " + source));
@@ -105,14 +105,14 @@ public final class DirectoryAccounts {
 
     /** Returns the subjects of everybody who has logged in through this source. */
     public List<String> subjects(String source) {
-        return rows.all().stream()
+        return rows.findAll().stream()
                 .filter(subject -> subject.source().equals(source))
-                .map(Subject::id)
+                .map(DirectorySubject::id)
                 .toList();
     }
 
-    public boolean isOne(String user) {
-        return !rows.ofUser(user).isEmpty();
+    public boolean isDirectoryAccount(String user) {
+        return !rows.findByUser(user).isEmpty();
     }
 
     /** Whether this is a directory account that no source has confirmed in time. Its sessions and tokens are refused. */
@@ -128,16 +128,16 @@ public final class DirectoryAccounts {
 
     /** Narrows the groups of the accounts that an earlier release has joined. Call it before the first request. */
     public void regroupDoubtfulAccounts() {
-        rows.all().stream()
-                .filter(Subject::isInDoubt)
-                .map(Subject::user)
+        rows.findAll().stream()
+                .filter(DirectorySubject::isInDoubt)
+                .map(DirectorySubject::user)
                 .distinct()
                 .filter(user -> account(user).isInDoubt())
                 .forEach(user -> {
                     log.warn(
                             "The account {} has two logins that may be two people. An administrator must decide on the page /accounts",
                             user);
-                    change(() -> regroup(user));
+                    runSerialized(() -> regroup(user));
                 });
     }
 
@@ -146,22 +146,22 @@ public final class DirectoryAccounts {
         rows.delete(user);
     }
 
-    private String enrol(DirectoryPerson person) throws NotAdmitted {
+    private String enrol(DirectoryPerson person) throws NotAdmittedException {
         // users first: one that a parallel login has just created must not look like a local one
         List<String> ids = users.ids();
-        List<Subject> known = rows.all();
+        List<DirectorySubject> known = rows.findAll();
         String user;
         try {
-            user = Subject.userFor(person, known, ids);
-        } catch (NotAdmitted refused) {
-            Subject.namesake(person, known)
-                    .ifPresent(namesake -> change(() -> {
+            user = DirectorySubject.userFor(person, known, ids);
+        } catch (NotAdmittedException refused) {
+            DirectorySubject.namesake(person, known)
+                    .ifPresent(namesake -> runSerialized(() -> {
                         rows.deleteRequest(person.source(), person.subject());
                         rows.insertRequest(unasked(namesake.user(), person));
                     }));
             throw refused;
         }
-        change(() -> {
+        runSerialized(() -> {
             if (rows.find(person.source(), person.subject()).isEmpty()) {
                 insert(unasked(user, person));
             }
@@ -170,13 +170,13 @@ public final class DirectoryAccounts {
         return user;
     }
 
-    private static Subject unasked(String user, DirectoryPerson person) {
+    private static DirectorySubject unasked(String user, DirectoryPerson person) {
         String name = DirectoryPerson.idOf(person.name()).orElse("");
-        return Subject.unasked(person.source(), person.subject(), user, name, person.mail());
+        return DirectorySubject.unasked(person.source(), person.subject(), user, name, person.mail());
     }
 
-    private void insert(Subject subject) {
-        boolean joins = isOne(subject.user());
+    private void insert(DirectorySubject subject) {
+        boolean joins = isDirectoryAccount(subject.user());
         rows.insert(subject);
         rows.deleteRequest(subject.source(), subject.id());
         if (joins) {
@@ -193,7 +193,7 @@ public final class DirectoryAccounts {
     void recordJoin(String person, String user, String ground) {
         AuditEvent event =
                 AuditEvent.of(AuditKind.ACCOUNTS_JOINED, person, "Joined the logins of %s, %s".formatted(user, ground));
-        String subjects = rows.ofUser(user).stream()
+        String subjects = rows.findByUser(user).stream()
                 .map(subject -> subject.source() + " " + subject.id())
                 .collect(Collectors.joining(", "));
         audit.record(event.with("user", user).with("subjects", subjects));
@@ -203,12 +203,12 @@ public final class DirectoryAccounts {
      * Runs the work in a transaction, one at a time. Parallel logins wait on this monitor without holding a connection,
      * because H2 soon times out on a row lock.
      */
-    synchronized void change(Runnable work) {
+    synchronized void runSerialized(Runnable work) {
         transactions.executeWithoutResult(tx -> work.run());
     }
 
     private void update(String user, DirectoryPerson person, Instant asked) {
-        change(() -> rows.lock(user).stream()
+        runSerialized(() -> rows.lock(user).stream()
                 .filter(subject -> subject.isOf(person.source(), person.subject()))
                 // a confirmation in the future stems from a wrong clock, and must not protect anybody
                 .filter(subject -> !subject.isConfirmedAfter(asked) || subject.isConfirmedAfter(clock.instant()))
@@ -216,9 +216,9 @@ public final class DirectoryAccounts {
                 .ifPresent(before -> mirror(before, person)));
     }
 
-    private void mirror(Subject before, DirectoryPerson person) {
+    private void mirror(DirectorySubject before, DirectoryPerson person) {
         String user = before.user();
-        Subject after = before.answered(person, clock.instant());
+        DirectorySubject after = before.updatedFrom(person, clock.instant());
         rows.update(after);
         if (!after.groups().isEmpty()) {
             users.saveProfile(user, person);
@@ -245,7 +245,8 @@ public final class DirectoryAccounts {
         }
     }
 
-    private static Optional<String> whyAccessEnds(Subject before, Subject after, DirectoryPerson person) {
+    private static Optional<String> whyAccessEnds(
+            DirectorySubject before, DirectorySubject after, DirectoryPerson person) {
         if (after.groups().isEmpty()) {
             return Optional.of("Is deleted or in no mapped group")
                     .filter(any -> !before.groups().isEmpty());
@@ -268,7 +269,7 @@ public final class DirectoryAccounts {
     }
 
     private Account account(String user) {
-        return new Account(rows.ofUser(user));
+        return new Account(rows.findByUser(user));
     }
 
     private Instant oldestConfirmation() {

@@ -14,7 +14,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 @Component
 public final class LoginEvents {
 
-    public enum Door {
+    public enum LoginMethod {
         PAGE("on the login page"),
         CAMUNDA("on Camunda's login page"),
         BASIC("by basic authentication"),
@@ -25,7 +25,7 @@ public final class LoginEvents {
 
         private final String words;
 
-        Door(String words) {
+        LoginMethod(String words) {
             this.words = words;
         }
     }
@@ -56,20 +56,20 @@ public final class LoginEvents {
         return ADDRESS.matcher(given).matches() ? given : "invalid";
     }
 
-    public void succeeded(Door door, String user) {
-        audit.recordAtOnce(event(AuditKind.LOGIN, user, "Logged in " + door.words, door));
+    public void succeeded(LoginMethod method, String user) {
+        audit.recordAtOnce(event(AuditKind.LOGIN, user, "Logged in " + method.words, method));
     }
 
     /**
      * @param name empty unless somebody has this name, since it may be a password in the wrong field
-     * @param reason a {@link Failure}, a {@link NotAdmitted.Reason} or a constant of the caller's
+     * @param reason a {@link Failure}, a {@link NotAdmittedException.Reason} or a constant of the caller's
      * @return false if the failure is only counted, as a repeat
      */
-    public boolean failed(Door door, String name, Enum<?> reason) {
+    public boolean failed(LoginMethod method, String name, Enum<?> reason) {
         String code = code(reason);
-        String text = "Failed to log in %s: %s".formatted(door.words, code.replace('-', ' '));
+        String text = "Failed to log in %s: %s".formatted(method.words, code.replace('-', ' '));
         return audit.recordAtOnce(
-                event(AuditKind.LOGIN_FAILED, name, text, door).with("reason", code));
+                event(AuditKind.LOGIN_FAILED, name, text, method).with("reason", code));
     }
 
     public void loggedOut(String user) {
@@ -83,8 +83,8 @@ public final class LoginEvents {
                         .with("address", address()));
     }
 
-    private static AuditEvent event(AuditKind kind, String person, String text, Door door) {
-        return AuditEvent.of(kind, person, text).with("method", code(door)).with("address", address());
+    private static AuditEvent event(AuditKind kind, String person, String text, LoginMethod method) {
+        return AuditEvent.of(kind, person, text).with("method", code(method)).with("address", address());
     }
 
     private static String code(Enum<?> constant) {

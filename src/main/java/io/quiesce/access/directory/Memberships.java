@@ -57,6 +57,6 @@ public record Memberships(Map<String, Set<String>> granted, Map<String, Set<Stri
     }
 
     private static String digest(String key) {
-        return Sha256.of(key).substring(0, DIGEST_LENGTH);
+        return Sha256.hex(key).substring(0, DIGEST_LENGTH);
     }
 }

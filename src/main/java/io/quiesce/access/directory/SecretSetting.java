@@ -12,10 +12,10 @@ public final class SecretSetting {
 
     private SecretSetting() {}
 
-    /** @throws WrongSsoSetting unless exactly one of the three is not empty */
-    public static SecretSource of(String name, String file, String variable, String command) {
+    /** @throws InvalidSsoSettingException unless exactly one of the three is not empty */
+    public static SecretSource toSource(String name, String file, String variable, String command) {
         if (Stream.of(file, variable, command).filter(value -> !value.isEmpty()).count() != 1) {
-            throw new WrongSsoSetting(
+            throw new InvalidSsoSettingException(
                     name + "-file", file, "exactly one of it, %s-env and %s-command".formatted(name, name));
         }
         if (!file.isEmpty()) {

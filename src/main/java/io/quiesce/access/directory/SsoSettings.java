@@ -33,17 +33,18 @@ public record SsoSettings(
 
     public SsoSettings {
         if (confirmEvery.toSeconds() < 1) {
-            throw new WrongSsoSetting("quiesce.sso.confirm-every", Durations.timeoutText(confirmEvery), "1 s or more");
+            throw new InvalidSsoSettingException(
+                    "quiesce.sso.confirm-every", Durations.timeoutText(confirmEvery), "1 s or more");
         }
         if (lapseAfter.compareTo(confirmEvery.multipliedBy(2)) < 0) {
-            throw new WrongSsoSetting(
+            throw new InvalidSsoSettingException(
                     "quiesce.sso.lapse-after",
                     Durations.timeoutText(lapseAfter),
                     "at least twice quiesce.sso.confirm-every, which is " + Durations.timeoutText(confirmEvery));
         }
         for (String group : groups.keySet()) {
             if (!group.matches("[a-zA-Z0-9][a-zA-Z0-9._-]{0,63}")) {
-                throw new WrongSsoSetting(
+                throw new InvalidSsoSettingException(
                         "A key of quiesce.sso.groups", group, "a group's id: up to 64 letters, digits or . _ -");
             }
         }

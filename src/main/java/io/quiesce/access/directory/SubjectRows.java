@@ -21,8 +21,8 @@ final class SubjectRows {
                 is_mail_verified, group_ids as "groups", granted_by, password_changed_at, confirmed_at, in_doubt as
                 is_in_doubt from directory_subject\s""";
 
-    private static final RowMapper<Subject> MAPPER =
-            RecordMapper.of(Subject.class, Map.of("groups", SubjectRows::words, "granted_by", SubjectRows::words));
+    private static final RowMapper<DirectorySubject> MAPPER = RecordMapper.of(
+            DirectorySubject.class, Map.of("groups", SubjectRows::words, "granted_by", SubjectRows::words));
 
     private final SqlClient database;
 
@@ -30,24 +30,24 @@ final class SubjectRows {
         this.database = new SqlClient(jdbc);
     }
 
-    List<Subject> all() {
+    List<DirectorySubject> findAll() {
         return select("");
     }
 
-    Optional<Subject> find(String source, String id) {
+    Optional<DirectorySubject> find(String source, String id) {
         return select("where source = ? and subject = ?", source, id).stream().findFirst();
     }
 
-    List<Subject> ofUser(String user) {
+    List<DirectorySubject> findByUser(String user) {
         return select("where user_id = ? order by source", user);
     }
 
     /** Returns the account's subjects and locks their rows, so that concurrent updates wait, on any engine. */
-    List<Subject> lock(String user) {
+    List<DirectorySubject> lock(String user) {
         return select("where user_id = ? order by source for update", user);
     }
 
-    void insert(Subject subject) {
+    void insert(DirectorySubject subject) {
         write(
                 """
                 insert into directory_subject (login_name, mail, mail_verified, group_ids, granted_by, password_changed_at,
@@ -56,7 +56,7 @@ final class SubjectRows {
                 subject);
     }
 
-    void update(Subject subject) {
+    void update(DirectorySubject subject) {
         write(
                 """
                 update directory_subject set login_name = ?, mail = ?, mail_verified = ?, group_ids = ?, granted_by = ?,
@@ -79,21 +79,21 @@ final class SubjectRows {
         database.update("delete from join_request where user_id = ?", user);
     }
 
-    void delete(Subject subject) {
+    void delete(DirectorySubject subject) {
         String sql = "delete from directory_subject where source = ? and subject = ?";
         database.update(sql, subject.source(), subject.id());
     }
 
     /** Returns the subjects that wait for an administrator to join them to their user. */
-    List<Subject> requests() {
+    List<DirectorySubject> findJoinRequests() {
         String sql =
                 "select source, subject, user_id, login_name, mail from join_request order by user_id, source, subject";
         return database.sql(sql)
-                .list((row, index) -> Subject.unasked(
+                .list((row, index) -> DirectorySubject.unasked(
                         row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5)));
     }
 
-    void insertRequest(Subject subject) {
+    void insertRequest(DirectorySubject subject) {
         String sql = "insert into join_request (source, subject, user_id, login_name, mail) values (?, ?, ?, ?, ?)";
         database.update(sql, subject.source(), subject.id(), subject.user(), subject.name(), subject.mail());
     }
@@ -102,7 +102,7 @@ final class SubjectRows {
         database.update("delete from join_request where source = ? and subject = ?", source, id);
     }
 
-    private void write(String sql, Subject subject) {
+    private void write(String sql, DirectorySubject subject) {
         Set<String> origins = subject.grantedBy();
         database.update(
                 sql,
@@ -119,7 +119,7 @@ final class SubjectRows {
                 subject.id());
     }
 
-    private List<Subject> select(String rest, Object... values) {
+    private List<DirectorySubject> select(String rest, Object... values) {
         return database.sql(SELECT + rest, values).list(MAPPER);
     }
 

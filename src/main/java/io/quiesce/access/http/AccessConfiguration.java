@@ -9,10 +9,10 @@ import io.quiesce.access.AllTasks;
 import io.quiesce.access.CommentsOfVisibleTasks;
 import io.quiesce.access.EngineRules;
 import io.quiesce.access.IdentityChanges;
+import io.quiesce.access.InitialLogins;
 import io.quiesce.access.LoginsFile;
 import io.quiesce.access.PasswordLogins;
 import io.quiesce.access.PasswordRules;
-import io.quiesce.access.People;
 import io.quiesce.access.QueriesWithoutCode;
 import io.quiesce.access.Rights;
 import io.quiesce.access.StatisticsFilter;
@@ -126,7 +126,7 @@ class AccessConfiguration {
             .toArray(String[]::new));
 
     /** The groups that may view runs. */
-    private static final String[] ONLOOKERS = {
+    private static final String[] VIEWER_GROUPS = {
         WorkGroup.OPERATOR.id(),
         WorkGroup.APPROVER.id(),
         WorkGroup.AUDITOR.id(),
@@ -176,12 +176,12 @@ class AccessConfiguration {
             rights.establishGroup(ServiceAccounts.GROUP, "Service accounts", "programs; never one of two people");
             rights.letEverybodyRead(AllTasks.establish(engine.getFilterService(), engine.getTaskService()));
             accounts.regroupDoubtfulAccounts();
-            People people =
-                    new People(identities, engine.getManagementService(), LoginsFile.orTerminal(settings.loginsFile()));
+            InitialLogins initialLogins = new InitialLogins(
+                    identities, engine.getManagementService(), LoginsFile.orTerminal(settings.loginsFile()));
             if (settings.lab()) {
-                people.establishLab(settings.resetAdmin());
+                initialLogins.establishLab(settings.resetAdmin());
             } else {
-                people.establishAdministrator(settings.resetAdmin());
+                initialLogins.establishAdministrator(settings.resetAdmin());
             }
         };
     }
@@ -268,9 +268,9 @@ class AccessConfiguration {
     @Bean
     @Order(1)
     SecurityFilterChain rest(
-            HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams lines, AuditLog audit)
+            HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams streams, AuditLog audit)
             throws Exception {
-        return withBasicLogin(http, login, LoginFirst.REST)
+        return withBasicLogin(http, login, LoginEntryPoint.REST)
                 .securityMatcher(paths("/engine-rest/**"))
                 .exceptionHandling(refused -> refused.accessDeniedHandler(refuseToken(audit)))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
@@ -279,7 +279,7 @@ class AccessConfiguration {
                         .denyAll()
                         .anyRequest()
                         .authenticated())
-                .addFilterAfter(new EngineIdentityFilter(identities, lines), AuthorizationFilter.class)
+                .addFilterAfter(new EngineIdentityFilter(identities, streams), AuthorizationFilter.class)
                 .build();
     }
 
@@ -314,11 +314,11 @@ class AccessConfiguration {
             HttpSecurity http,
             EngineLogin login,
             IdentityService identities,
-            OpenStreams lines,
+            OpenStreams streams,
             ProcessEngine engine,
             LoginEvents events)
             throws Exception {
-        return withBasicLogin(http, login, LoginFirst.PAGES)
+        return withBasicLogin(http, login, LoginEntryPoint.PAGES)
                 .securityMatcher(paths(OUR_PAGES))
                 .headers(headers -> headers.frameOptions(FrameOptionsConfig::sameOrigin)
                         .contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY))
@@ -334,7 +334,7 @@ class AccessConfiguration {
                 .addFilterBefore(new SameOriginFilter(), BasicAuthenticationFilter.class)
                 .addFilterBefore(new SessionEndFilter(engine, login, events), BasicAuthenticationFilter.class)
                 .addFilterAfter(new WebappSessionFilter(login, engine.getName()), BasicAuthenticationFilter.class)
-                .addFilterAfter(new EngineIdentityFilter(identities, lines), AuthorizationFilter.class)
+                .addFilterAfter(new EngineIdentityFilter(identities, streams), AuthorizationFilter.class)
                 .build();
     }
 
@@ -345,7 +345,7 @@ class AccessConfiguration {
     @Bean
     @Order(4)
     SecurityFilterChain monitoring(HttpSecurity http, EngineLogin login) throws Exception {
-        return withBasicLogin(http, login, LoginFirst.REST)
+        return withBasicLogin(http, login, LoginEntryPoint.REST)
                 .securityMatcher(paths("/actuator/health", "/actuator/health/**", "/actuator/prometheus"))
                 .exceptionHandling(refused -> refused.accessDeniedHandler((request, response, why) -> RefusalBody.write(
                         response,
@@ -356,7 +356,7 @@ class AccessConfiguration {
                         .requestMatchers(AccessConfiguration::isProbe)
                         .permitAll()
                         .anyRequest()
-                        .hasAnyAuthority(ONLOOKERS))
+                        .hasAnyAuthority(VIEWER_GROUPS))
                 .build();
     }
 
@@ -386,14 +386,14 @@ class AccessConfiguration {
                         .sessionFixation(SessionFixationConfigurer::none));
     }
 
-    private static HttpSecurity withBasicLogin(HttpSecurity http, EngineLogin login, LoginFirst loginFirst)
+    private static HttpSecurity withBasicLogin(HttpSecurity http, EngineLogin login, LoginEntryPoint loginEntryPoint)
             throws Exception {
         return stateless(http)
                 // without a parent, which would try a wrong password a second time
                 .authenticationManager(new ProviderManager(login))
-                .httpBasic(basic -> basic.authenticationEntryPoint(loginFirst))
-                .addFilterAfter(new BearerFilter(login, loginFirst), BasicAuthenticationFilter.class)
-                .exceptionHandling(refused -> refused.authenticationEntryPoint(loginFirst));
+                .httpBasic(basic -> basic.authenticationEntryPoint(loginEntryPoint))
+                .addFilterAfter(new BearerFilter(login, loginEntryPoint), BasicAuthenticationFilter.class)
+                .exceptionHandling(refused -> refused.authenticationEntryPoint(loginEntryPoint));
     }
 
     /** By creating a user or setting a password, a token's holder could keep access after its revocation. */

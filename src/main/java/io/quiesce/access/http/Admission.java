@@ -38,21 +38,21 @@ final class Admission extends OncePerRequestFilter {
      * How long a request waits for a further lane. It holds an ordinary slot meanwhile, so waiting requests cannot take
      * all threads.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String NOBODY = "";
     private static final String NO_DEPLOYER = "Only editors and administrators may deploy. The upload was not read.";
 
     private final Supplier<ProcessEngine> engine;
     private final Supplier<AuditLog> audit;
-    private final Map<Lane, LanePlaces> lanes = new EnumMap<>(Lane.class);
+    private final Map<Lane, LaneSlots> lanes = new EnumMap<>(Lane.class);
 
     /** The beans are looked up when they are needed, because filters are created before the web server starts. */
     Admission(Supplier<ProcessEngine> engine, Supplier<AuditLog> audit) {
         this.engine = engine;
         this.audit = audit;
         for (Lane lane : Lane.values()) {
-            lanes.put(lane, new LanePlaces(lane));
+            lanes.put(lane, new LaneSlots(lane));
         }
     }
 
@@ -60,20 +60,20 @@ final class Admission extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         String caller = caller(request).orElse(NOBODY);
-        List<Lane> needed = Lane.of(request);
+        List<Lane> needed = Lane.neededBy(request);
         if (needed.contains(Lane.UPLOAD) && caller.equals(NOBODY)) {
-            RefusalBody.write(response, HttpStatus.UNAUTHORIZED, LoginFirst.ENDED);
+            RefusalBody.write(response, HttpStatus.UNAUTHORIZED, LoginEntryPoint.ENDED);
             return;
         }
 
         List<Lane> taken = new ArrayList<>();
-        Runnable release = () -> taken.forEach(lane -> places(lane).release(caller));
+        Runnable release = () -> taken.forEach(lane -> slots(lane).release(caller));
         try {
             if (needed.contains(Lane.UPLOAD)) {
                 requireDeployer(caller);
             }
             for (Lane lane : needed) {
-                places(lane).take(caller, taken.isEmpty() ? Duration.ZERO : PATIENCE);
+                slots(lane).take(caller, taken.isEmpty() ? Duration.ZERO : QUEUE_TIMEOUT);
                 taken.add(lane);
             }
         } catch (RequestRefused refused) {
@@ -93,7 +93,7 @@ final class Admission extends OncePerRequestFilter {
         }
     }
 
-    private LanePlaces places(Lane lane) {
+    private LaneSlots slots(Lane lane) {
         return Objects.requireNonNull(lanes.get(lane));
     }
 
@@ -109,7 +109,7 @@ final class Admission extends OncePerRequestFilter {
         List<String> groups = engine.get().getIdentityService().createGroupQuery().groupMember(caller).list().stream()
                 .map(Group::getId)
                 .toList();
-        boolean mayDeploy = Administrators.isOne(groups)
+        boolean mayDeploy = Administrators.isAdministrator(groups)
                 || engine.get()
                         .getAuthorizationService()
                         .isUserAuthorized(caller, groups, Permissions.CREATE, Resources.DEPLOYMENT);

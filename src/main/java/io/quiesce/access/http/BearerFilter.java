@@ -18,11 +18,11 @@ final class BearerFilter extends OncePerRequestFilter {
     private static final String SCHEME = "Bearer";
 
     private final EngineLogin login;
-    private final LoginFirst loginFirst;
+    private final LoginEntryPoint loginEntryPoint;
 
-    BearerFilter(EngineLogin login, LoginFirst loginFirst) {
+    BearerFilter(EngineLogin login, LoginEntryPoint loginEntryPoint) {
         this.login = login;
-        this.loginFirst = loginFirst;
+        this.loginEntryPoint = loginEntryPoint;
     }
 
     private static Optional<String> secretIn(HttpServletRequest request) {
@@ -38,7 +38,7 @@ final class BearerFilter extends OncePerRequestFilter {
         if (secret.isPresent()) {
             Optional<Authentication> owner = login.tokenLogin(secret.get());
             if (owner.isEmpty()) {
-                loginFirst.commence(request, response, new EngineLogin.TokenNotActive());
+                loginEntryPoint.commence(request, response, new EngineLogin.TokenNotActiveException());
                 return;
             }
             SecurityContextHolder.setContext(new SecurityContextImpl(owner.get()));

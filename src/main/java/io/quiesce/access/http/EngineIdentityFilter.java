@@ -23,11 +23,11 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class EngineIdentityFilter extends OncePerRequestFilter {
 
     private final IdentityService identities;
-    private final OpenStreams lines;
+    private final OpenStreams streams;
 
-    EngineIdentityFilter(IdentityService identities, OpenStreams lines) {
+    EngineIdentityFilter(IdentityService identities, OpenStreams streams) {
         this.identities = identities;
-        this.lines = lines;
+        this.streams = streams;
     }
 
     @Override
@@ -48,7 +48,7 @@ final class EngineIdentityFilter extends OncePerRequestFilter {
             identities.clearAuthentication();
         }
         if (request.isAsyncStarted()) {
-            lines.watch(request.getAsyncContext(), person.getName(), TokenUse.of(person));
+            streams.watch(request.getAsyncContext(), person.getName(), TokenUse.of(person));
         }
     }
 

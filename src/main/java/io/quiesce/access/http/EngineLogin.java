@@ -3,8 +3,8 @@ package io.quiesce.access.http;
 import io.quiesce.access.PasswordLogins;
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.LoginEvents;
-import io.quiesce.access.directory.LoginEvents.Door;
 import io.quiesce.access.directory.LoginEvents.Failure;
+import io.quiesce.access.directory.LoginEvents.LoginMethod;
 import io.quiesce.access.tokens.TokenUse;
 import io.quiesce.access.tokens.Tokens;
 import io.quiesce.core.refusal.RequestRefused;
@@ -50,11 +50,11 @@ final class EngineLogin implements AuthenticationProvider {
     }
 
     /** A token that is unknown or has ended. */
-    static final class TokenNotActive extends BadCredentialsException {
+    static final class TokenNotActiveException extends BadCredentialsException {
 
         private static final long serialVersionUID = 1L;
 
-        TokenNotActive() {
+        TokenNotActiveException() {
             super("no active token");
         }
     }
@@ -63,7 +63,7 @@ final class EngineLogin implements AuthenticationProvider {
     Optional<String> passwordLogin(String typed, String password) {
         // the current user may be switching to an account that they have no permission to read
         identities.clearAuthentication();
-        return passwords.logIn(Door.PAGE, typed, password);
+        return passwords.logIn(LoginMethod.PAGE, typed, password);
     }
 
     /** Whether this is a directory account whose sessions and tokens are refused for lack of a confirmation. */
@@ -87,11 +87,11 @@ final class EngineLogin implements AuthenticationProvider {
         Optional<TokenUse> use = tokens.use(secret).filter(token -> isExpected.test(token.owner()));
         if (use.isEmpty() || accounts.pausesTokens(use.get().owner())) {
             Failure why = use.isEmpty() ? Failure.TOKEN_NOT_ACTIVE : Failure.NOT_CONFIRMED;
-            events.failed(Door.TOKEN, tokens.ownerOf(secret).orElse(""), why);
+            events.failed(LoginMethod.TOKEN, tokens.ownerOf(secret).orElse(""), why);
             return Optional.empty();
         }
         AuditLog.nameToken(use.get().id(), use.get().name());
-        events.succeeded(Door.TOKEN, use.get().owner());
+        events.succeeded(LoginMethod.TOKEN, use.get().owner());
         AbstractAuthenticationToken owner = authenticated(use.get().owner());
         owner.setDetails(use.get());
         return Optional.of(owner);
@@ -102,12 +102,12 @@ final class EngineLogin implements AuthenticationProvider {
     public Authentication authenticate(Authentication attempt) {
         String typed = attempt.getName();
         String secret = Objects.toString(attempt.getCredentials(), "");
-        if (Tokens.looksLikeOne(secret)) {
-            return tokenLogin(secret, typed::equalsIgnoreCase).orElseThrow(TokenNotActive::new);
+        if (Tokens.hasTokenFormat(secret)) {
+            return tokenLogin(secret, typed::equalsIgnoreCase).orElseThrow(TokenNotActiveException::new);
         }
         try {
             return passwords
-                    .logIn(Door.BASIC, typed, secret)
+                    .logIn(LoginMethod.BASIC, typed, secret)
                     .map(this::authenticated)
                     .orElseThrow(() -> new BadCredentialsException("unknown login or wrong password"));
         } catch (RequestRefused refused) {

@@ -36,17 +36,17 @@ enum Lane {
     private static final Pattern STREAMS = Pattern.compile("/runs/[^/]+/events");
 
     final String plural;
-    final int places;
+    final int slots;
     final int share;
 
-    Lane(String plural, int places, int share) {
+    Lane(String plural, int slots, int share) {
         this.plural = plural;
-        this.places = places;
+        this.slots = slots;
         this.share = share;
     }
 
     /** Returns the lanes in which a request needs a slot, in the order in which all requests take them. */
-    static List<Lane> of(HttpServletRequest request) {
+    static List<Lane> neededBy(HttpServletRequest request) {
         String path = request.getServletPath() + (request.getPathInfo() == null ? "" : request.getPathInfo());
         boolean isRead = List.of("GET", "HEAD").contains(request.getMethod());
         // in HTTP/1, a request without either header has no body (RFC 9112, section 6.3)

@@ -1,8 +1,8 @@
 package io.quiesce.access.http;
 
 import io.quiesce.access.directory.LoginEvents;
-import io.quiesce.access.directory.NotAdmitted;
-import io.quiesce.access.oidc.OidcFailure;
+import io.quiesce.access.directory.NotAdmittedException;
+import io.quiesce.access.oidc.OidcException;
 import io.quiesce.access.oidc.OidcLogin;
 import io.quiesce.core.refusal.RequestRefused;
 import jakarta.servlet.http.HttpServletRequest;
@@ -99,7 +99,7 @@ final class LoginPage {
         try {
             response.sendRedirect(configured().begin(request, localPath(to)));
             return null;
-        } catch (OidcFailure failure) {
+        } catch (OidcException failure) {
             response.setStatus(failure.status());
             return page(to, failure.sentence(), model);
         }
@@ -111,10 +111,10 @@ final class LoginPage {
         try {
             configured().finish(request, user -> openSession(request, user));
             return "redirect:" + encoded(to);
-        } catch (OidcFailure failure) {
+        } catch (OidcException failure) {
             response.setStatus(failure.status());
             return page(to, failure.sentence(), model);
-        } catch (NotAdmitted refused) {
+        } catch (NotAdmittedException refused) {
             response.setStatus(HttpServletResponse.SC_FORBIDDEN);
             return page(to, String.valueOf(refused.getMessage()), model);
         }

@@ -30,7 +30,7 @@ final class OpenStreams {
     private final IdentityService identities;
     private final Tokens tokens;
     private final DirectoryAccounts accounts;
-    private final Map<AsyncContext, Opener> lines = new ConcurrentHashMap<>();
+    private final Map<AsyncContext, Opener> streams = new ConcurrentHashMap<>();
 
     OpenStreams(IdentityService identities, Tokens tokens, DirectoryAccounts accounts) {
         this.accounts = accounts;
@@ -42,8 +42,8 @@ final class OpenStreams {
 
     private record Opener(LoginSnapshot login, Optional<TokenUse> token) {}
 
-    void watch(AsyncContext line, String person, Optional<TokenUse> token) {
-        lines.put(line, new Opener(snapshot(person), token));
+    void watch(AsyncContext stream, String person, Optional<TokenUse> token) {
+        streams.put(stream, new Opener(snapshot(person), token));
     }
 
     @Scheduled(fixedDelay = 2000)
@@ -56,25 +56,25 @@ final class OpenStreams {
     }
 
     private void endOutdated() {
-        Map<String, LoginSnapshot> now = lines.values().stream()
+        Map<String, LoginSnapshot> now = streams.values().stream()
                 .map(opener -> opener.login().person())
                 .distinct()
                 .collect(Collectors.toMap(person -> person, this::snapshot));
-        lines.forEach((line, opener) -> {
+        streams.forEach((stream, opener) -> {
             LoginSnapshot then = opener.login();
-            if (isOver(line)) {
-                lines.remove(line);
+            if (isOver(stream)) {
+                streams.remove(stream);
             } else if (!then.equals(now.getOrDefault(then.person(), then))
                     || !opener.token().map(tokens::isActive).orElse(true)) {
-                lines.remove(line);
-                line.complete();
+                streams.remove(stream);
+                stream.complete();
             }
         });
     }
 
-    private static boolean isOver(AsyncContext line) {
+    private static boolean isOver(AsyncContext stream) {
         try {
-            line.getRequest();
+            stream.getRequest();
             return false;
         } catch (IllegalStateException over) {
             return true;

@@ -31,17 +31,17 @@ final class SessionLimits extends OncePerRequestFilter {
     private static final String PLACE = "quiesce.place";
 
     private final String engineName;
-    private final Map<Owner, Set<Place>> places = new HashMap<>();
-    private final Set<Place> withoutLogin = new LinkedHashSet<>();
+    private final Map<Owner, Set<SessionEntry>> places = new HashMap<>();
+    private final Set<SessionEntry> withoutLogin = new LinkedHashSet<>();
 
     private record Owner(String name, boolean isLogin) {}
 
     /** A session's entry in the counts. The container unbinds it when the session ends. */
-    private final class Place implements HttpSessionBindingListener {
+    private final class SessionEntry implements HttpSessionBindingListener {
         private final HttpSession session;
         private final Owner owner;
 
-        Place(HttpSession session, Owner owner) {
+        SessionEntry(HttpSession session, Owner owner) {
             this.session = session;
             this.owner = owner;
         }
@@ -74,40 +74,41 @@ final class SessionLimits extends OncePerRequestFilter {
     }
 
     /** Marks the session as just used. Returns the entry to evict if a limit is exceeded. */
-    private Optional<Place> use(HttpSession session) {
+    private Optional<SessionEntry> use(HttpSession session) {
         Owner owner = WebappSessionFilter.personIn(session, engineName)
                 .map(person -> new Owner(person, true))
                 .orElseGet(() -> new Owner(LoginEvents.address(), false));
-        Place place = session.getAttribute(PLACE) instanceof Place known && known.owner.equals(owner)
-                ? known
-                : new Place(session, owner);
+        SessionEntry sessionEntry =
+                session.getAttribute(PLACE) instanceof SessionEntry known && known.owner.equals(owner)
+                        ? known
+                        : new SessionEntry(session, owner);
         if (!owner.isLogin()) {
             session.setMaxInactiveInterval((int) LIFETIME_WITHOUT_LOGIN.toSeconds());
         }
-        if (session.getAttribute(PLACE) != place) {
-            session.setAttribute(PLACE, place);
+        if (session.getAttribute(PLACE) != sessionEntry) {
+            session.setAttribute(PLACE, sessionEntry);
         }
-        return makeNewest(place);
+        return makeNewest(sessionEntry);
     }
 
-    private synchronized Optional<Place> makeNewest(Place place) {
-        remove(place);
-        Set<Place> own = places.computeIfAbsent(place.owner, any -> new LinkedHashSet<>());
-        own.add(place);
-        if (!place.owner.isLogin()) {
-            withoutLogin.add(place);
+    private synchronized Optional<SessionEntry> makeNewest(SessionEntry sessionEntry) {
+        remove(sessionEntry);
+        Set<SessionEntry> own = places.computeIfAbsent(sessionEntry.owner, any -> new LinkedHashSet<>());
+        own.add(sessionEntry);
+        if (!sessionEntry.owner.isLogin()) {
+            withoutLogin.add(sessionEntry);
         }
-        Set<Place> crowded =
+        Set<SessionEntry> crowded =
                 own.size() > MAX_PER_OWNER ? own : withoutLogin.size() > MAX_WITHOUT_LOGIN ? withoutLogin : Set.of();
-        Optional<Place> oldest = crowded.stream().findFirst();
+        Optional<SessionEntry> oldest = crowded.stream().findFirst();
         oldest.ifPresent(this::remove);
         return oldest;
     }
 
-    private synchronized void remove(Place place) {
-        withoutLogin.remove(place);
-        places.computeIfPresent(place.owner, (owner, own) -> {
-            own.remove(place);
+    private synchronized void remove(SessionEntry sessionEntry) {
+        withoutLogin.remove(sessionEntry);
+        places.computeIfPresent(sessionEntry.owner, (owner, own) -> {
+            own.remove(sessionEntry);
             return own.isEmpty() ? null : own;
         });
     }

@@ -1,6 +1,6 @@
 package io.quiesce.access.ldap;
 
-import io.quiesce.access.directory.WrongSsoSetting;
+import io.quiesce.access.directory.InvalidSsoSettingException;
 import io.quiesce.core.basics.CaFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ final class LdapConnections extends LdapContextSource {
                     ? (SSLSocketFactory) SSLSocketFactory.getDefault()
                     : CaFile.context(Path.of(caFile)).getSocketFactory();
         } catch (IOException | GeneralSecurityException e) {
-            throw new WrongSsoSetting("quiesce.ldap.ca-file", caFile, "a readable file of PEM certificates");
+            throw new InvalidSsoSettingException("quiesce.ldap.ca-file", caFile, "a readable file of PEM certificates");
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.quiesce.access.ldap;
 
 import io.quiesce.access.directory.DirectoryPerson;
+import io.quiesce.access.directory.InvalidSsoSettingException;
 import io.quiesce.access.directory.Memberships;
 import io.quiesce.access.directory.PasswordDirectory;
 import io.quiesce.access.directory.SsoSettings;
-import io.quiesce.access.directory.WrongSsoSetting;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.remote.secrets.SecretFetcher;
-import io.quiesce.remote.secrets.SecretUnavailable;
+import io.quiesce.remote.secrets.SecretUnavailableException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,7 +67,7 @@ final class LdapDirectory implements PasswordDirectory {
         this.settings = settings;
         this.secrets = secrets;
         if (settings.url().isEmpty()) {
-            throw new WrongSsoSetting("quiesce.ldap.url", "", "a server, or no such setting");
+            throw new InvalidSsoSettingException("quiesce.ldap.url", "", "a server, or no such setting");
         }
         this.userBase = LdapSettings.distinguishedName("quiesce.ldap.user-base", settings.userBase());
         sso.groups().forEach((ours, members) -> members.ldap().forEach(dn -> mapping.computeIfAbsent(
@@ -75,7 +75,7 @@ final class LdapDirectory implements PasswordDirectory {
                         any -> new HashSet<>())
                 .add(ours)));
         if (mapping.isEmpty()) {
-            throw new WrongSsoSetting(
+            throw new InvalidSsoSettingException(
                     "quiesce.sso.groups.<group>.ldap", "", "the DN of at least one group, or nobody can log in");
         }
         this.connections = new LdapConnections(settings);
@@ -84,7 +84,7 @@ final class LdapDirectory implements PasswordDirectory {
     private record Entry(LdapName dn, DirectoryPerson person) {}
 
     private interface Search<T> {
-        T in(DirContext directory) throws NamingException;
+        T execute(DirContext directory) throws NamingException;
     }
 
     @Override
@@ -155,8 +155,8 @@ final class LdapDirectory implements PasswordDirectory {
                         LdapStanding.ATTRIBUTES.stream())
                 .toArray(String[]::new);
         String filter = "(&%s(%s={0}))".formatted(settings.userFilter(), attribute);
-        List<SearchResult> found =
-                all(directory.search(userBase, filter, new Object[] {value}, of(SearchControls.SUBTREE_SCOPE, wanted)));
+        List<SearchResult> found = all(directory.search(
+                userBase, filter, new Object[] {value}, searchControls(SearchControls.SUBTREE_SCOPE, wanted)));
         if (found.size() > 1) {
             log.warn(
                     "{} entries of the directory have the {} '{}', so none can log in", found.size(), attribute, value);
@@ -185,7 +185,7 @@ final class LdapDirectory implements PasswordDirectory {
                 // administrators maintain the addresses of a directory
                 true,
                 memberships(directory, dn, name),
-                new LdapStanding(key -> first(entry, key)).at(clock.instant()));
+                new LdapStanding(key -> first(entry, key)).evaluateAt(clock.instant()));
         return Optional.of(new Entry(new LdapName(dn), person));
     }
 
@@ -223,7 +223,7 @@ final class LdapDirectory implements PasswordDirectory {
         // JNDI asks for a referral object as if it were an ordinary entry
         String filter = "(|(objectClass=referral)%s)".formatted(settings.groupFilter());
         NamingEnumeration<SearchResult> found = directory.search(
-                group, filter, new Object[] {dn, name}, of(SearchControls.OBJECT_SCOPE, "objectClass"));
+                group, filter, new Object[] {dn, name}, searchControls(SearchControls.OBJECT_SCOPE, "objectClass"));
         try {
             if (!found.hasMore()) {
                 return false;
@@ -240,14 +240,14 @@ final class LdapDirectory implements PasswordDirectory {
     private <T> T connected(Search<T> search) {
         DirContext directory = null;
         try {
-            String password = secrets.firstLine(settings.bindPassword(), "bind password");
+            String password = secrets.fetchFirstLine(settings.bindPassword(), "bind password");
             directory = connections.getContext(settings.bindDn(), password);
-            T result = search.in(directory);
+            T result = search.execute(directory);
             if (!"".equals(trouble.getAndSet(""))) {
                 log.info("The directory {} is available again", settings.url());
             }
             return result;
-        } catch (NamingException | org.springframework.ldap.NamingException | SecretUnavailable e) {
+        } catch (NamingException | org.springframework.ldap.NamingException | SecretUnavailableException e) {
             String why = why(e, directory == null);
             if (!why.equals(trouble.getAndSet(why))) {
                 log.warn(
@@ -277,7 +277,7 @@ final class LdapDirectory implements PasswordDirectory {
         return String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
     }
 
-    private static SearchControls of(int scope, String... attributes) {
+    private static SearchControls searchControls(int scope, String... attributes) {
         return new SearchControls(scope, 0, 0, attributes, false, false);
     }
 

@@ -1,7 +1,7 @@
 package io.quiesce.access.ldap;
 
+import io.quiesce.access.directory.InvalidSsoSettingException;
 import io.quiesce.access.directory.SecretSetting;
-import io.quiesce.access.directory.WrongSsoSetting;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.inventory.SecretSource;
 import java.time.Duration;
@@ -51,7 +51,8 @@ record LdapSettings(
                     caFile,
                     "none, since quiesce.ldap.start-tls is false");
             require(!bindDn.isBlank(), "bind-dn", bindDn, "the account with which Quiesce searches");
-            SecretSetting.of("quiesce.ldap.bind-password", bindPasswordFile, bindPasswordEnv, bindPasswordCommand);
+            SecretSetting.toSource(
+                    "quiesce.ldap.bind-password", bindPasswordFile, bindPasswordEnv, bindPasswordCommand);
             distinguishedName("quiesce.ldap.user-base", userBase);
             require(isFilter(userFilter), "user-filter", userFilter, "a filter in parentheses, without {0}");
             String filled = groupFilter.replaceAll("\\{[01]}", "x");
@@ -78,7 +79,7 @@ record LdapSettings(
         } catch (InvalidNameException | IllegalArgumentException wrong) {
             // refused below
         }
-        throw new WrongSsoSetting(setting, value, "a distinguished name such as ou=it,dc=example,dc=org");
+        throw new InvalidSsoSettingException(setting, value, "a distinguished name such as ou=it,dc=example,dc=org");
     }
 
     List<String> urls() {
@@ -90,7 +91,8 @@ record LdapSettings(
     }
 
     SecretSource bindPassword() {
-        return SecretSetting.of("quiesce.ldap.bind-password", bindPasswordFile, bindPasswordEnv, bindPasswordCommand);
+        return SecretSetting.toSource(
+                "quiesce.ldap.bind-password", bindPasswordFile, bindPasswordEnv, bindPasswordCommand);
     }
 
     private static boolean isFilter(String filter) {
@@ -106,7 +108,7 @@ record LdapSettings(
 
     private static void require(boolean holds, String name, String value, String expected) {
         if (!holds) {
-            throw new WrongSsoSetting("quiesce.ldap." + name, value, expected);
+            throw new InvalidSsoSettingException("quiesce.ldap." + name, value, expected);
         }
     }
 }

@@ -37,7 +37,7 @@ record LdapStanding(UnaryOperator<String> attribute) {
     private static final long TICKS_PER_SECOND = 10_000_000;
     private static final DateTimeFormatter GENERALIZED = DateTimeFormatter.ofPattern("uuuuMMddHHmmss");
 
-    Standing at(Instant now) {
+    Standing evaluateAt(Instant now) {
         boolean isLocked = !attribute.apply("pwdAccountLockedTime").isEmpty()
                 || attribute.apply("nsAccountLock").equalsIgnoreCase("true")
                 || (number("userAccountControl").orElse(0L) & ACCOUNTDISABLE) != 0

@@ -3,7 +3,7 @@ package io.quiesce.access.oidc;
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
 import io.quiesce.access.directory.SsoSettings;
-import io.quiesce.access.oidc.OidcFailure.Reason;
+import io.quiesce.access.oidc.OidcException.Reason;
 import io.quiesce.access.oidc.RefreshTokens.Row;
 import io.quiesce.core.basics.DaemonThreads;
 import java.time.Clock;
@@ -85,8 +85,8 @@ final class Confirmations implements AutoCloseable {
     }
 
     /** Keeps the refresh token of a login. */
-    void keep(String subject, String refreshToken) {
-        tokens.put(tokens.encrypt(subject, refreshToken, provider.clientSecret()), next());
+    void saveRefreshToken(String subject, String refreshToken) {
+        tokens.save(tokens.encrypt(subject, refreshToken, provider.clientSecret()), next());
     }
 
     private static void guarded(Runnable work) {
@@ -99,7 +99,7 @@ final class Confirmations implements AutoCloseable {
     }
 
     private void confirmDue() {
-        List<Row> due = tokens.dueAt(clock.instant());
+        List<Row> due = tokens.findDue(clock.instant());
         Set<String> known = due.isEmpty() ? Set.of() : Set.copyOf(accounts.subjects(settings.issuer()));
         for (Row row : due) {
             if (thread.isShutdown()) {
@@ -131,7 +131,7 @@ final class Confirmations implements AutoCloseable {
 
     private void confirm(Row row, String clientSecret) {
         String token = tokens.decrypt(row, clientSecret)
-                .orElseThrow(() -> new OidcFailure(
+                .orElseThrow(() -> new OidcException(
                         Reason.PROVIDER_UNAVAILABLE, "the client secret has changed since the person's last login"));
         Instant asked = clock.instant();
         Optional<OAuth2AccessTokenResponse> answer = provider.refresh(token);
@@ -150,7 +150,7 @@ final class Confirmations implements AutoCloseable {
         if (tokens.replace(row, renewed, next())) {
             Claims claims = provider.claims(row.subject(), answer.get());
             if (claims.omitsGroups(settings.groupsClaim())) {
-                throw new OidcFailure(
+                throw new OidcException(
                         Reason.INVALID_RESPONSE,
                         "the provider omits the groups because there are too many; map app roles instead");
             }

@@ -1,10 +1,10 @@
 package io.quiesce.access.oidc;
 
-import io.quiesce.access.directory.WrongSsoSetting;
-import io.quiesce.access.oidc.OidcFailure.Reason;
+import io.quiesce.access.directory.InvalidSsoSettingException;
+import io.quiesce.access.oidc.OidcException.Reason;
 import io.quiesce.core.basics.CaFile;
 import io.quiesce.remote.secrets.SecretFetcher;
-import io.quiesce.remote.secrets.SecretUnavailable;
+import io.quiesce.remote.secrets.SecretUnavailableException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -89,7 +89,7 @@ final class Discovery {
         return json;
     }
 
-    /** @throws OidcFailure if the provider is down or does not fit, or the client secret is missing */
+    /** @throws OidcException if the provider is down or does not fit, or the client secret is missing */
     Found current() {
         if (lock.tryLock()) {
             try {
@@ -102,7 +102,7 @@ final class Discovery {
         }
         Found last = found;
         if (last == null) {
-            throw new OidcFailure(Reason.PROVIDER_UNAVAILABLE, problem);
+            throw new OidcException(Reason.PROVIDER_UNAVAILABLE, problem);
         }
         return last;
     }
@@ -117,8 +117,8 @@ final class Discovery {
                     ? new Found(client, last.idTokens())
                     : new Found(client, decoder(client));
             problem = "";
-        } catch (SecretUnavailable | RuntimeException e) {
-            problem = String.valueOf(OidcFailure.of(Reason.PROVIDER_UNAVAILABLE, settings.issuer(), e)
+        } catch (SecretUnavailableException | RuntimeException e) {
+            problem = String.valueOf(OidcException.of(Reason.PROVIDER_UNAVAILABLE, settings.issuer(), e)
                     .getMessage());
             found = null;
         }
@@ -134,8 +134,8 @@ final class Discovery {
         return client.getProviderDetails().getConfigurationMetadata();
     }
 
-    private ClientRegistration read() throws SecretUnavailable {
-        String secret = secrets.firstLine(settings.clientSecret(), "client secret");
+    private ClientRegistration read() throws SecretUnavailableException {
+        String secret = secrets.fetchFirstLine(settings.clientSecret(), "client secret");
         Map<String, Object> document = json.get()
                 .uri(URI.create(settings.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration"))
                 .accept(MediaType.APPLICATION_JSON)
@@ -181,7 +181,8 @@ final class Discovery {
                 client.sslContext(CaFile.context(Path.of(caFile)));
             }
         } catch (IOException | GeneralSecurityException e) {
-            throw new WrongSsoSetting("quiesce.oidc.ca-file", caFile, "a readable file with PEM certificates");
+            throw new InvalidSsoSettingException(
+                    "quiesce.oidc.ca-file", caFile, "a readable file with PEM certificates");
         }
         JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory(client.build());
         requests.setReadTimeout(TIMEOUT);

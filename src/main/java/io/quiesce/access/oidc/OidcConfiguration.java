@@ -1,9 +1,9 @@
 package io.quiesce.access.oidc;
 
 import io.quiesce.access.directory.DirectoryAccounts;
+import io.quiesce.access.directory.InvalidSsoSettingException;
 import io.quiesce.access.directory.LoginEvents;
 import io.quiesce.access.directory.SsoSettings;
-import io.quiesce.access.directory.WrongSsoSetting;
 import io.quiesce.remote.secrets.SecretFetcher;
 import java.time.Clock;
 import org.springframework.beans.factory.annotation.Value;
@@ -22,11 +22,11 @@ class OidcConfiguration {
 
     OidcConfiguration(@Value("${quiesce.address:}") String address, OidcSettings settings) {
         if (settings.issuer().isEmpty()) {
-            throw new WrongSsoSetting("quiesce.oidc.issuer", "", "an address, or no such setting");
+            throw new InvalidSsoSettingException("quiesce.oidc.issuer", "", "an address, or no such setting");
         }
         this.home = address.strip().replaceFirst("/+$", "");
         if (!OidcSettings.isProtected(home)) {
-            throw new WrongSsoSetting(
+            throw new InvalidSsoSettingException(
                     "quiesce.address",
                     address,
                     "the address to which OpenID Connect sends people back, such as https://quiesce.example.org;"

@@ -3,10 +3,10 @@ package io.quiesce.access.oidc;
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
 import io.quiesce.access.directory.LoginEvents;
-import io.quiesce.access.directory.LoginEvents.Door;
-import io.quiesce.access.directory.NotAdmitted;
+import io.quiesce.access.directory.LoginEvents.LoginMethod;
+import io.quiesce.access.directory.NotAdmittedException;
 import io.quiesce.access.directory.SsoSettings;
-import io.quiesce.access.oidc.OidcFailure.Reason;
+import io.quiesce.access.oidc.OidcException.Reason;
 import io.quiesce.access.oidc.OidcProvider.Identified;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
@@ -62,15 +62,15 @@ public final class OidcLogin {
     /**
      * Returns the address of the provider's login page. The browser's session remembers the request.
      *
-     * @throws OidcFailure if the provider is not available
+     * @throws OidcException if the provider is not available
      */
     public String begin(HttpServletRequest request, String to) {
         try {
             OAuth2AuthorizationRequest sent = provider.authorizationRequest(request);
             request.getSession().setAttribute(PENDING, new Pending(sent, to));
             return sent.getAuthorizationRequestUri();
-        } catch (OidcFailure failure) {
-            events.failed(Door.OIDC, "", failure.reason());
+        } catch (OidcException failure) {
+            events.failed(LoginMethod.OIDC, "", failure.reason());
             throw failure;
         }
     }
@@ -84,18 +84,18 @@ public final class OidcLogin {
      * Completes a login when the browser comes back. Each login can be completed once, by the browser that began it.
      *
      * @param openSession opens a new session for a user's id
-     * @throws OidcFailure if the provider has not identified the person
+     * @throws OidcException if the provider has not identified the person
      */
-    public void finish(HttpServletRequest request, Consumer<String> openSession) throws NotAdmitted {
+    public void finish(HttpServletRequest request, Consumer<String> openSession) throws NotAdmittedException {
         try {
             Identified identified = identify(request);
             String user = admit(identified);
             openSession.accept(user);
             request.getSession().setAttribute(ID_TOKEN, identified.idToken);
-            events.succeeded(Door.OIDC, user);
-        } catch (OidcFailure failure) {
+            events.succeeded(LoginMethod.OIDC, user);
+        } catch (OidcException failure) {
             // anybody can cause this, so the server's log folds repeats as the audit log does
-            boolean isNew = events.failed(Door.OIDC, "", failure.reason());
+            boolean isNew = events.failed(LoginMethod.OIDC, "", failure.reason());
             if (isNew
                     && (failure.reason() == Reason.INVALID_RESPONSE || failure.reason() == Reason.DENIED_BY_PROVIDER)) {
                 log.warn("A login by OpenID Connect failed: {}", failure.getMessage());
@@ -113,39 +113,39 @@ public final class OidcLogin {
     public Optional<String> logoutAddress(String idToken) {
         try {
             return provider.logoutAddress(idToken, home + "/login");
-        } catch (OidcFailure down) {
+        } catch (OidcException down) {
             return Optional.empty();
         }
     }
 
     private Identified identify(HttpServletRequest request) {
         Pending pending = pending(request)
-                .orElseThrow(() -> new OidcFailure(Reason.UNKNOWN_STATE, "this browser has begun no such login"));
+                .orElseThrow(() -> new OidcException(Reason.UNKNOWN_STATE, "this browser has begun no such login"));
         request.getSession().removeAttribute(PENDING);
         if (!parameter(request, "error").isEmpty()) {
-            throw new OidcFailure(
+            throw new OidcException(
                     Reason.DENIED_BY_PROVIDER,
                     parameter(request, "error") + " " + parameter(request, "error_description"));
         }
         return provider.redeem(pending.sent(), parameter(request, "code"), parameter(request, "state"));
     }
 
-    private String admit(Identified identified) throws NotAdmitted {
+    private String admit(Identified identified) throws NotAdmittedException {
         DirectoryPerson person = identified.claims.person(settings, sso);
         String user;
         try {
             user = accounts.admit(person);
-        } catch (NotAdmitted refused) {
+        } catch (NotAdmittedException refused) {
             if (identified.claims.omitsGroups(settings.groupsClaim())) {
                 log.warn("The provider omits the groups of '{}' because there are too many", person.name());
             } else if (!identified.claims.has(settings.groupsClaim())) {
                 log.warn("The provider sent no claim '{}' for '{}'", settings.groupsClaim(), person.name());
             }
-            events.failed(Door.OIDC, person.name(), refused.reason());
+            events.failed(LoginMethod.OIDC, person.name(), refused.reason());
             throw refused;
         }
         identified.refreshToken.ifPresentOrElse(
-                token -> confirmations.keep(person.subject(), token),
+                token -> confirmations.saveRefreshToken(person.subject(), token),
                 () -> log.warn("The provider sent no refresh token for {}, so the login will lapse", user));
         return user;
     }

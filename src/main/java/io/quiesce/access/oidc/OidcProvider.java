@@ -1,7 +1,7 @@
 package io.quiesce.access.oidc;
 
 import io.quiesce.access.oidc.Discovery.Found;
-import io.quiesce.access.oidc.OidcFailure.Reason;
+import io.quiesce.access.oidc.OidcException.Reason;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -36,7 +36,7 @@ import org.springframework.security.oauth2.core.oidc.user.DefaultOidcUser;
 import org.springframework.security.oauth2.core.oidc.user.OidcUser;
 import org.springframework.web.client.RestClient;
 
-/** The requests to the provider. Each method throws {@link OidcFailure} if it gets no valid answer. Thread-safe. */
+/** The requests to the provider. Each method throws {@link OidcException} if it gets no valid answer. Thread-safe. */
 final class OidcProvider {
 
     private static final int MAX_SUBJECT = 255;
@@ -102,12 +102,12 @@ final class OidcProvider {
                     Objects.requireNonNull(validation.authenticate(new OAuth2LoginAuthenticationToken(
                             provider.client(), new OAuth2AuthorizationExchange(sent, answer))));
         } catch (RuntimeException e) {
-            throw OidcFailure.of(Reason.INVALID_RESPONSE, "no valid ID token for the code", e);
+            throw OidcException.of(Reason.INVALID_RESPONSE, "no valid ID token for the code", e);
         }
         OidcIdToken idToken = ((OidcUser) Objects.requireNonNull(login.getPrincipal())).getIdToken();
         String subject = idToken.getSubject();
         if (subject == null || subject.isBlank() || subject.length() > MAX_SUBJECT) {
-            throw new OidcFailure(Reason.INVALID_RESPONSE, "the claim sub is not 1 to 255 characters long");
+            throw new OidcException(Reason.INVALID_RESPONSE, "the claim sub is not 1 to 255 characters long");
         }
         return new Identified(
                 completed(provider, subject, idToken.getClaims(), Objects.requireNonNull(login.getAccessToken())),
@@ -128,7 +128,7 @@ final class OidcProvider {
                     && refused.getError().getErrorCode().equals(OAuth2ErrorCodes.INVALID_GRANT)) {
                 return Optional.empty();
             }
-            throw OidcFailure.of(Reason.INVALID_RESPONSE, "no answer to a refresh token", e);
+            throw OidcException.of(Reason.INVALID_RESPONSE, "no answer to a refresh token", e);
         }
     }
 
@@ -140,7 +140,7 @@ final class OidcProvider {
             try {
                 claims = provider.idTokens().decode(idToken).getClaims();
             } catch (RuntimeException e) {
-                throw OidcFailure.of(Reason.INVALID_RESPONSE, "no valid ID token for a refresh token", e);
+                throw OidcException.of(Reason.INVALID_RESPONSE, "no valid ID token for a refresh token", e);
             }
             requireSubject(subject, claims);
         }
@@ -188,13 +188,13 @@ final class OidcProvider {
                     .body(Discovery.JSON);
             return Objects.requireNonNullElse(claims, Map.of());
         } catch (RuntimeException e) {
-            throw OidcFailure.of(Reason.INVALID_RESPONSE, "no answer from " + address, e);
+            throw OidcException.of(Reason.INVALID_RESPONSE, "no answer from " + address, e);
         }
     }
 
     private static void requireSubject(String subject, Map<String, Object> claims) {
         if (!subject.equals(claims.get("sub"))) {
-            throw new OidcFailure(
+            throw new OidcException(
                     Reason.INVALID_RESPONSE,
                     "the claim sub is '%s', expected '%s'".formatted(claims.get("sub"), subject));
         }

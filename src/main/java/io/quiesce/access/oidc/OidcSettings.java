@@ -1,7 +1,7 @@
 package io.quiesce.access.oidc;
 
+import io.quiesce.access.directory.InvalidSsoSettingException;
 import io.quiesce.access.directory.SecretSetting;
-import io.quiesce.access.directory.WrongSsoSetting;
 import io.quiesce.inventory.SecretSource;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -38,7 +38,8 @@ record OidcSettings(
                     issuer.replaceAll("//\\S*@", "//…@"),
                     "an address such as https://login.example.org/realms/it; http only on this machine");
             require(!clientId.isBlank(), "client-id", clientId, "the id that Quiesce has at the provider");
-            SecretSetting.of("quiesce.oidc.client-secret", clientSecretFile, clientSecretEnv, clientSecretCommand);
+            SecretSetting.toSource(
+                    "quiesce.oidc.client-secret", clientSecretFile, clientSecretEnv, clientSecretCommand);
             require(
                     scopes.contains("openid") && scopes.stream().allMatch(scope -> scope.matches("[!-~&&[^\"\\\\]]+")),
                     "scopes",
@@ -66,12 +67,13 @@ record OidcSettings(
     }
 
     SecretSource clientSecret() {
-        return SecretSetting.of("quiesce.oidc.client-secret", clientSecretFile, clientSecretEnv, clientSecretCommand);
+        return SecretSetting.toSource(
+                "quiesce.oidc.client-secret", clientSecretFile, clientSecretEnv, clientSecretCommand);
     }
 
     private static void require(boolean holds, String name, String value, String expected) {
         if (!holds) {
-            throw new WrongSsoSetting("quiesce.oidc." + name, value, expected);
+            throw new InvalidSsoSettingException("quiesce.oidc." + name, value, expected);
         }
     }
 }

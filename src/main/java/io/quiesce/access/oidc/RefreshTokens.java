@@ -43,7 +43,7 @@ final class RefreshTokens {
         }
     }
 
-    void put(Row row, Instant due) {
+    void save(Row row, Instant due) {
         Object[] values = {row.encrypted(), due, issuer, row.subject()};
         String update = "update oidc_refresh_token set encrypted = ?, due_at = ? where issuer = ? and subject = ?";
         if (database.update(update, values) == 1) {
@@ -57,7 +57,7 @@ final class RefreshTokens {
         }
     }
 
-    List<Row> dueAt(Instant now) {
+    List<Row> findDue(Instant now) {
         String sql =
                 "select subject, encrypted from oidc_refresh_token where issuer = ? and due_at <= ? order by due_at";
         return database.sql(sql, issuer, now).list(Row.class);
@@ -83,6 +83,6 @@ final class RefreshTokens {
 
     /** The salt ties a token to its row. */
     private TextEncryptor cipher(String subject, String clientSecret) {
-        return Encryptors.delux(clientSecret, Sha256.of(issuer + " " + subject));
+        return Encryptors.delux(clientSecret, Sha256.hex(issuer + " " + subject));
     }
 }

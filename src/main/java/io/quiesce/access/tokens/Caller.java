@@ -20,7 +20,7 @@ record Caller(String login, Set<String> groups, boolean byToken) {
     }
 
     boolean isAdministrator() {
-        return Administrators.isOne(groups);
+        return Administrators.isAdministrator(groups);
     }
 
     /** Whether the caller may see and revoke the tokens of this owner. */
@@ -33,7 +33,7 @@ record Caller(String login, Set<String> groups, boolean byToken) {
         if (byToken) {
             return Optional.of("A token cannot create tokens. Log in with your password.");
         }
-        if (ServiceAccounts.isOne(groups)) {
+        if (ServiceAccounts.isServiceAccount(groups)) {
             return Optional.of("A service account gets its tokens from an administrator.");
         }
         if (owner.equals(login)) {

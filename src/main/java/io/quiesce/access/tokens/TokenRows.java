@@ -39,16 +39,16 @@ final class TokenRows {
                 sql, row.id(), secretHash, row.name(), row.owner(), row.issuedBy(), row.issuedAt(), row.expiresAt());
     }
 
-    Optional<Row> withHash(String secretHash) {
+    Optional<Row> findByHash(String secretHash) {
         return database.sql(SELECT + "secret_hash = ?", secretHash).optional(Row.class);
     }
 
-    Optional<Row> withId(String id) {
+    Optional<Row> findById(String id) {
         return database.sql(SELECT + "id = ?", id).optional(Row.class);
     }
 
     /** Returns the tokens that have neither expired nor been revoked by this time, the newest first. */
-    List<Row> notEndedBy(Instant moment) {
+    List<Row> findValidAt(Instant moment) {
         String sql = SELECT + "expires_at > ? and (revoked_at is null or revoked_at > ?) order by issued_at desc, id";
         return database.sql(sql, moment, moment).list(Row.class);
     }

@@ -44,14 +44,20 @@ public final class Tokens {
     private static final Duration LISTED_AFTER_END = Duration.ofDays(30);
 
     private final TokenRows rows;
-    private final Owners owners;
+    private final TokenOwners owners;
     private final Clock clock;
     private final ZoneId zone;
     private final AuditLog audit;
     private final TransactionOperations transaction;
     private final SecureRandom random = new SecureRandom();
 
-    Tokens(TokenRows rows, Owners owners, Clock clock, ZoneId zone, AuditLog audit, TransactionOperations transaction) {
+    Tokens(
+            TokenRows rows,
+            TokenOwners owners,
+            Clock clock,
+            ZoneId zone,
+            AuditLog audit,
+            TransactionOperations transaction) {
         this.rows = rows;
         this.owners = owners;
         this.clock = clock;
@@ -60,29 +66,29 @@ public final class Tokens {
         this.transaction = transaction;
     }
 
-    public static boolean looksLikeOne(String secret) {
+    public static boolean hasTokenFormat(String secret) {
         return SECRET.matcher(secret).matches();
     }
 
     /** Returns empty unless this is the secret of an active token. */
     public Optional<TokenUse> use(String secret) {
-        return rows.withHash(Sha256.of(secret))
+        return rows.findByHash(Sha256.hex(secret))
                 .filter(row -> state(row) == State.active)
                 .map(row -> new TokenUse(row.id(), row.name(), row.owner()));
     }
 
     /** Returns the owner of a token, also if it has ended. */
     public Optional<String> ownerOf(String secret) {
-        return rows.withHash(Sha256.of(secret)).map(Row::owner);
+        return rows.findByHash(Sha256.hex(secret)).map(Row::owner);
     }
 
     public boolean isActive(TokenUse use) {
-        return rows.withId(use.id()).filter(row -> state(row) == State.active).isPresent();
+        return rows.findById(use.id()).filter(row -> state(row) == State.active).isPresent();
     }
 
     /** Returns the tokens that the caller manages, the active ones first. */
     List<TokenEntry> list(Caller caller) {
-        return rows.notEndedBy(clock.instant().minus(LISTED_AFTER_END)).stream()
+        return rows.findValidAt(clock.instant().minus(LISTED_AFTER_END)).stream()
                 .filter(row -> caller.manages(row.owner()))
                 .map(this::entry)
                 .sorted(Comparator.comparing(token -> token.state() != State.active))
@@ -113,7 +119,7 @@ public final class Tokens {
         Row row = new Row(UUID.randomUUID().toString(), name, owner, caller.login(), clock.instant(), end, null);
         owners.bind(owner, row.id(), !owner.equals(caller.login()));
         transaction.executeWithoutResult(status -> {
-            rows.insert(row, Sha256.of(secret));
+            rows.insert(row, Sha256.hex(secret));
             audit.record(event(AuditKind.TOKEN_ISSUED, caller, "Made", row).with("expires", end));
         });
         return new IssuedToken(entry(row), secret);
@@ -121,7 +127,7 @@ public final class Tokens {
 
     /** @throws RequestRefused if the caller manages no such token */
     TokenEntry revoke(Caller caller, String id) {
-        Optional<Row> found = rows.withId(id);
+        Optional<Row> found = rows.findById(id);
         found.filter(token -> !caller.manages(token.owner()))
                 .ifPresent(token -> audit.recordAtOnce(event(AuditKind.REFUSED, caller, "Tried to revoke", token)));
         Row row = found.filter(token -> caller.manages(token.owner())).orElseThrow(() -> new RequestRefused(
@@ -132,13 +138,13 @@ public final class Tokens {
                 audit.record(event(AuditKind.TOKEN_REVOKED, caller, "Revoked", row));
             }
         });
-        return entry(rows.withId(id).orElseThrow());
+        return entry(rows.findById(id).orElseThrow());
     }
 
     /** Revokes the tokens of a login that becomes a service account or ceases to be one, so that none comes back. */
     public void revokeAllOf(String owner, String person) {
         Caller caller = new Caller(person, Set.of(), false);
-        for (Row row : rows.notEndedBy(clock.instant())) {
+        for (Row row : rows.findValidAt(clock.instant())) {
             if (row.owner().equals(owner) && rows.revoke(row.id(), person, clock.instant())) {
                 audit.record(
                         event(AuditKind.TOKEN_REVOKED, caller, "Revoked", row).with("cause", "service-account"));
@@ -184,7 +190,7 @@ public final class Tokens {
     }
 
     private void requireRoom(String owner, String name) {
-        List<String> active = rows.notEndedBy(clock.instant()).stream()
+        List<String> active = rows.findValidAt(clock.instant()).stream()
                 .filter(row -> row.owner().equals(owner) && state(row) == State.active)
                 .map(Row::name)
                 .toList();

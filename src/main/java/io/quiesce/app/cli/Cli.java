@@ -19,7 +19,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * Parses the arguments and runs one command.
  *
  * <p>A command is a {@code Callable<Integer>} with picocli's annotations, which returns an {@link Exit} code or throws
- * {@link CommandFailure}. Its constructor may take the {@link Console}. Each gets {@code --help} and {@code --json}.
+ * {@link CliException}. Its constructor may take the {@link Console}. Each gets {@code --help} and {@code --json}.
  */
 public final class Cli {
 
@@ -78,7 +78,7 @@ public final class Cli {
         try {
             return execute(root.parseArgs(args));
         } catch (ParameterException wrong) {
-            return report(console, CommandFailure.usage(explained(wrong)));
+            return report(console, CliException.usage(explained(wrong)));
         } catch (CommandLine.ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             if (cause instanceof Exit.Reason reason) {
@@ -137,7 +137,7 @@ public final class Cli {
     }
 
     /** Prints the failure, and returns its exit code. */
-    public static int report(Console console, CommandFailure failure) {
+    public static int report(Console console, CliException failure) {
         return report(console, String.valueOf(failure.getMessage()), failure.exitCode());
     }
 

@@ -2,7 +2,7 @@ package io.quiesce.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quiesce.core.basics.FurtherLines;
+import io.quiesce.core.basics.ContinuationLines;
 import io.quiesce.core.basics.Json;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -87,8 +87,8 @@ public final class Console {
     public synchronized void line(Object... parts) {
         if (!json) {
             clearProgress();
-            out.println(
-                    FurtherLines.marked(rendered(Stream.of(parts).map(Text::of).toList())));
+            out.println(ContinuationLines.marked(
+                    rendered(Stream.of(parts).map(Text::of).toList())));
         }
     }
 

@@ -7,7 +7,7 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.lab.Lab;
-import io.quiesce.remote.power.PowerControls;
+import io.quiesce.remote.power.PowerDrivers;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.remote.secrets.SecretProblem;
 import io.quiesce.remote.ssh.SshCommandRunner;
@@ -16,9 +16,9 @@ import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.execution.engines.Presence;
 import io.quiesce.run.execution.engines.WorkSettings;
 import io.quiesce.run.execution.time.EngineTime;
-import io.quiesce.run.lease.RunInventories;
+import io.quiesce.run.lock.RunInventories;
 import io.quiesce.run.reload.InventoryInForce;
-import io.quiesce.runbooks.RunOver;
+import io.quiesce.runbooks.RunEndListener;
 import io.quiesce.steps.support.StackSupport;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -76,7 +76,7 @@ class Assembly {
             ObjectProvider<Lab> labWithoutInventory,
             LabSettings settings,
             ZoneId zone) {
-        return flyway -> presence.enter(() -> {
+        return flyway -> presence.register(() -> {
             if (labWithoutInventory.getIfAvailable() != null && !settings.labDatabase()) {
                 database.require();
             }
@@ -118,13 +118,13 @@ class Assembly {
 
     /** Removes the last job directories when a run ends. During a run, each change removes those of earlier changes. */
     @Bean
-    RunOver removeJobDirectories(@Qualifier("shells") SshCommandRunner shells) {
-        return runId -> shells.removeWhatIsDue();
+    RunEndListener removeJobDirectories(@Qualifier("shells") SshCommandRunner shells) {
+        return runId -> shells.removeDueJobDirectories();
     }
 
     @Bean
-    PowerControls powerControls(@Qualifier("shells") SshCommandRunner shells, Presence presence) {
-        return new PowerControls(System.getenv(), shells::runOn, presence::mayAct);
+    PowerDrivers powerControls(@Qualifier("shells") SshCommandRunner shells, Presence presence) {
+        return new PowerDrivers(System.getenv(), shells::runOn, presence::maySendChanges);
     }
 
     /** Warns of unavailable secrets. Those that come from a command are not tried, since that could delay the start. */
@@ -132,8 +132,8 @@ class Assembly {
     SecretFetcher secretFetcher(Inventory inventory) {
         SecretFetcher fetcher = new SecretFetcher(System.getenv());
         Logger log = LoggerFactory.getLogger(SecretFetcher.class);
-        Runnable warn =
-                () -> SecretProblem.of(inventory, fetcher, false).forEach(problem -> log.warn("{}", problem.text()));
+        Runnable warn = () ->
+                SecretProblem.findAll(inventory, fetcher, false).forEach(problem -> log.warn("{}", problem.text()));
         warn.run();
         inventory.onChange(warn);
         return fetcher;

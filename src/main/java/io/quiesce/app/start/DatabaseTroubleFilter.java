@@ -35,7 +35,7 @@ final class DatabaseTroubleFilter extends OncePerRequestFilter {
         try {
             chain.doFilter(request, response);
         } catch (ServletException | RuntimeException e) {
-            Optional<String> trouble = DatabaseTrouble.of(e).or(work.getObject()::trouble);
+            Optional<String> trouble = DatabaseTrouble.explain(e).or(work.getObject()::trouble);
             if (trouble.isEmpty() || response.isCommitted()) {
                 throw e;
             }

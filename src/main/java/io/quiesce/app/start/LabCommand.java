@@ -1,12 +1,12 @@
 package io.quiesce.app.start;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabMain;
 import io.quiesce.lab.LabOptions;
-import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,14 +69,14 @@ final class LabCommand implements Callable<Integer> {
 
     private ApplicationContext start() {
         if (port < 0 || port > MAX_PORT) {
-            throw CommandFailure.usage("--port is %d, expected 0 to %d.".formatted(port, MAX_PORT));
+            throw CliException.usage("--port is %d, expected 0 to %d.".formatted(port, MAX_PORT));
         }
         try {
             return LabMain.start(directory, new LabOptions(pace), port);
-        } catch (LabFailure e) {
-            throw CommandFailure.fault(String.valueOf(e.getMessage()));
+        } catch (LabException e) {
+            throw CliException.fault(String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            throw CommandFailure.usage(String.valueOf(e.getMessage()));
+            throw CliException.usage(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -42,9 +42,9 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
         Optional<Path> database = databaseFile(context.getEnvironment().getProperty("spring.datasource.url", ""));
         try {
             if (database.isPresent()) {
-                make(database.get());
+                createOrRestrict(database.get());
                 if (OURS.equals(database.get().normalize().getParent())) {
-                    closeFolder(OURS);
+                    restrictFolder(OURS);
                 }
             }
         } catch (IOException | UnsupportedOperationException e) {
@@ -66,7 +66,7 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
     }
 
     /** Creates or restricts the file, which H2 would let everybody read. H2 treats an empty file as a new database. */
-    static void make(Path database) throws IOException {
+    static void createOrRestrict(Path database) throws IOException {
         Path folder = database.toAbsolutePath().getParent();
         if (folder != null && !Files.exists(folder)) {
             Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(OF_OWNER));
@@ -79,7 +79,7 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
         }
     }
 
-    static void closeFolder(Path folder) throws IOException {
+    static void restrictFolder(Path folder) throws IOException {
         restrictToOwner(folder);
         try (Stream<Path> inside = Files.list(folder)) {
             for (Path file : inside.toList()) {

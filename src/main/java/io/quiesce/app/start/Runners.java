@@ -9,7 +9,7 @@ import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.remote.power.PowerControls;
+import io.quiesce.remote.power.PowerDrivers;
 import io.quiesce.remote.power.PoweredRunner;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.remote.secrets.SecretRunner;
@@ -48,7 +48,7 @@ class Runners {
         return new RunnerChain() {
             @Override
             public CommandRunner gated(StepContext recorded, Step step) {
-                CommandRunner runner = silences.before(recorded).withProbeTimeouts(probes.timeouts());
+                CommandRunner runner = silences.wrapRunner(recorded).withProbeTimeouts(probes.timeouts());
                 return gate.guard(recorded.with(runner), step);
             }
 
@@ -64,16 +64,16 @@ class Runners {
             @Qualifier("shells") SshCommandRunner shells,
             SeenNodes seen,
             Inventory inventory,
-            PowerControls controls,
+            PowerDrivers drivers,
             SecretFetcher secrets,
-            PrometheusRegistry figures) {
+            PrometheusRegistry metrics) {
         CommandRunner withSecrets = new SecretRunner(seen.watching(shells), inventory, secrets);
-        return new MeasuredRunner(new PoweredRunner(withSecrets, inventory, controls), figures);
+        return new MeasuredRunner(new PoweredRunner(withSecrets, inventory, drivers), metrics);
     }
 
     /** The bare SSH runner. It is not injected by default, because other beans must send through {@link #wire}. */
     @Bean(destroyMethod = "close", defaultCandidate = false)
     SshCommandRunner shells(Inventory inventory, Transcript transcript, Presence presence) {
-        return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::mayAct);
+        return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::maySendChanges);
     }
 }

@@ -1,6 +1,6 @@
 package io.quiesce.app.start;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Spelling;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ record ServerArguments(List<String> forSpring) {
     private static final Set<String> SWITCHES = Set.of("--quiesce.reset-admin", "--quiesce.lab-database");
     private static final String INVENTORY = "--inventory";
 
-    /** @throws CommandFailure if an argument is not an option */
+    /** @throws CliException if an argument is not an option */
     static ServerArguments of(String... args) {
         List<String> options = new ArrayList<>();
         for (int i = 0; i < args.length; i++) {
@@ -107,7 +107,7 @@ record ServerArguments(List<String> forSpring) {
         return argument.split("=", 2)[0];
     }
 
-    private static CommandFailure refusal(String why) {
-        return CommandFailure.usage(why + "\nNothing was started. See 'quiesce --help'.");
+    private static CliException refusal(String why) {
+        return CliException.usage(why + "\nNothing was started. See 'quiesce --help'.");
     }
 }

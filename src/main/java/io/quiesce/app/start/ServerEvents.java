@@ -49,8 +49,8 @@ final class ServerEvents {
 
     private synchronized void recordRules() {
         String now = rules.asWritten();
-        String digest = Sha256.of(now);
-        if (audit.latest(AuditKind.APPROVAL_RULES_CHANGED)
+        String digest = Sha256.hex(now);
+        if (audit.findLatest(AuditKind.APPROVAL_RULES_CHANGED)
                 .filter(last -> last.detail("sha256").equals(digest))
                 .isEmpty()) {
             audit.record(AuditEvent.of(

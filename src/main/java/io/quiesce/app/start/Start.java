@@ -1,7 +1,7 @@
 package io.quiesce.app.start;
 
 import io.quiesce.app.cli.Cli;
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import java.time.ZoneId;
 import java.util.Map;
@@ -16,7 +16,7 @@ public final class Start {
 
     /** @param application the class whose package is the root of Spring's component scan */
     public static void run(Class<?> application, String... args) {
-        WorkingFolder.fault().map(CommandFailure::fault).ifPresent(Start::refuse);
+        WorkingFolder.fault().map(CliException::fault).ifPresent(Start::refuse);
         if (args.length > 0 && args[0].equals("lint")) {
             QuickJvm.run(args).ifPresent(System::exit);
         }
@@ -33,7 +33,7 @@ public final class Start {
         } else {
             try {
                 CompilerPause.during(() -> server(application, ServerArguments.of(args)));
-            } catch (CommandFailure wrong) {
+            } catch (CliException wrong) {
                 refuse(wrong);
             }
         }
@@ -51,7 +51,7 @@ public final class Start {
                 new LabWithoutInventory(),
                 new DatabaseAddress(),
                 new MaskedLog(),
-                new RepeatedTrouble(),
+                new JobAcquisitionLogFilter(),
                 new VulnerableJava(),
                 new WarmUp());
         spring.run(arguments.forSpring().toArray(String[]::new));
@@ -64,14 +64,14 @@ public final class Start {
         public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
             try {
                 arguments.requireKnown(event.getEnvironment());
-            } catch (CommandFailure wrong) {
+            } catch (CliException wrong) {
                 // Spring would log the exception with its stack trace
                 refuse(wrong);
             }
         }
     }
 
-    private static void refuse(CommandFailure why) {
+    private static void refuse(CliException why) {
         System.exit(Cli.report(Console.ofProcess(), why));
     }
 }

@@ -1,13 +1,13 @@
 package io.quiesce.app.start;
 
-import io.quiesce.access.directory.WrongSsoSetting;
-import io.quiesce.automation.notifications.channels.NoticeFaults;
-import io.quiesce.core.database.NotALabDatabase;
-import io.quiesce.inventory.yaml.InventoryFaults;
-import io.quiesce.lab.state.LabFailure;
-import io.quiesce.run.execution.engines.EngineNameTaken;
-import io.quiesce.run.execution.engines.SharedSessions;
-import io.quiesce.runbooks.folder.FolderUnusable;
+import io.quiesce.access.directory.InvalidSsoSettingException;
+import io.quiesce.automation.notifications.channels.NotificationSettingsException;
+import io.quiesce.core.database.NotALabDatabaseException;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
+import io.quiesce.lab.state.LabException;
+import io.quiesce.run.execution.engines.EngineNameTakenException;
+import io.quiesce.run.execution.engines.SharedSessionsException;
+import io.quiesce.runbooks.folder.UnusableFolderException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
@@ -20,29 +20,29 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
 
     private static final List<Advice> ADVICE = List.of(
             new Advice(
-                    EngineNameTaken.class,
+                    EngineNameTakenException.class,
                     "Give this engine a unique name with --quiesce.work.engine=…, and keep it across restarts. Nothing was started."),
             new Advice(
-                    FolderUnusable.class,
+                    UnusableFolderException.class,
                     "Create the folder, or correct or remove --quiesce.runbooks, and start again. Nothing was deployed."),
             new Advice(
-                    InventoryFaults.class,
+                    InvalidInventoryException.class,
                     "Correct the file and start again; inventory/sample.yml is an example. Nothing was started."),
             new Advice(
-                    NotALabDatabase.class,
+                    NotALabDatabaseException.class,
                     "For real hosts, name the inventory: --quiesce.inventory=…. For the lab, name another database,"
                             + " or mark this one as a lab database: --quiesce.lab-database=true. Nothing in it was changed."),
             new Advice(
-                    LabFailure.class,
+                    LabException.class,
                     "Fix this, or start with an inventory of real hosts (inventory/sample.yml explains it)."),
             new Advice(
-                    NoticeFaults.class,
+                    NotificationSettingsException.class,
                     "Correct the settings and start again; see docs/reference/settings.md. Nothing was sent."),
             new Advice(
-                    WrongSsoSetting.class,
+                    InvalidSsoSettingException.class,
                     "Correct the setting and start again; see docs/single-sign-on.md. Nothing was started."),
             new Advice(
-                    SharedSessions.class,
+                    SharedSessionsException.class,
                     "Use session pooling (PgBouncer: pool_mode = session), or connect directly to PostgreSQL. Nothing was started."));
 
     /** Returns null for any other failure, which Spring Boot then reports itself. */
@@ -51,7 +51,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
         for (Advice advice : ADVICE) {
             Throwable cause = findCause(failure, advice.cause());
             if (cause != null) {
-                String opening = cause instanceof LabFailure ? "The lab cannot start: " : "";
+                String opening = cause instanceof LabException ? "The lab cannot start: " : "";
                 return new FailureAnalysis(opening + cause.getMessage(), advice.action(), cause);
             }
         }

@@ -74,7 +74,7 @@ final class CountQueries {
         this.clock = clock;
     }
 
-    Counts now() {
+    Counts countNow() {
         return Objects.requireNonNull(oneConnection.execute(status -> count(clock.instant())));
     }
 

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Provides Prometheus with gauges of the current state. Thread-safe.
  *
- * <p>Only a scrape queries the database. The counts are then cached for {@link #SHARED_FOR}.
+ * <p>Only a scrape queries the database. The counts are then cached for {@link #CACHE_DURATION}.
  */
 final class Gauges implements MultiCollector {
 
-    static final Duration SHARED_FOR = Duration.ofSeconds(10);
+    static final Duration CACHE_DURATION = Duration.ofSeconds(10);
 
     /** The label for every cluster that is not in the inventory. The number of such names is unbounded. */
     private static final String OTHER = "other";
@@ -36,19 +36,24 @@ final class Gauges implements MultiCollector {
     private final Supplier<Counts> counting;
     private final Inventory inventory;
     private final IntSupplier refused;
-    private final BooleanSupplier mayAct;
+    private final BooleanSupplier maySendChanges;
     private final Clock clock;
     private @Nullable Counts last;
 
     /**
      * @param refused how many runbooks are not deployed
-     * @param mayAct whether this engine may change something on hosts
+     * @param maySendChanges whether this engine may change something on hosts
      */
-    Gauges(Supplier<Counts> counting, Inventory inventory, IntSupplier refused, BooleanSupplier mayAct, Clock clock) {
+    Gauges(
+            Supplier<Counts> counting,
+            Inventory inventory,
+            IntSupplier refused,
+            BooleanSupplier maySendChanges,
+            Clock clock) {
         this.counting = counting;
         this.inventory = inventory;
         this.refused = refused;
-        this.mayAct = mayAct;
+        this.maySendChanges = maySendChanges;
         this.clock = clock;
     }
 
@@ -69,14 +74,14 @@ final class Gauges implements MultiCollector {
                         .dataPoint(point(refused.getAsInt(), Labels.EMPTY))
                         .build(),
                 gauge("quiesce_engine_may_act", "1 if this engine may change something on hosts, otherwise 0.")
-                        .dataPoint(point(mayAct.getAsBoolean() ? 1 : 0, Labels.EMPTY))
+                        .dataPoint(point(maySendChanges.getAsBoolean() ? 1 : 0, Labels.EMPTY))
                         .build());
     }
 
     private synchronized Counts counts() {
         Instant now = clock.instant();
         Counts counts = last;
-        if (counts == null || Duration.between(counts.at(), now).abs().compareTo(SHARED_FOR) > 0) {
+        if (counts == null || Duration.between(counts.at(), now).abs().compareTo(CACHE_DURATION) > 0) {
             counts = counting.get();
             last = counts;
         }

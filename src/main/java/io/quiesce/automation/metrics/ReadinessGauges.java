@@ -6,8 +6,8 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quiesce.automation.schedule.Readinesses;
 import io.quiesce.core.facts.Readiness;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Locale;
@@ -30,7 +30,7 @@ final class ReadinessGauges implements MultiCollector {
         GaugeSnapshot.Builder answers =
                 Gauges.gauge("quiesce_readiness", "1 for the answer of the last scheduled plan, 0 for the others.");
         GaugeSnapshot.Builder ages = Gauges.gauge("quiesce_readiness_age_seconds", "The age of that answer.");
-        for (Readiness each : readinesses.all()) {
+        for (Readiness each : readinesses.findAll()) {
             Labels labels = Labels.of("cluster", each.cluster(), "runbook", each.runbook(), "node", each.node());
             for (Readiness.Answer answer : Readiness.Answer.values()) {
                 answers.dataPoint(Gauges.point(
@@ -40,7 +40,7 @@ final class ReadinessGauges implements MultiCollector {
             ages.dataPoint(Gauges.point(
                     Duration.between(each.checkedAt(), clock.instant()).toSeconds(), labels));
         }
-        long planning = runs.active().stream()
+        long planning = runs.findActive().stream()
                 .filter(run -> run.kind() == ReadOnlyRun.Kind.PLAN_ONLY)
                 .count();
         return new MetricSnapshots(

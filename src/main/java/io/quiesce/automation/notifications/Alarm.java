@@ -2,13 +2,13 @@ package io.quiesce.automation.notifications;
 
 import io.quiesce.automation.notifications.AlarmRows.OpenAlarm;
 import io.quiesce.automation.notifications.channels.HomeAddress;
-import io.quiesce.automation.notifications.channels.NoticeSettings;
+import io.quiesce.automation.notifications.channels.NotificationSettings;
 import io.quiesce.automation.notifications.channels.Receivers;
 import io.quiesce.automation.notifications.channels.WebhookForm;
-import io.quiesce.automation.notifications.message.Notice;
-import io.quiesce.automation.notifications.message.NoticeChannel;
-import io.quiesce.automation.notifications.message.NoticeKind;
-import io.quiesce.automation.notifications.message.NoticeStage;
+import io.quiesce.automation.notifications.message.Notification;
+import io.quiesce.automation.notifications.message.NotificationChannel;
+import io.quiesce.automation.notifications.message.NotificationKind;
+import io.quiesce.automation.notifications.message.NotificationStage;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,23 +24,23 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Alarm {
 
-    private final MatterRows matters;
+    private final NotificationThreadRows threads;
     private final AlarmRows alarms;
     private final Outbox outbox;
     private final Receivers receivers;
     private final HomeAddress home;
-    private final NoticeSettings settings;
+    private final NotificationSettings settings;
     private final Clock clock;
 
     Alarm(
-            MatterRows matters,
+            NotificationThreadRows threads,
             AlarmRows alarms,
             Outbox outbox,
             Receivers receivers,
             HomeAddress home,
-            NoticeSettings settings,
+            NotificationSettings settings,
             Clock clock) {
-        this.matters = matters;
+        this.threads = threads;
         this.alarms = alarms;
         this.outbox = outbox;
         this.receivers = receivers;
@@ -58,61 +58,63 @@ public final class Alarm {
      */
     public boolean raise(String key, String run, String cluster, String what, String detail) {
         Instant now = Instant.now(clock);
-        Optional<Matter> matter = matters.recordOnce(NoticeKind.ALARM, "alarm-" + key, run, now);
-        if (matter.isEmpty()) {
+        Optional<NotificationThread> thread = threads.recordOnce(NotificationKind.ALARM, "alarm-" + key, run, now);
+        if (thread.isEmpty()) {
             return false;
         }
         alarms.expire(cluster, now.minus(WebhookForm.ALARM_LIFETIME), now);
-        Optional<OpenAlarm> open = alarms.open(cluster);
-        alarms.add(cluster, matter.get());
-        Notice first =
-                Notice.news(NoticeKind.ALARM, run, matter.get().subject(), cluster, what, detail, now, link(run));
-        Notice notice = open.map(alarm -> first.following(alarm.subject(), alarm.since(), NoticeStage.AGAIN))
+        Optional<OpenAlarm> open = alarms.findOpen(cluster);
+        alarms.add(cluster, thread.get());
+        Notification first = Notification.announcement(
+                NotificationKind.ALARM, run, thread.get().subject(), cluster, what, detail, now, link(run));
+        Notification notification = open.map(
+                        alarm -> first.following(alarm.subject(), alarm.since(), NotificationStage.AGAIN))
                 .orElse(first);
-        outbox.queue(matter.get(), groups(), notice);
+        outbox.queue(thread.get(), groups(), notification);
         return true;
     }
 
     /** Tells all groups something, once per key, without opening an alarm. The parameters are those of {@link #raise}. */
     public void inform(String key, String run, String cluster, String what, String detail) {
         Instant now = Instant.now(clock);
-        matters.recordOnce(NoticeKind.MESSAGE, "info-" + key, run, now).ifPresent(matter -> {
-            Notice notice =
-                    Notice.news(NoticeKind.MESSAGE, run, matter.subject(), cluster, what, detail, now, link(run));
-            outbox.queue(matter, groups(), notice);
+        threads.recordOnce(NotificationKind.MESSAGE, "info-" + key, run, now).ifPresent(thread -> {
+            Notification notification = Notification.announcement(
+                    NotificationKind.MESSAGE, run, thread.subject(), cluster, what, detail, now, link(run));
+            outbox.queue(thread, groups(), notification);
         });
     }
 
     /** Resolves the cluster's alarm and tells all groups. Does nothing if no alarm is open. */
     public void resolve(String cluster, String what, String detail) {
-        alarms.open(cluster).ifPresent(alarm -> close(alarm, what, detail, Set.of(NoticeChannel.values())));
+        alarms.findOpen(cluster).ifPresent(alarm -> close(alarm, what, detail, Set.of(NotificationChannel.values())));
     }
 
     /**
      * Resolves the alarms whose run has ended. Sends no mail, because the end of a run has a notification of its own.
      */
     void resolveEnded() {
-        for (String cluster : alarms.clustersWithEndedRun()) {
-            alarms.open(cluster)
-                    .ifPresent(alarm -> close(alarm, "The shutdown run has ended", "", Set.of(NoticeChannel.WEBHOOK)));
+        for (String cluster : alarms.findClustersWithEndedRun()) {
+            alarms.findOpen(cluster)
+                    .ifPresent(alarm ->
+                            close(alarm, "The shutdown run has ended", "", Set.of(NotificationChannel.WEBHOOK)));
         }
     }
 
-    private void close(OpenAlarm alarm, String what, String detail, Set<NoticeChannel> channels) {
+    private void close(OpenAlarm alarm, String what, String detail, Set<NotificationChannel> channels) {
         Instant now = Instant.now(clock);
         if (!alarms.close(alarm.cluster(), now)) {
             return;
         }
         String key = "alarm-" + UUID.randomUUID();
-        Matter matter =
-                matters.recordOnce(NoticeKind.ALARM, key, alarm.run(), now).orElseThrow();
-        alarms.addClosed(alarm.cluster(), matter);
-        Notice notice = Notice.news(
-                        NoticeKind.ALARM, alarm.run(), key, alarm.cluster(), what, detail, now, link(alarm.run()))
-                .following(alarm.subject(), alarm.since(), NoticeStage.OVER);
+        NotificationThread thread = threads.recordOnce(NotificationKind.ALARM, key, alarm.run(), now)
+                .orElseThrow();
+        alarms.addClosed(alarm.cluster(), thread);
+        Notification notification = Notification.announcement(
+                        NotificationKind.ALARM, alarm.run(), key, alarm.cluster(), what, detail, now, link(alarm.run()))
+                .following(alarm.subject(), alarm.since(), NotificationStage.OVER);
         receivers.routes(groups()).stream()
                 .filter(route -> channels.contains(route.channel()))
-                .forEach(route -> outbox.queue(matter, route, notice));
+                .forEach(route -> outbox.queue(thread, route, notification));
     }
 
     private Set<String> groups() {
@@ -120,6 +122,6 @@ public final class Alarm {
     }
 
     private String link(String run) {
-        return run.isEmpty() ? home.ofFrontPage() : home.ofRun(run);
+        return run.isEmpty() ? home.frontPageUrl() : home.runUrl(run);
     }
 }

@@ -28,7 +28,7 @@ final class AlarmRows {
      */
     record OpenAlarm(String cluster, String subject, Instant since, String run) {}
 
-    Optional<OpenAlarm> open(String cluster) {
+    Optional<OpenAlarm> findOpen(String cluster) {
         String sql =
                 """
                 select topic as cluster, subject, since, root_id as run from matter where topic = ? and over_at is null
@@ -39,12 +39,12 @@ final class AlarmRows {
     }
 
     /** Makes the message a part of the cluster's open alarm. */
-    void add(String cluster, Matter message) {
+    void add(String cluster, NotificationThread message) {
         database.update("update matter set topic = ?, over_at = null where no = ?", cluster, message.no());
     }
 
     /** Adds the message that resolves the alarm. */
-    void addClosed(String cluster, Matter message) {
+    void addClosed(String cluster, NotificationThread message) {
         database.update("update matter set topic = ? where no = ?", cluster, message.no());
     }
 
@@ -74,7 +74,7 @@ final class AlarmRows {
     }
 
     /** Returns the clusters whose open alarm was last about a run that has since ended. */
-    List<String> clustersWithEndedRun() {
+    List<String> findClustersWithEndedRun() {
         String sql =
                 """
                 select m.topic from matter m

@@ -1,7 +1,7 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.NoticeRows.QueuedNotice;
-import io.quiesce.automation.notifications.channels.NoticeSettings;
+import io.quiesce.automation.notifications.NotificationRows.QueuedNotification;
+import io.quiesce.automation.notifications.channels.NotificationSettings;
 import io.quiesce.automation.notifications.channels.Receivers;
 import io.quiesce.automation.notifications.channels.Webhook;
 import io.quiesce.core.basics.DaemonThreads;
@@ -38,13 +38,13 @@ final class Delivery implements DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(Delivery.class);
 
-    private static final Duration FAREWELL = Duration.ofSeconds(3);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
 
-    private final Matters matters;
-    private final NoticeRows rows;
+    private final NotificationThreads notificationThreads;
+    private final NotificationRows rows;
     private final Receivers receivers;
-    private final DeliveryTries tries;
-    private final NoticeSettings settings;
+    private final DeliveryAttempts tries;
+    private final NotificationSettings settings;
     private final String engine;
     private final Clock clock;
 
@@ -60,14 +60,14 @@ final class Delivery implements DisposableBean {
     private boolean requeuedAfterStart;
 
     Delivery(
-            Matters matters,
-            NoticeRows rows,
+            NotificationThreads notificationThreads,
+            NotificationRows rows,
             Receivers receivers,
-            DeliveryTries tries,
-            NoticeSettings settings,
+            DeliveryAttempts tries,
+            NotificationSettings settings,
             WorkSettings work,
             Clock clock) {
-        this.matters = matters;
+        this.notificationThreads = notificationThreads;
         this.rows = rows;
         this.receivers = receivers;
         this.tries = tries;
@@ -88,31 +88,33 @@ final class Delivery implements DisposableBean {
         }
         try {
             if (!requeuedAfterStart) {
-                rows.takeBack(engine);
+                rows.requeueOwn(engine);
                 requeuedAfterStart = true;
             }
-            matters.poll();
-            rows.takeOver();
-            Map<Optional<Webhook>, List<QueuedNotice>> due = rows.due(Instant.now(clock)).stream()
+            notificationThreads.poll();
+            rows.requeueStale();
+            Map<Optional<Webhook>, List<QueuedNotification>> due = rows.findDue(Instant.now(clock)).stream()
                     .collect(Collectors.groupingBy(
-                            notice -> receivers.webhook(notice.route()), LinkedHashMap::new, Collectors.toList()));
+                            notification -> receivers.webhook(notification.route()),
+                            LinkedHashMap::new,
+                            Collectors.toList()));
             due.forEach(this::sendUnlessBusy);
         } catch (RuntimeException e) {
             // run.execution already logs a database outage, once
-            if (DatabaseTrouble.of(e).isEmpty()) {
+            if (DatabaseTrouble.explain(e).isEmpty()) {
                 log.warn("delivering notifications failed and will be retried: {}", e.toString());
             }
         }
     }
 
-    private void sendUnlessBusy(Optional<Webhook> receiver, List<QueuedNotice> notices) {
+    private void sendUnlessBusy(Optional<Webhook> receiver, List<QueuedNotification> notifications) {
         if (Instant.now(clock).isBefore(pausedUntil.getOrDefault(receiver, Instant.MIN)) || !busy.add(receiver)) {
             return;
         }
         try {
             threads.execute(() -> {
                 try {
-                    Duration pause = tries.deliver(notices);
+                    Duration pause = tries.deliver(notifications);
                     if (!pause.isZero()) {
                         pausedUntil.put(receiver, Instant.now(clock).plus(pause));
                     }
@@ -134,7 +136,7 @@ final class Delivery implements DisposableBean {
     public void destroy() throws InterruptedException {
         ready = false;
         threads.shutdownNow();
-        if (!threads.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!threads.awaitTermination(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             log.debug("a notification is still being sent; the next start sends it again");
         }
     }

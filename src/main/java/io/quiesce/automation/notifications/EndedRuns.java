@@ -1,6 +1,6 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.channels.NoticeSettings;
+import io.quiesce.automation.notifications.channels.NotificationSettings;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,13 +21,13 @@ import org.springframework.stereotype.Component;
 @Component
 final class EndedRuns extends AbstractProcessEnginePlugin {
 
-    private final NoticeSettings settings;
-    private final ObjectProvider<MatterRows> matters;
+    private final NotificationSettings settings;
+    private final ObjectProvider<NotificationThreadRows> threads;
     private final Clock clock;
 
-    EndedRuns(NoticeSettings settings, ObjectProvider<MatterRows> matters, Clock clock) {
+    EndedRuns(NotificationSettings settings, ObjectProvider<NotificationThreadRows> threads, Clock clock) {
         this.settings = settings;
-        this.matters = matters;
+        this.threads = threads;
         this.clock = clock;
     }
 
@@ -48,7 +48,7 @@ final class EndedRuns extends AbstractProcessEnginePlugin {
             if (event instanceof HistoricProcessInstanceEventEntity instance
                     && HistoryEventTypes.PROCESS_INSTANCE_END.getEventName().equals(event.getEventType())
                     && instance.getProcessInstanceId().equals(instance.getRootProcessInstanceId())) {
-                matters.getObject().recordEnd(instance.getProcessInstanceId(), Instant.now(clock));
+                threads.getObject().recordEnd(instance.getProcessInstanceId(), Instant.now(clock));
             }
         }
 

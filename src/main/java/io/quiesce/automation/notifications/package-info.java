@@ -5,7 +5,7 @@
  * notifications and pages use the same words.
  *
  * <ul>
- *   <li>{@link Matters} polls the engine's tables for open questions and incidents. No transaction of the engine waits
+ *   <li>{@link NotificationThreads} polls the engine's tables for open questions and incidents. No transaction of the engine waits
  *       for a notification, and questions from before an upgrade are found too.
  *   <li>The end of a run leaves no row in those tables. {@link EndedRuns} records it in the engine's transaction.
  *   <li>Each message is stored as a row before it is sent, and survives a restart.

@@ -37,7 +37,7 @@ public record Approval(
     /** The group of the second person. */
     static final String APPROVER = "approver";
 
-    /** The maximum number of findings that {@link #missing} lists. */
+    /** The maximum number of findings that {@link #whyNotCovered} lists. */
     private static final int NAMED = 5;
 
     public Approval {
@@ -99,7 +99,7 @@ public record Approval(
         if (state != ApprovalState.ASKED) {
             return Optional.of("This request can no longer be approved: it is %s.".formatted(state.label()));
         }
-        if (ServiceAccounts.isOne(groups)) {
+        if (ServiceAccounts.isServiceAccount(groups)) {
             return Optional.of(ServiceAccounts.NO_PERSON);
         }
         if (same.isSame(askedBy, person)) {
@@ -114,10 +114,10 @@ public record Approval(
      * Describes the parts of a plan that the approval does not cover.
      *
      * @param backendToo whether the plan powers the backend nodes off
-     * @param findings the obstacles that {@link Acceptance} has found
+     * @param findings the obstacles that {@link FindingAcceptance} has found
      * @return a sentence; empty if the approval covers the plan
      */
-    Optional<String> missing(boolean backendToo, List<Finding> findings) {
+    Optional<String> whyNotCovered(boolean backendToo, List<Finding> findings) {
         if (backendToo && !backend) {
             return Optional.of("The plan also powers off the backend nodes, which was not approved in advance.");
         }

@@ -3,8 +3,8 @@ package io.quiesce.automation.powerfailure;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.runbooks.questions.StandingApproval;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * The standing approval for a power failure. It holds no plan: it covers the first plan of a shutdown if {@link Acceptance} finds no obstacle in it. The approval for a site covers the runs of its clusters in the same way.
+ * The standing approval for a power failure. It holds no plan: it covers the first plan of a shutdown if {@link FindingAcceptance} finds no obstacle in it. The approval for a site covers the runs of its clusters in the same way.
  */
 @Component
 final class ApprovalInAdvance implements StandingApproval {
@@ -28,29 +28,29 @@ final class ApprovalInAdvance implements StandingApproval {
 
     private final PowerFailureRuns runs;
     private final Approvals approvals;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
-    private final OnBehalf onBehalf;
+    private final DelegatedDecisions delegatedDecisions;
     private final Clock clock;
-    private final Acceptance acceptance;
+    private final FindingAcceptance acceptance;
     private final BatteryState battery;
     private final PowerFailureRows failures;
 
     ApprovalInAdvance(
             PowerFailureRuns runs,
             Approvals approvals,
-            Leases leases,
+            ClusterLocks locks,
             Plans plans,
-            OnBehalf onBehalf,
+            DelegatedDecisions delegatedDecisions,
             Clock clock,
-            Acceptance acceptance,
+            FindingAcceptance acceptance,
             BatteryState battery,
             PowerFailureRows failures) {
         this.runs = runs;
         this.approvals = approvals;
-        this.leases = leases;
+        this.locks = locks;
         this.plans = plans;
-        this.onBehalf = onBehalf;
+        this.delegatedDecisions = delegatedDecisions;
         this.clock = clock;
         this.acceptance = acceptance;
         this.battery = battery;
@@ -60,20 +60,20 @@ final class ApprovalInAdvance implements StandingApproval {
     /** Takes row locks, so power reports and a withdrawal of the approval wait until the caller's transaction ends. */
     @Override
     public Optional<Grant> covering(String runId) {
-        runs.of(runId).ifPresent(link -> failures.lock(link.cluster()));
+        runs.findLink(runId).ifPresent(link -> failures.lock(link.cluster()));
         return judge(runId) instanceof Covered covered ? Optional.of(covered.grant()) : Optional.empty();
     }
 
     /** Ignores the age of the report, because the first tiers of a site may take longer than a report stays fresh. */
     @Override
     public boolean isOfTwoPeople(String runId, String person) {
-        return battery.driving(runId).stream()
-                .flatMap(outage -> approvals.of(outage.cluster(), outage.failedAt()).stream())
+        return battery.findOngoingFailure(runId).stream()
+                .flatMap(outage -> approvals.findCovering(outage.cluster(), outage.failedAt()).stream())
                 .anyMatch(approval -> person.equals(approval.approvedBy()));
     }
 
     Verdict judge(String runId) {
-        PowerFailure outage = battery.driving(runId).orElse(null);
+        PowerFailure outage = battery.findOngoingFailure(runId).orElse(null);
         if (outage == null || !battery.isCertain(outage.cluster())) {
             return new NotCovered("No power failure is reported, or it may be over.");
         }
@@ -83,18 +83,20 @@ final class ApprovalInAdvance implements StandingApproval {
         }
         // leave two cases to people: a question that an editor added after the approval, and a changed plan
         Optional<StoredPlan> plan =
-                plans.of(runId).filter(its -> its.lastAgreed().isEmpty());
+                plans.find(runId).filter(its -> its.lastAgreed().isEmpty());
         if (plan.isEmpty()) {
             return new NotCovered("The plan has changed since it was made.");
         }
-        Lease lease = leases.ofRun(runId);
-        boolean backendToo = "true".equals(lease.settings().get("powerOffBackend"));
+        ClusterLock lock = locks.requireByRun(runId);
+        boolean backendToo = "true".equals(lock.settings().get("powerOffBackend"));
         Optional<String> refusal = Optional.of("Nobody has approved the shutdown of this cluster.");
-        for (Approval approval : approvals.of(outage.cluster(), outage.failedAt())) {
-            refusal = onBehalf.lacks(approval)
-                    .or(() -> onBehalf.lacksFor(outage.cluster(), approval))
-                    .or(() -> approval.missing(backendToo, acceptance.obstacles(approval, lease.cluster(), plan.get())))
-                    .or(() -> approvals.stillCounts(approval.no())
+        for (Approval approval : approvals.findCovering(outage.cluster(), outage.failedAt())) {
+            refusal = delegatedDecisions
+                    .findMissingRole(approval)
+                    .or(() -> delegatedDecisions.findMissingClusterRight(outage.cluster(), approval))
+                    .or(() -> approval.whyNotCovered(
+                            backendToo, acceptance.obstacles(approval, lock.cluster(), plan.get())))
+                    .or(() -> approvals.lockUnlessWithdrawn(approval.no())
                             ? Optional.empty()
                             : Optional.of("The approval in advance was withdrawn."));
             if (refusal.isEmpty()) {
@@ -110,9 +112,9 @@ final class ApprovalInAdvance implements StandingApproval {
      * Whether a plan was already approved for this failure. Such a shutdown continues even if the report grows stale.
      */
     private boolean hasBegun(PowerFailure failure) {
-        return runs.of(failure).stream()
+        return runs.findShutdowns(failure).stream()
                 .anyMatch(link ->
-                        plans.of(link.run()).flatMap(StoredPlan::lastAgreed).isPresent());
+                        plans.find(link.run()).flatMap(StoredPlan::lastAgreed).isPresent());
     }
 
     private static String comment(Approval approval, List<Finding> findings) {

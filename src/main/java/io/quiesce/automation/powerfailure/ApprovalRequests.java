@@ -1,6 +1,6 @@
 package io.quiesce.automation.powerfailure;
 
-import io.quiesce.automation.notifications.Appeal;
+import io.quiesce.automation.notifications.GroupNotifier;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.audit.AuditEvent;
@@ -23,20 +23,21 @@ public final class ApprovalRequests {
     private static final Logger log = LoggerFactory.getLogger(ApprovalRequests.class);
 
     private final Approvals approvals;
-    private final Appeal appeal;
+    private final GroupNotifier groupNotifier;
     private final TransactionTemplate transaction;
     private final AuditLog audit;
 
-    ApprovalRequests(Approvals approvals, Appeal appeal, TransactionTemplate transaction, AuditLog audit) {
+    ApprovalRequests(
+            Approvals approvals, GroupNotifier groupNotifier, TransactionTemplate transaction, AuditLog audit) {
         this.approvals = approvals;
-        this.appeal = appeal;
+        this.groupNotifier = groupNotifier;
         this.transaction = transaction;
         this.audit = audit;
     }
 
     /** Whether the approvers have an address for notifications. If not, the requester has to tell them. */
-    public boolean areTold() {
-        return appeal.reaches(Approval.APPROVER);
+    public boolean canNotifyApprovers() {
+        return groupNotifier.reaches(Approval.APPROVER);
     }
 
     /** Stores a request and notifies the approvers. */
@@ -49,8 +50,8 @@ public final class ApprovalRequests {
             String person) {
         LocalDate lastDay = Approval.lastDay(until, TimeFormat.zone());
         transaction.executeWithoutResult(status -> {
-            long no = approvals.ask(clusters, backend, ifNotReady, reason, until, person);
-            appeal.ask(
+            long no = approvals.saveRequest(clusters, backend, ifNotReady, reason, until, person);
+            groupNotifier.ask(
                     subject(no),
                     Approval.APPROVER,
                     clusters,
@@ -81,14 +82,15 @@ public final class ApprovalRequests {
 
     /** Closes the questions of expired requests, so that the approvers' webhook gets an all-clear. */
     @Scheduled(fixedDelay = 60_000)
-    void lapse() {
+    void closeExpired() {
         try {
-            for (long no : approvals.lapsed()) {
-                transaction.executeWithoutResult(status -> appeal.close(subject(no), "The request has expired."));
+            for (long no : approvals.findLapsed()) {
+                transaction.executeWithoutResult(
+                        status -> groupNotifier.close(subject(no), "The request has expired."));
             }
         } catch (RuntimeException e) {
             // run.execution already logs a database outage, once
-            if (DatabaseTrouble.of(e).isEmpty()) {
+            if (DatabaseTrouble.explain(e).isEmpty()) {
                 log.warn("closing expired requests failed and will be retried: {}", e.toString());
             }
         }
@@ -96,7 +98,7 @@ public final class ApprovalRequests {
 
     private boolean closeIf(boolean isNews, long no, String person, String verb) {
         if (isNews) {
-            appeal.close(subject(no), "%s %s it.".formatted(person, verb.toLowerCase(Locale.ROOT)));
+            groupNotifier.close(subject(no), "%s %s it.".formatted(person, verb.toLowerCase(Locale.ROOT)));
             record(no, person, verb);
         }
         return isNews;

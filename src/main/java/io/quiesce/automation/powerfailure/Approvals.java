@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Approvals {
 
-    /** How far {@link #lapsed} looks back: longer than an engine is expected to be down. */
+    /** How far {@link #findLapsed} looks back: longer than an engine is expected to be down. */
     private static final Duration LATELY = Duration.ofDays(7);
 
     private static final String SELECT =
@@ -41,7 +41,7 @@ public final class Approvals {
     }
 
     /** Stores a request, and returns its number. */
-    long ask(
+    long saveRequest(
             List<String> clusters,
             boolean backend,
             IfNotReady ifNotReady,
@@ -80,25 +80,25 @@ public final class Approvals {
     }
 
     /** Returns the newest approvals that have expired or were withdrawn. */
-    public List<Approval> past() {
+    public List<Approval> findPast() {
         return select(
                 SELECT + "where withdrawn_by is not null or until <= ? order by no desc fetch first 100 rows only",
                 Instant.now(clock));
     }
 
     /** Returns the approvals that are valid now or wait for a second person. */
-    public List<Approval> open() {
+    public List<Approval> findOpen() {
         String sql = SELECT + "where withdrawn_by is null and until > ? order by no";
         return select(sql, Instant.now(clock));
     }
 
     /** Returns the approvals that would cover a power failure of the cluster now. */
-    List<Approval> of(String cluster) {
-        return of(cluster, Instant.now(clock));
+    List<Approval> findCovering(String cluster) {
+        return findCovering(cluster, Instant.now(clock));
     }
 
     /** Returns the approvals that covered the cluster when the power failed, newest request first. */
-    List<Approval> of(String cluster, Instant failure) {
+    List<Approval> findCovering(String cluster, Instant failure) {
         String sql = SELECT + "where withdrawn_by is null and until > ? order by no desc";
         return select(sql, failure).stream()
                 .filter(approval -> approval.covers(cluster, failure))
@@ -110,7 +110,7 @@ public final class Approvals {
     }
 
     /** Returns the numbers of the requests that recently expired without being approved. */
-    List<Long> lapsed() {
+    List<Long> findLapsed() {
         Instant now = Instant.now(clock);
         String sql =
                 """
@@ -120,7 +120,7 @@ public final class Approvals {
     }
 
     /** Whether the approval is not withdrawn. Locks its row against withdrawal until the caller's transaction ends. */
-    boolean stillCounts(long no) {
+    boolean lockUnlessWithdrawn(long no) {
         String sql = "select no from approval_in_advance where no = ? and withdrawn_by is null for update";
         return database.sql(sql, no).optional(Long.class).isPresent();
     }

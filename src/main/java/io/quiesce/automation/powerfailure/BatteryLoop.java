@@ -60,8 +60,8 @@ final class BatteryLoop {
     /** Returns the clusters and sites for which something may be left to do. */
     List<String> open() {
         return Stream.concat(
-                        failures.unsettled().stream().map(PowerFailure::cluster),
-                        runs.yielding().stream().map(PowerFailureRuns.Yielding::reported))
+                        failures.findUnsettled().stream().map(PowerFailure::cluster),
+                        runs.findYielding().stream().map(PowerFailureRuns.Yielding::reported))
                 .distinct()
                 .toList();
     }
@@ -78,11 +78,11 @@ final class BatteryLoop {
         Situation probed = null;
         for (int round = 0; round < MAX_MOVES; round++) {
             preemption.advance(name);
-            PowerFailure failure = failures.of(name).orElse(null);
+            PowerFailure failure = failures.find(name).orElse(null);
             if (failure == null || (failure.isSettled() && !isReport)) {
                 break;
             }
-            Situation facts = situations.of(failure);
+            Situation facts = situations.read(failure);
             BatteryMove move = BatteryPolicy.next(facts);
             boolean waits = move.kind() == Kind.WAIT && !failure.isSettled();
             // every move but a wait needs a new probe, and another if the shutdown ended during that probe
@@ -97,7 +97,7 @@ final class BatteryLoop {
             if (made != null && (made.kind() == Kind.WAIT || made.kind().settles())) {
                 boolean isOfSite = facts.running().filter(Shutdown::isOfSite).isPresent();
                 answer.filter(any -> isReport || move.kind() == Kind.START)
-                        .ifPresent(outcome -> alarms.answered(failure, outcome, isOfSite));
+                        .ifPresent(outcome -> alarms.announceOutcome(failure, outcome, isOfSite));
                 break;
             }
         }
@@ -124,8 +124,8 @@ final class BatteryLoop {
                 .filter(failure.failedAt()::isAfter)
                 .orElse(failure.failedAt());
         boolean backendToo = shutdowns.includesBackend(name);
-        var scope =
-                new Scope(shutdowns.clustersOf(name), backendToo, needsAll, since, bmcs, runs.bootRequests(failure));
+        var scope = new Scope(
+                shutdowns.clustersOf(name), backendToo, needsAll, since, bmcs, runs.findBootRequests(failure));
         watch.probe(name, scope, shutdown.map(Shutdown::run), failure.reportedBy());
     }
 }

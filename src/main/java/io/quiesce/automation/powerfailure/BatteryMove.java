@@ -41,24 +41,24 @@ record BatteryMove(
             return this == DONE || this == DOUBT;
         }
 
-        BatteryMove of(String run) {
-            return of(run, List.of());
+        BatteryMove forRun(String run) {
+            return forRun(run, List.of());
         }
 
-        BatteryMove of(String run, List<Target> hosts) {
+        BatteryMove forRun(String run, List<Target> hosts) {
             return new BatteryMove(this, run, Optional.empty(), hosts, Optional.empty());
         }
 
-        BatteryMove of(String run, Question question) {
+        BatteryMove forRun(String run, Question question) {
             return new BatteryMove(this, run, Optional.of(question), List.of(), Optional.empty());
         }
     }
 
-    BatteryMove saying(Situation now, ReportState state, String text) {
-        return saying(now, state, text, state == ReportState.refused);
+    BatteryMove withResponse(Situation now, ReportState state, String text) {
+        return withResponse(now, state, text, state == ReportState.refused);
     }
 
-    BatteryMove saying(Situation now, ReportState state, String text, boolean repeat) {
+    BatteryMove withResponse(Situation now, ReportState state, String text, boolean repeat) {
         var outcome = new PowerReportOutcome(now.failure().cluster(), state, run, Finding.abridged(text), repeat);
         return new BatteryMove(kind, run, question, hosts, Optional.of(outcome));
     }

@@ -7,8 +7,8 @@ import io.quiesce.automation.powerfailure.Situation.Question;
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.series.SeriesControl;
 import io.quiesce.steps.machines.LeftOutHosts;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class BatteryMoves {
     private final ShutdownRuns shutdowns;
     private final Preemption preemption;
     private final ApprovalInAdvance rule;
-    private final OnBehalf onBehalf;
+    private final DelegatedDecisions delegatedDecisions;
     private final LeftOutHosts leftOut;
     private final ChildRuns children;
     private final SeriesControl series;
@@ -45,7 +45,7 @@ final class BatteryMoves {
             ShutdownRuns shutdowns,
             Preemption preemption,
             ApprovalInAdvance rule,
-            OnBehalf onBehalf,
+            DelegatedDecisions delegatedDecisions,
             LeftOutHosts leftOut,
             ChildRuns children,
             SeriesControl series,
@@ -56,7 +56,7 @@ final class BatteryMoves {
         this.shutdowns = shutdowns;
         this.preemption = preemption;
         this.rule = rule;
-        this.onBehalf = onBehalf;
+        this.delegatedDecisions = delegatedDecisions;
         this.leftOut = leftOut;
         this.children = children;
         this.series = series;
@@ -78,7 +78,9 @@ final class BatteryMoves {
             if (TransientErrors.isTransient(e) || e instanceof DuplicateKeyException) {
                 return Optional.empty();
             }
-            String why = RequestRefused.among(e).map(RequestRefused::getMessage).orElse(e.toString());
+            String why = RequestRefused.findInCauses(e)
+                    .map(RequestRefused::getMessage)
+                    .orElse(e.toString());
             log.warn(
                     "the move {} for the power failure of '{}' failed: {}",
                     move.kind(),
@@ -88,10 +90,10 @@ final class BatteryMoves {
                     && move.question().isPresent()
                     && !task(move).isTold()) {
                 var asked = new Question(task(move), move.question().get().cluster(), why, Optional.empty(), false);
-                return make(Kind.TELL_PEOPLE.of(move.run(), asked), facts);
+                return make(Kind.TELL_PEOPLE.forRun(move.run(), asked), facts);
             }
             Kind instead = move.kind() == Kind.START ? Kind.DONE : Kind.WAIT;
-            BatteryMove refusal = instead.of(move.run()).saying(facts, ReportState.refused, why);
+            BatteryMove refusal = instead.forRun(move.run()).withResponse(facts, ReportState.refused, why);
             return instead.settles() ? make(refusal, facts) : Optional.of(refusal);
         }
     }
@@ -102,7 +104,7 @@ final class BatteryMoves {
         switch (move.kind()) {
             case WAIT, DONE -> {}
             case DOUBT -> {
-                failures.doubt(failure);
+                failures.markInDoubt(failure);
                 alarms.failureIsInDoubt(run, failure, facts.ended().isPresent());
             }
             case NEW_FAILURE -> failures.renew(failure.cluster());
@@ -110,17 +112,20 @@ final class BatteryMoves {
             case START -> {
                 String started = start(failure, 0);
                 alarms.shutdownBegins(started, failure.cluster());
-                return Kind.START.of(started).saying(facts, ReportState.started, "The shutdown has begun.", true);
+                return Kind.START
+                        .forRun(started)
+                        .withResponse(facts, ReportState.started, "The shutdown has begun.", true);
             }
-            case JOIN -> runs.join(run, failure, false, 0);
+            case JOIN -> runs.link(run, failure, false, 0);
             case JOIN_WITH_ALARM -> {
-                runs.join(run, failure, false, 0);
-                runs.tellAgain(run);
+                runs.link(run, failure, false, 0);
+                runs.clearNotified(run);
                 alarms.shutdownIsOnItsWay(run, failure);
             }
             case APPROVE ->
                 rule.covering(task(move).run())
-                        .ifPresent(grant -> onBehalf.approve(task(move).id(), grant));
+                        .ifPresent(
+                                grant -> delegatedDecisions.approve(task(move).id(), grant));
             case REJECT -> answer(move, failure, "reject", whyOver(failure));
             case PLAN_AFRESH -> {
                 return planAfresh(move, facts);
@@ -130,7 +135,7 @@ final class BatteryMoves {
                 answer(move, failure, Decision.RETRY, "Power failure: the run continues without an unreachable host.");
             case REPEAT_TURN -> leftOut.repeatTurns(run, move.hosts());
             case TELL_PEOPLE -> {
-                runs.told(run, task(move));
+                runs.markNotified(run, task(move));
                 alarms.shutdownAsks(move.question().orElseThrow(), failure);
             }
         }
@@ -140,23 +145,23 @@ final class BatteryMoves {
     private BatteryMove planAfresh(BatteryMove move, Situation facts) {
         Question plan = move.question().orElseThrow();
         answer(move, facts.failure(), "reject", "The power is still out. Quiesce makes a new plan in a new run.");
-        Optional<ChildRun> child = children.of(plan.task().run());
+        Optional<ChildRun> child = children.find(plan.task().run());
         child.ifPresent(series::repeat);
         String run = child.isPresent()
                 ? move.run()
                 : start(facts.failure(), facts.running().orElseThrow().replaced() + 1);
         String text = "The plan for %s is being made again. %s".formatted(plan.cluster(), plan.cause());
-        return Kind.PLAN_AFRESH.of(run).saying(facts, ReportState.refused, text.strip());
+        return Kind.PLAN_AFRESH.forRun(run).withResponse(facts, ReportState.refused, text.strip());
     }
 
     private String start(PowerFailure failure, int replaced) {
         String run = shutdowns.start(failure.cluster(), failure.reportedBy(), failure.failedAt());
-        runs.join(run, failure, true, replaced);
+        runs.link(run, failure, true, replaced);
         return run;
     }
 
     private void answer(BatteryMove move, PowerFailure failure, String choice, String comment) {
-        onBehalf.answer(task(move).id(), choice, failure.reportedBy(), comment);
+        delegatedDecisions.answer(task(move).id(), choice, failure.reportedBy(), comment);
     }
 
     private static String whyOver(PowerFailure failure) {

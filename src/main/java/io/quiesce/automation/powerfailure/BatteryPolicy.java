@@ -82,15 +82,17 @@ final class BatteryPolicy {
             return whenOver();
         }
         if (isInDoubt(failure, facts.engineStart(), seen)) {
-            return Kind.DOUBT.of(facts.running().map(Shutdown::run).orElse("")).saying(facts, ignored, IN_DOUBT);
+            return Kind.DOUBT
+                    .forRun(facts.running().map(Shutdown::run).orElse(""))
+                    .withResponse(facts, ignored, IN_DOUBT);
         }
         if (hasClusterBooted(seen, failure.failedAt())) {
-            return Kind.NEW_FAILURE.of("");
+            return Kind.NEW_FAILURE.forRun("");
         }
         return facts.running()
-                .map(this::during)
-                .or(() -> facts.ended().map(this::after))
-                .orElseGet(this::before);
+                .map(this::duringShutdown)
+                .or(() -> facts.ended().map(this::afterShutdown))
+                .orElseGet(this::beforeShutdown);
     }
 
     static boolean isInDoubt(PowerFailure failure, Instant engineStart, List<WatchedHost> hosts) {
@@ -122,31 +124,34 @@ final class BatteryPolicy {
         return facts.questions().stream()
                 .filter(question -> question.task().isPlan()
                         && own.equals(Optional.of(question.task().run())))
-                .map(plan -> Kind.REJECT.of(own.orElseThrow(), plan))
+                .map(plan -> Kind.REJECT.forRun(own.orElseThrow(), plan))
                 .findFirst()
-                .orElse((own.isPresent() ? Kind.WAIT : Kind.DONE).of("").saying(facts, ignored, OVER));
+                .orElse((own.isPresent() ? Kind.WAIT : Kind.DONE).forRun("").withResponse(facts, ignored, OVER));
     }
 
-    private BatteryMove before() {
+    private BatteryMove beforeShutdown() {
         if (facts.startedSince().stream().anyMatch(runbook -> runbook.contains("-restart"))) {
-            return Kind.DONE.of("").saying(facts, ignored, SWITCHED_ON);
+            return Kind.DONE.forRun("").withResponse(facts, ignored, SWITCHED_ON);
         }
-        return clearWay().or(() -> ifOff("", host -> host.seen().isProvedOff())).orElse(Kind.START.of(""));
+        return endBlockingRuns()
+                .or(() -> finishIfOff("", host -> host.seen().isProvedOff()))
+                .orElse(Kind.START.forRun(""));
     }
 
     /**
      * Ends the runs that hold a lock which the shutdown needs, and waits for them. This needs an approval in advance.
      * The shutdown of a site starts without waiting for runs on its individual clusters.
      */
-    private Optional<BatteryMove> clearWay() {
+    private Optional<BatteryMove> endBlockingRuns() {
         List<Holder> holders = facts.approval().isPresent() ? facts.holders() : List.of();
         return holders.stream()
                 .filter(holder -> !holder.yields())
-                .map(holder -> Kind.END_RUN.of(holder.run()))
+                .map(holder -> Kind.END_RUN.forRun(holder.run()))
                 .findFirst()
                 .or(() -> holders.stream()
                         .filter(Holder::blocksStart)
-                        .map(holder -> Kind.WAIT.of("").saying(facts, refused, ENDING.formatted(holder.run())))
+                        .map(holder ->
+                                Kind.WAIT.forRun("").withResponse(facts, refused, ENDING.formatted(holder.run())))
                         .findFirst());
     }
 
@@ -154,39 +159,39 @@ final class BatteryPolicy {
      * Reports the cluster as off if all its hosts to shut down are off. Does not while a run is still yielding, because
      * that run may be powering a host on.
      */
-    private Optional<BatteryMove> ifOff(String run, Predicate<Host> isOff) {
+    private Optional<BatteryMove> finishIfOff(String run, Predicate<Host> isOff) {
         List<Host> going = facts.hosts(host -> host.seen().goesOff());
         return going.isEmpty()
                         || !going.stream().allMatch(isOff)
                         || facts.holders().stream().anyMatch(Holder::yields)
                 ? Optional.empty()
-                : Optional.of(Kind.DONE.of(run).saying(facts, off, "The cluster is already off."));
+                : Optional.of(Kind.DONE.forRun(run).withResponse(facts, off, "The cluster is already off."));
     }
 
-    private BatteryMove during(Shutdown shutdown) {
+    private BatteryMove duringShutdown(Shutdown shutdown) {
         String run = shutdown.run();
         if (shutdown.isOfSite()) {
             return progress(Kind.DONE, shutdown, "The shutdown of its site is in progress.");
         }
         boolean isDraft = shutdown.stage() == Stage.UNAPPROVED && !shutdown.isOwn();
         if (isDraft && isStopped) {
-            return Kind.DONE.of(run).saying(facts, ignored, STOPPED);
+            return Kind.DONE.forRun(run).withResponse(facts, ignored, STOPPED);
         }
         if (facts.approval().isPresent() && (isDraft || isOutdated(shutdown))) {
-            return Kind.END_RUN.of(run);
+            return Kind.END_RUN.forRun(run);
         }
         Instant joinedAt = shutdown.link()
                 .filter(link -> link.belongsTo(failure))
                 .map(Link::reportedAt)
                 .orElse(Instant.EPOCH);
         if (joinedAt.isBefore(failure.reportedAt())) {
-            return (joinedAt.plus(PAUSE).isAfter(failure.reportedAt()) ? Kind.JOIN : Kind.JOIN_WITH_ALARM).of(run);
+            return (joinedAt.plus(PAUSE).isAfter(failure.reportedAt()) ? Kind.JOIN : Kind.JOIN_WITH_ALARM).forRun(run);
         }
-        return clearWay()
+        return endBlockingRuns()
                 .filter(any -> shutdown.isOwn())
-                .or(() -> facts.goesOn() ? aboutHosts(run) : Optional.empty())
+                .or(() -> facts.goesOn() ? leaveOutOrRepeatHosts(run) : Optional.empty())
                 .or(() -> facts.questions().stream()
-                        .map(question -> answer(shutdown, question).of(run, question))
+                        .map(question -> answer(shutdown, question).forRun(run, question))
                         .filter(move -> move.kind() != Kind.WAIT)
                         .findFirst())
                 .orElseGet(() -> progress(Kind.WAIT, shutdown, "A shutdown is already in progress."));
@@ -202,13 +207,13 @@ final class BatteryPolicy {
                         .isEmpty();
     }
 
-    private Optional<BatteryMove> aboutHosts(String run) {
+    private Optional<BatteryMove> leaveOutOrRepeatHosts(String run) {
         List<Host> dead = facts.hosts(host -> (host.part() == HostPart.DISPENSABLE && isDead(host.seen()))
                 || (host.part() == HostPart.UNFLUSHED && host.seen().isProvedOff()));
         List<Host> ready = facts.hosts(host -> host.part() == HostPart.LEFT_BEHIND
                 && isOn(host)
                 && !host.seen().isPatching());
-        return Stream.of(Kind.LEAVE_OUT.of(run, targets(dead)), Kind.REPEAT_TURN.of(run, targets(ready)))
+        return Stream.of(Kind.LEAVE_OUT.forRun(run, targets(dead)), Kind.REPEAT_TURN.forRun(run, targets(ready)))
                 .filter(move -> !move.hosts().isEmpty())
                 .findFirst();
     }
@@ -261,9 +266,9 @@ final class BatteryPolicy {
     }
 
     private BatteryMove progress(Kind kind, Shutdown shutdown, String text) {
-        BatteryMove move = kind.of(shutdown.run());
+        BatteryMove move = kind.forRun(shutdown.run());
         if (!facts.questions().isEmpty()) {
-            return move.saying(
+            return move.withResponse(
                     facts,
                     refused,
                     facts.questions().stream()
@@ -276,40 +281,42 @@ final class BatteryPolicy {
         }
         boolean isUnapproved = shutdown.stage() == Stage.UNAPPROVED;
         return isUnapproved && shutdown.replaced() > 0
-                ? move.saying(facts, refused, "The last plan could not be approved, and is being made again.")
-                : move.saying(facts, running, text, isUnapproved || !leftOn().isEmpty());
+                ? move.withResponse(facts, refused, "The last plan could not be approved, and is being made again.")
+                : move.withResponse(facts, running, text, isUnapproved || !leftOn().isEmpty());
     }
 
     /** Decides what follows an ended shutdown. Without a new report, only hosts that it left out are shut down. */
-    private BatteryMove after(Shutdown last) {
+    private BatteryMove afterShutdown(Shutdown last) {
         String run = last.run();
         boolean isComingUp = seen.stream().anyMatch(host -> host.hasUnexplainedBoot(failure.reportedAt()));
         if (isStopped || isComingUp || !facts.startedSince().isEmpty()) {
-            return Kind.DONE.of(run).saying(facts, ignored, isStopped ? STOPPED : SWITCHED_ON);
+            return Kind.DONE.forRun(run).withResponse(facts, ignored, isStopped ? STOPPED : SWITCHED_ON);
         }
         boolean isReportedAgain = failure.reportedAt().isAfter(last.since());
         List<Host> othersOn = facts.hosts(host -> isOn(host) && !host.part().isLeftOut());
         if (othersOn.stream()
                 .anyMatch(host -> leftOn().isEmpty() || !host.seen().isUpSince(last.since()))) {
-            return isReportedAgain ? Kind.NEW_FAILURE.of("") : Kind.DONE.of(run).saying(facts, ignored, SWITCHED_ON);
+            return isReportedAgain
+                    ? Kind.NEW_FAILURE.forRun("")
+                    : Kind.DONE.forRun(run).withResponse(facts, ignored, SWITCHED_ON);
         }
         if (leftOn().stream().anyMatch(host -> !host.seen().isPatching())) {
-            return clearWay().orElse(Kind.START.of(""));
+            return endBlockingRuns().orElse(Kind.START.forRun(""));
         }
         // unless its BMC confirms it, a silent host counts as off only if it was told to power off
-        return clearWay()
+        return endBlockingRuns()
                 .filter(any -> isReportedAgain)
-                .or(() -> ifOff(
+                .or(() -> finishIfOff(
                         run,
                         host -> host.seen().isProvedOff()
                                 || (host.seen().isDown() && !host.part().isLeftOut())))
                 .orElseGet(() -> leftOn().isEmpty()
                         ? (isFresh(failure, facts.now()) ? Kind.WAIT : Kind.DONE)
-                                .of(run)
-                                .saying(facts, refused, "No host answers, but not all are known to be off.")
+                                .forRun(run)
+                                .withResponse(facts, refused, "No host answers, but not all are known to be off.")
                         : Kind.WAIT
-                                .of(run)
-                                .saying(
+                                .forRun(run)
+                                .withResponse(
                                         facts,
                                         running,
                                         "A host that was left out is shut down when its patch ends.",
@@ -346,7 +353,7 @@ final class BatteryPolicy {
      * @param isRefused whether it asks because its next disruption was refused for the power failure
      * @param reboots whether its diagram puts the node back if that disruption is skipped
      */
-    record Worker(
+    record YieldingRunState(
             boolean isOnNode,
             boolean hasChanged,
             boolean isChanging,
@@ -355,16 +362,17 @@ final class BatteryPolicy {
             boolean reboots) {}
 
     /** @param isUrgent whether the failure is neither over nor in doubt */
-    static Yield howToEnd(Worker worker, Duration waited, boolean isUrgent) {
-        if (!worker.hasChanged() || (isUrgent && waited.compareTo(GRACE) >= 0)) {
+    static Yield howToEnd(YieldingRunState yieldingRunState, Duration waited, boolean isUrgent) {
+        if (!yieldingRunState.hasChanged() || (isUrgent && waited.compareTo(GRACE) >= 0)) {
             return Yield.ABORT;
         }
-        if (worker.isRefused()) {
+        if (yieldingRunState.isRefused()) {
             // a yielding run's disruptions are refused even after the power is back, so a retry cannot help
-            return worker.reboots() ? Yield.SKIP : Yield.ABORT;
+            return yieldingRunState.reboots() ? Yield.SKIP : Yield.ABORT;
         }
         // nobody may be there to answer
-        boolean ends = worker.isOnNode() ? worker.asks() && isUrgent : !worker.isChanging();
+        boolean ends =
+                yieldingRunState.isOnNode() ? yieldingRunState.asks() && isUrgent : !yieldingRunState.isChanging();
         return ends ? Yield.ABORT : Yield.WAIT;
     }
 }

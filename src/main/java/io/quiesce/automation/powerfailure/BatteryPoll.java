@@ -62,7 +62,7 @@ final class BatteryPoll implements DisposableBean {
                 try {
                     work.run();
                 } catch (RuntimeException e) {
-                    if (DatabaseTrouble.of(e).isEmpty()) {
+                    if (DatabaseTrouble.explain(e).isEmpty()) {
                         log.warn("{} failed and will be retried: {}", what, e.toString());
                     }
                 } finally {

@@ -3,7 +3,7 @@ package io.quiesce.automation.powerfailure;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lock.Battery;
 import io.quiesce.steps.machines.HostWatch;
 import java.time.Clock;
 import java.time.Instant;
@@ -46,7 +46,7 @@ final class BatteryState implements Battery {
     }
 
     @Override
-    public Optional<Instant> since(String cluster) {
+    public Optional<Instant> onBatterySince(String cluster) {
         return failuresOf(cluster)
                 .filter(failure -> failure.isOngoing(clock.instant()))
                 .map(PowerFailure::failedAt)
@@ -59,7 +59,7 @@ final class BatteryState implements Battery {
     }
 
     private Stream<PowerFailure> failuresOf(String cluster) {
-        return inventory.withSites(cluster).stream().flatMap(name -> failures.of(name).stream());
+        return inventory.withSites(cluster).stream().flatMap(name -> failures.find(name).stream());
     }
 
     @Override
@@ -68,14 +68,14 @@ final class BatteryState implements Battery {
     }
 
     @Override
-    public boolean drives(String runId) {
-        return driving(runId).isPresent();
+    public boolean isBatteryShutdown(String runId) {
+        return findOngoingFailure(runId).isPresent();
     }
 
     /** Returns the failure that was reported for this shutdown or its site, unless it is over or in doubt. */
-    Optional<PowerFailure> driving(String runId) {
-        return runs.of(runId)
-                .flatMap(link -> failures.of(link.cluster()).filter(link::belongsTo))
+    Optional<PowerFailure> findOngoingFailure(String runId) {
+        return runs.findLink(runId)
+                .flatMap(link -> failures.find(link.cluster()).filter(link::belongsTo))
                 .filter(this::lasts);
     }
 
@@ -89,7 +89,7 @@ final class BatteryState implements Battery {
      * the hosts.
      */
     boolean isCertain(String name) {
-        return failures.of(name)
+        return failures.find(name)
                 .filter(this::lasts)
                 .filter(failure -> failure.reportedAt().isAfter(watch.since())
                         || !watch.lastSeen(name).isEmpty())
@@ -97,50 +97,50 @@ final class BatteryState implements Battery {
     }
 
     @Override
-    public boolean hasLostItsCause(String runId) {
-        return runs.of(runId)
-                .filter(link -> !(drives(runId) && isCertain(link.cluster())))
-                .filter(link -> since(link.cluster()).isPresent()
+    public boolean mayBeUnnecessary(String runId) {
+        return runs.findLink(runId)
+                .filter(link -> !(isBatteryShutdown(runId) && isCertain(link.cluster())))
+                .filter(link -> onBatterySince(link.cluster()).isPresent()
                         || (link.isOwn()
                                 && !approvals
-                                        .of(link.cluster(), link.reportedAt())
+                                        .findCovering(link.cluster(), link.reportedAt())
                                         .isEmpty()))
                 .isPresent();
     }
 
     @Override
     public void checkBoots(String runId, List<Target> hosts, CommandRunner runner) {
-        driving(runId).ifPresent(failure -> {
-            var seen = watch.boots(hosts, failure.reportedAt(), runs.bootRequests(failure), runner);
+        findOngoingFailure(runId).ifPresent(failure -> {
+            var seen = watch.boots(hosts, failure.reportedAt(), runs.findBootRequests(failure), runner);
             if (BatteryPolicy.isInDoubt(failure, watch.since(), seen)) {
-                failures.doubt(failure);
+                failures.markInDoubt(failure);
             }
         });
     }
 
     @Override
-    public boolean goesOn(String runId) {
-        return driving(runId).stream()
-                .flatMap(failure -> approvals.of(failure.cluster(), failure.failedAt()).stream())
+    public boolean hasGoOnPolicy(String runId) {
+        return findOngoingFailure(runId).stream()
+                .flatMap(failure -> approvals.findCovering(failure.cluster(), failure.failedAt()).stream())
                 .anyMatch(Approval::goesOn);
     }
 
     @Override
     public boolean leavesOutAbsent(String runId) {
-        return goesOn(runId)
-                || outlooks.approvalOf(runId)
+        return hasGoOnPolicy(runId)
+                || outlooks.findApproval(runId)
                         .flatMap(approvals::find)
                         .filter(Approval::goesOn)
                         .isPresent();
     }
 
     @Override
-    public boolean isOutlook(String runId) {
-        return outlooks.approvalOf(runId).isPresent();
+    public boolean isShutdownPreview(String runId) {
+        return outlooks.findApproval(runId).isPresent();
     }
 
     @Override
-    public boolean hasDriven(String runId) {
-        return runs.of(runId).isPresent();
+    public boolean wasBatteryShutdown(String runId) {
+        return runs.findLink(runId).isPresent();
     }
 }

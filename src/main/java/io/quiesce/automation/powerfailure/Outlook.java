@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What would become of a cluster, or of each cluster of a site, if the power failed now. Pure. */
-public record Outlook(Instant checkedAt, List<Fate> clusters) {
+public record Outlook(Instant checkedAt, List<ClusterPrediction> clusters) {
 
     /** The names are part of the HTTP API. */
     public enum Course {
@@ -27,7 +27,7 @@ public record Outlook(Instant checkedAt, List<Fate> clusters) {
      *
      * @param why may be empty
      */
-    public record Fate(String cluster, Course course, String why) {
+    public record ClusterPrediction(String cluster, Course course, String why) {
 
         public boolean waits() {
             return course == Course.waits;
@@ -47,26 +47,27 @@ public record Outlook(Instant checkedAt, List<Fate> clusters) {
      *
      * @param tiers the prediction that each cluster would have alone
      */
-    static List<Fate> inSite(List<List<Fate>> tiers, boolean goesOn, boolean hasBattery) {
-        List<Fate> fates = new ArrayList<>();
+    static List<ClusterPrediction> adjustForTiers(
+            List<List<ClusterPrediction>> tiers, boolean goesOn, boolean hasBattery) {
+        List<ClusterPrediction> predictions = new ArrayList<>();
         for (int tier = 0; tier < tiers.size(); tier++) {
             List<String> holding = tiers.subList(0, goesOn ? tier : tiers.size()).stream()
                     .flatMap(List::stream)
-                    .filter(Fate::waits)
-                    .map(Fate::cluster)
+                    .filter(ClusterPrediction::waits)
+                    .map(ClusterPrediction::cluster)
                     .toList();
             tiers.get(tier)
-                    .forEach(own -> fates.add(
+                    .forEach(own -> predictions.add(
                             own.course() != Course.unattended || holding.isEmpty()
                                     ? own
                                     : heldBy(own, Naming.all(holding), goesOn, hasBattery)));
         }
-        return fates;
+        return predictions;
     }
 
-    private static Fate heldBy(Fate own, String others, boolean goesOn, boolean hasBattery) {
+    private static ClusterPrediction heldBy(ClusterPrediction own, String others, boolean goesOn, boolean hasBattery) {
         if (goesOn && hasBattery) {
-            return new Fate(
+            return new ClusterPrediction(
                     own.cluster(),
                     Course.unattended,
                     "It waits for %s until the last moment. %s"
@@ -76,11 +77,11 @@ public record Outlook(Instant checkedAt, List<Fate> clusters) {
         String why = goesOn
                 ? "It comes after %s, and the site has no battery time."
                 : "The site's plan waits because of %s.";
-        return new Fate(own.cluster(), Course.waits, why.formatted(others));
+        return new ClusterPrediction(own.cluster(), Course.waits, why.formatted(others));
     }
 
     /** Returns the clusters that wait now, and did not in an earlier outlook. */
-    List<Fate> worseThan(List<Fate> before) {
+    List<ClusterPrediction> worseThan(List<ClusterPrediction> before) {
         return clusters.stream()
                 .filter(now -> now.waits()
                         && before.stream()

@@ -24,7 +24,7 @@ final class OutlookRows {
     /** @param outlook null until the first check has ended */
     record Row(String name, long approval, String run, Instant startedAt, @Nullable Outlook outlook) {
 
-        List<Outlook.Fate> fates() {
+        List<Outlook.ClusterPrediction> fates() {
             return outlook == null ? List.of() : outlook.clusters();
         }
     }
@@ -43,16 +43,16 @@ final class OutlookRows {
         this.clock = clock;
     }
 
-    List<Row> all() {
+    List<Row> findAll() {
         return database.sql(SELECT).list(MAPPER);
     }
 
-    Optional<Row> of(String name) {
+    Optional<Row> find(String name) {
         return database.sql(SELECT + "where name = ?", name).optional(MAPPER);
     }
 
     /** Returns the number of the approval that this plan-only run, or its parent, checks. */
-    Optional<Long> approvalOf(String run) {
+    Optional<Long> findApproval(String run) {
         String sql =
                 "select approval from power_outlook where run_id = coalesce((select parent_id from child_run where child_id = ?), ?)";
         return database.sql(sql, run, run).optional(Long.class);
@@ -82,7 +82,7 @@ final class OutlookRows {
         }
     }
 
-    void started(String name, String run) {
+    void saveRun(String name, String run) {
         database.update("update power_outlook set run_id = ? where name = ?", run, name);
     }
 
@@ -91,7 +91,7 @@ final class OutlookRows {
         database.update("update power_outlook set started_at = ? where name = ?", Instant.EPOCH, name);
     }
 
-    void keep(String name, Outlook outlook) {
+    void save(String name, Outlook outlook) {
         database.update("update power_outlook set body = ? where name = ?", Json.write(outlook), name);
     }
 

@@ -1,14 +1,14 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.automation.notifications.Alarm;
+import io.quiesce.automation.powerfailure.Outlook.ClusterPrediction;
 import io.quiesce.automation.powerfailure.Outlook.Course;
-import io.quiesce.automation.powerfailure.Outlook.Fate;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.runbooks.readonly.ReadOnlyRunEndListener;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.steps.machines.HostWatch;
 import java.time.Clock;
@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * when a further cluster would wait for an answer.
  */
 @Component
-public final class Outlooks implements ReadOnlyRunOver {
+public final class Outlooks implements ReadOnlyRunEndListener {
 
     private static final Duration EVERY = Duration.ofHours(1);
     private static final String REASON = "What would a power failure do now?";
@@ -36,9 +36,9 @@ public final class Outlooks implements ReadOnlyRunOver {
     private final OutlookRows rows;
     private final Approvals approvals;
     private final ShutdownRuns shutdowns;
-    private final Fates fates;
+    private final ShutdownPredictor predictor;
     private final HostWatch watch;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final ReadOnlyStarts starts;
     private final Alarm alarm;
     private final TransactionTemplate transaction;
@@ -48,9 +48,9 @@ public final class Outlooks implements ReadOnlyRunOver {
             OutlookRows rows,
             Approvals approvals,
             ShutdownRuns shutdowns,
-            Fates fates,
+            ShutdownPredictor predictor,
             HostWatch watch,
-            Leases leases,
+            ClusterLocks locks,
             ReadOnlyStarts starts,
             Alarm alarm,
             TransactionTemplate transaction,
@@ -58,9 +58,9 @@ public final class Outlooks implements ReadOnlyRunOver {
         this.rows = rows;
         this.approvals = approvals;
         this.shutdowns = shutdowns;
-        this.fates = fates;
+        this.predictor = predictor;
         this.watch = watch;
-        this.leases = leases;
+        this.locks = locks;
         this.starts = starts;
         this.alarm = alarm;
         this.transaction = transaction;
@@ -68,23 +68,23 @@ public final class Outlooks implements ReadOnlyRunOver {
     }
 
     /** Returns empty unless the cluster or site is approved in advance, and has been checked. */
-    public Optional<Outlook> of(String name) {
-        return rows.of(name).map(OutlookRows.Row::outlook);
+    public Optional<Outlook> find(String name) {
+        return rows.find(name).map(OutlookRows.Row::outlook);
     }
 
     /** Starts the first check that is due. One at a time is enough, and leaves the worker threads to other runs. */
     void startWhatIsDue() {
         Map<String, Approval> approved = new TreeMap<>();
-        approvals.open().stream()
+        approvals.findOpen().stream()
                 .filter(approval -> approval.approvedBy() != null)
                 .forEach(approval -> approval.clusters()
                         .forEach(name -> approved.merge(name, approval, (one, other) -> shutdowns
                                 .approval(name, clock.instant())
                                 .orElse(other))));
         Map<String, OutlookRows.Row> known =
-                rows.all().stream().collect(Collectors.toMap(OutlookRows.Row::name, row -> row));
+                rows.findAll().stream().collect(Collectors.toMap(OutlookRows.Row::name, row -> row));
         known.keySet().stream().filter(name -> !approved.containsKey(name)).forEach(this::forget);
-        if (known.values().stream().anyMatch(row -> leases.runExists(row.run()))) {
+        if (known.values().stream().anyMatch(row -> locks.runExists(row.run()))) {
             return;
         }
         approved.entrySet().stream()
@@ -102,9 +102,9 @@ public final class Outlooks implements ReadOnlyRunOver {
     }
 
     private boolean isInMaintenance(String name) {
-        return leases.of(name).isPresent()
+        return locks.findByCluster(name).isPresent()
                 || shutdowns.clustersOf(name).stream()
-                        .anyMatch(cluster -> leases.of(cluster.name()).isPresent());
+                        .anyMatch(cluster -> locks.findByCluster(cluster.name()).isPresent());
     }
 
     private void forget(String name) {
@@ -118,9 +118,11 @@ public final class Outlooks implements ReadOnlyRunOver {
     private void check(String name) {
         if (!shutdowns.clusters().contains(name)
                 || shutdowns.approval(name, clock.instant()).isEmpty()) {
-            keep(name, List.of(new Fate(name, Course.waits, "Its approval in advance is no longer valid.")));
+            save(
+                    name,
+                    List.of(new ClusterPrediction(name, Course.waits, "Its approval in advance is no longer valid.")));
         } else if (watch.areProvedOff(shutdowns.clustersOf(name), shutdowns.includesBackend(name))) {
-            keep(name, List.of(new Fate(name, Course.off, "")));
+            save(name, List.of(new ClusterPrediction(name, Course.off, "")));
         } else {
             plan(name);
         }
@@ -128,14 +130,15 @@ public final class Outlooks implements ReadOnlyRunOver {
 
     private void plan(String name) {
         try {
-            transaction.executeWithoutResult(status -> rows.started(
+            transaction.executeWithoutResult(status -> rows.saveRun(
                     name,
                     starts.planOnly(shutdowns.runbookOf(name), shutdowns.variables(name, REASON), Starter.QUIESCE)));
         } catch (RuntimeException problem) {
-            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
-            keep(
+            RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
+            save(
                     name,
-                    List.of(new Fate(name, Course.waits, "The shutdown cannot be started. " + refusal.getMessage())));
+                    List.of(new ClusterPrediction(
+                            name, Course.waits, "The shutdown cannot be started. " + refusal.getMessage())));
         }
     }
 
@@ -144,28 +147,30 @@ public final class Outlooks implements ReadOnlyRunOver {
      * new, and therefore makes the next check due.
      */
     @Override
-    public void over(ReadOnlyRun run) {
-        String name = run.lease().cluster();
-        Optional<OutlookRows.Row> row = rows.of(name).filter(any -> run.kind() == ReadOnlyRun.Kind.PLAN_ONLY);
+    public void onRunEnded(ReadOnlyRun run) {
+        String name = run.lock().cluster();
+        Optional<OutlookRows.Row> row = rows.find(name).filter(any -> run.kind() == ReadOnlyRun.Kind.PLAN_ONLY);
         if (row.isEmpty()) {
             return;
         }
         if (row.get().run().equals(run.id()) && run.answer() != null && !isInMaintenance(name)) {
-            keep(name, fates.of(run, approvals.find(row.get().approval()).orElseThrow()));
+            save(
+                    name,
+                    predictor.predict(run, approvals.find(row.get().approval()).orElseThrow()));
         } else if (run.answer() != null
-                && (row.get().run().equals(run.id()) || !run.lease().person().equals(Starter.QUIESCE))) {
+                && (row.get().run().equals(run.id()) || !run.lock().person().equals(Starter.QUIESCE))) {
             rows.outdate(name);
         }
     }
 
-    private void keep(String name, List<Fate> found) {
+    private void save(String name, List<ClusterPrediction> found) {
         Outlook now = new Outlook(clock.instant(), found);
         transaction.executeWithoutResult(status -> {
-            List<Fate> worse =
-                    now.worseThan(rows.of(name).map(OutlookRows.Row::fates).orElse(List.of()));
-            rows.keep(name, now);
+            List<ClusterPrediction> worse =
+                    now.worseThan(rows.find(name).map(OutlookRows.Row::fates).orElse(List.of()));
+            rows.save(name, now);
             if (!worse.isEmpty()) {
-                inform(name, worse.stream().map(Fate::sentence).collect(Collectors.joining(" ")));
+                inform(name, worse.stream().map(ClusterPrediction::sentence).collect(Collectors.joining(" ")));
             }
         });
     }

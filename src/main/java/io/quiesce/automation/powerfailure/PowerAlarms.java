@@ -67,7 +67,7 @@ final class PowerAlarms {
      */
     void shutdownAsks(Situation.Question question, PowerFailure failure) {
         OpenTask task = question.task();
-        String sentence = forms.of(task.id(), "", List.of())
+        String sentence = forms.findByTask(task.id(), "", List.of())
                 .map(form ->
                         PlainQuestion.of(question.cluster(), task.name(), form).sentence())
                 .orElse(task.name());
@@ -96,7 +96,7 @@ final class PowerAlarms {
      * Announces the outcomes that no run would announce: the report was ignored, the site is already shutting down, or
      * the shutdown cannot begin. Uses its own transaction.
      */
-    void answered(PowerFailure failure, PowerReportOutcome outcome, boolean isOfSite) {
+    void announceOutcome(PowerFailure failure, PowerReportOutcome outcome, boolean isOfSite) {
         String cluster = failure.cluster();
         String why = outcome.text();
         String key = hourlyKey(failure, isOfSite ? outcome.run() : why);
@@ -111,7 +111,7 @@ final class PowerAlarms {
                         && alarm.raise(key, "", cluster, "Power failure: the shutdown cannot begin", why)) {
                     String sentence = (cluster + ": the shutdown cannot begin. " + why).strip();
                     log.error("power failure on {}", sentence);
-                    attempts.keep(Optional.empty(), cluster, failure.reportedBy(), sentence, sentence);
+                    attempts.save(Optional.empty(), cluster, failure.reportedBy(), sentence, sentence);
                 }
             });
         } catch (DuplicateKeyException concurrentReport) {

@@ -26,11 +26,11 @@ final class PowerFailureRows {
         this.clock = clock;
     }
 
-    Optional<PowerFailure> of(String cluster) {
+    Optional<PowerFailure> find(String cluster) {
         return database.sql(SELECT + "where cluster = ?", cluster).optional(PowerFailure.class);
     }
 
-    List<PowerFailure> unsettled() {
+    List<PowerFailure> findUnsettled() {
         return database.sql(SELECT + "where settled = ?", false).list(PowerFailure.class);
     }
 
@@ -41,7 +41,7 @@ final class PowerFailureRows {
 
     /** Records a report. It begins a new failure if the last one is over or in doubt. Call it outside a transaction. */
     void report(String cluster, String person) {
-        Optional<PowerFailure> latest = of(cluster);
+        Optional<PowerFailure> latest = find(cluster);
         Optional<PowerFailure> same =
                 latest.filter(failure -> failure.isOngoing(clock.instant()) && !failure.isInDoubt());
         Instant now = clock.instant();
@@ -72,17 +72,17 @@ final class PowerFailureRows {
     }
 
     /** Marks it as uncertain whether the power is still out. Does nothing if there is a newer report. */
-    void doubt(PowerFailure failure) {
+    void markInDoubt(PowerFailure failure) {
         update("in_doubt = true where cluster = ? and reported_at = ?", failure.cluster(), failure.reportedAt());
     }
 
     /** Records that a report which named this cluster was refused, for this cluster or another. */
-    void refused(String cluster) {
+    void markRefused(String cluster) {
         update("refused_at = ? where cluster = ?", clock.instant(), cluster);
     }
 
     /** Records that the power is back. Returns false if it was not out. */
-    boolean back(String cluster, String person) {
+    boolean markPowerBack(String cluster, String person) {
         String change = "back_at = ?, reported_by = ?, settled = false where cluster = ? and back_at is null";
         return update(change, clock.instant(), person, cluster);
     }

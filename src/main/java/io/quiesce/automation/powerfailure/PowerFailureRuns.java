@@ -66,7 +66,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
     }
 
     /** Links a run to the failure's last report. For a run that is already linked, only that time is updated. */
-    void join(String run, PowerFailure failure, boolean isOwn, int replaced) {
+    void link(String run, PowerFailure failure, boolean isOwn, int replaced) {
         Instant reported = failure.reportedAt();
         String update = "update power_failure_run set reported_at = ? where root_id = ?";
         String insert =
@@ -79,13 +79,13 @@ final class PowerFailureRuns implements AutomaticAnswers {
     }
 
     /** Returns the link of this run or of its parent. */
-    Optional<Link> of(String run) {
+    Optional<Link> findLink(String run) {
         String sql = SELECT + "where root_id = coalesce((select parent_id from child_run where child_id = ?), ?)";
         return database.sql(sql, run, run).optional(Link.class);
     }
 
     /** Returns the shutdowns of this failure, the latest first, without those that had to yield. */
-    List<Link> of(PowerFailure failure) {
+    List<Link> findShutdowns(PowerFailure failure) {
         String rest =
                 """
                 join run on id = root_id where r.cluster = ? and reported_at >= ?
@@ -107,7 +107,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
     }
 
     /** Returns the yielding runs that still hold a lock, or whose child does. */
-    List<Yielding> yielding() {
+    List<Yielding> findYielding() {
         String sql =
                 """
                 select root_id as run, reported, reported_by, since from yielding_run where root_id in (select
@@ -116,7 +116,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
     }
 
     /** Returns when the runs that yield to this failure last rebooted or switched on each host. */
-    Map<Target, Instant> bootRequests(PowerFailure failure) {
+    Map<Target, Instant> findBootRequests(PowerFailure failure) {
         String sql =
                 """
                 select c.cluster, c.node, max(c.sent_at) as sent_at from yielding_run y
@@ -127,7 +127,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
     }
 
     /** Returns the open tasks of any run and of its children. Those that people were told of come last. */
-    List<OpenTask> tasksOf(String run) {
+    List<OpenTask> findOpenTasks(String run) {
         String sql =
                 """
                 select t.id, coalesce(t.element, '') as "key", t.name, t.run,
@@ -138,11 +138,11 @@ final class PowerFailureRuns implements AutomaticAnswers {
         return database.sql(sql.formatted(IS_TOLD, EngineViews.TASKS), run, run).list(OpenTask.class);
     }
 
-    void told(String shutdown, OpenTask task) {
+    void markNotified(String shutdown, OpenTask task) {
         database.update("insert into power_failure_question (task_id, root_id) values (?, ?)", task.id(), shutdown);
     }
 
-    void tellAgain(String shutdown) {
+    void clearNotified(String shutdown) {
         database.update("delete from power_failure_question where root_id = ?", shutdown);
     }
 

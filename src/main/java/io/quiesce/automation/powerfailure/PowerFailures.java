@@ -17,7 +17,7 @@ public final class PowerFailures {
     private final ShutdownRuns shutdowns;
     private final BatteryLoop loop;
     private final PowerFailureRows failures;
-    private final OnBehalf onBehalf;
+    private final DelegatedDecisions delegatedDecisions;
     private final PowerAlarms alarms;
     private final TransactionTemplate transaction;
     private final Clock clock;
@@ -26,14 +26,14 @@ public final class PowerFailures {
             ShutdownRuns shutdowns,
             BatteryLoop loop,
             PowerFailureRows failures,
-            OnBehalf onBehalf,
+            DelegatedDecisions delegatedDecisions,
             PowerAlarms alarms,
             TransactionTemplate transaction,
             Clock clock) {
         this.shutdowns = shutdowns;
         this.loop = loop;
         this.failures = failures;
-        this.onBehalf = onBehalf;
+        this.delegatedDecisions = delegatedDecisions;
         this.alarms = alarms;
         this.transaction = transaction;
         this.clock = clock;
@@ -45,18 +45,19 @@ public final class PowerFailures {
     }
 
     /** Returns why a granted approval no longer covers all its clusters; empty if it does, or is not yet granted. */
-    public Optional<String> lacks(Approval approval) {
+    public Optional<String> whyInvalid(Approval approval) {
         if (approval.approvedBy() == null) {
             return Optional.empty();
         }
         List<String> known = clusters();
-        return onBehalf.lacks(approval)
+        return delegatedDecisions
+                .findMissingRole(approval)
                 .or(() -> approval.clusters().stream()
                         .filter(cluster -> !known.contains(cluster))
                         .findFirst()
                         .map("Quiesce can no longer shut down %s automatically."::formatted))
                 .or(() -> approval.clusters().stream()
-                        .flatMap(cluster -> onBehalf.lacksFor(cluster, approval).stream())
+                        .flatMap(cluster -> delegatedDecisions.findMissingClusterRight(cluster, approval).stream())
                         .findFirst());
     }
 
@@ -67,10 +68,10 @@ public final class PowerFailures {
      * @param person the login that reports the failure
      * @param mayBeEarlierScript whether the script of earlier releases may have sent the report
      */
-    public List<PowerReportOutcome> begin(Collection<String> names, String person, boolean mayBeEarlierScript) {
+    public List<PowerReportOutcome> reportFailure(Collection<String> names, String person, boolean mayBeEarlierScript) {
         List<String> clusters = distinct(names);
         boolean isRetry = mayBeEarlierScript
-                && clusters.stream().allMatch(cluster -> failures.of(cluster)
+                && clusters.stream().allMatch(cluster -> failures.find(cluster)
                         .filter(failure -> failure.expectsRetry(clock.instant()))
                         .isPresent());
         // sites first, or one of their clusters would take its lock and go down out of order
@@ -80,7 +81,7 @@ public final class PowerFailures {
                 .sorted(Comparator.comparing(outcome -> clusters.indexOf(outcome.cluster())))
                 .toList();
         if (mayBeEarlierScript && outcomes.stream().anyMatch(outcome -> outcome.state() == ReportState.refused)) {
-            clusters.forEach(failures::refused);
+            clusters.forEach(failures::markRefused);
         }
         return outcomes;
     }
@@ -90,7 +91,7 @@ public final class PowerFailures {
         if (!isRetry) {
             failures.report(cluster, person);
         }
-        PowerFailure failure = failures.of(cluster).orElseThrow();
+        PowerFailure failure = failures.find(cluster).orElseThrow();
         if (failure.backAt() != null || clusters().contains(cluster)) {
             return loop.run(cluster, true).orElseGet(() -> refused(failure, "Quiesce is busy. Report again."));
         }
@@ -103,7 +104,7 @@ public final class PowerFailures {
 
     private PowerReportOutcome refused(PowerFailure failure, String why) {
         PowerReportOutcome outcome = new PowerReportOutcome(failure.cluster(), ReportState.refused, "", why, true);
-        alarms.answered(failure, outcome, false);
+        alarms.announceOutcome(failure, outcome, false);
         return outcome;
     }
 
@@ -112,11 +113,11 @@ public final class PowerFailures {
      *
      * @return the clusters with a shutdown in progress for which a power failure had been reported
      */
-    public List<PowerReportOutcome> back(Collection<String> names, String person) {
+    public List<PowerReportOutcome> reportRestored(Collection<String> names, String person) {
         List<PowerReportOutcome> outcomes = new ArrayList<>();
         distinct(names)
                 .forEach(cluster -> transaction.executeWithoutResult(status -> {
-                    boolean wasOut = failures.back(cluster, person);
+                    boolean wasOut = failures.markPowerBack(cluster, person);
                     Optional<String> running = shutdowns.running(cluster).filter(run -> wasOut);
                     alarms.powerIsBack(cluster, running.isPresent());
                     running.ifPresent(run -> outcomes.add(

@@ -1,7 +1,7 @@
 package io.quiesce.automation.powerfailure;
 
-import io.quiesce.automation.powerfailure.BatteryPolicy.Worker;
 import io.quiesce.automation.powerfailure.BatteryPolicy.Yield;
+import io.quiesce.automation.powerfailure.BatteryPolicy.YieldingRunState;
 import io.quiesce.automation.powerfailure.PowerFailureRuns.OpenTask;
 import io.quiesce.automation.powerfailure.PowerFailureRuns.Yielding;
 import io.quiesce.core.refusal.RequestRefused;
@@ -11,10 +11,10 @@ import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.RunAborts;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.steps.disruption.RefusedNodes;
@@ -41,14 +41,14 @@ final class Preemption {
     private final ShutdownRuns shutdowns;
     private final PowerFailureRuns runs;
     private final BatteryState battery;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final ChildRuns children;
     private final RefusedNodes refused;
     private final DeployedDiagram diagrams;
     private final Transcript transcript;
     private final AuditLog audit;
     private final RunAborts aborts;
-    private final OnBehalf onBehalf;
+    private final DelegatedDecisions delegatedDecisions;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
@@ -56,27 +56,27 @@ final class Preemption {
             ShutdownRuns shutdowns,
             PowerFailureRuns runs,
             BatteryState battery,
-            Leases leases,
+            ClusterLocks locks,
             ChildRuns children,
             RefusedNodes refused,
             DeployedDiagram diagrams,
             Transcript transcript,
             AuditLog audit,
             RunAborts aborts,
-            OnBehalf onBehalf,
+            DelegatedDecisions delegatedDecisions,
             TransactionTemplate transaction,
             Clock clock) {
         this.shutdowns = shutdowns;
         this.runs = runs;
         this.battery = battery;
-        this.leases = leases;
+        this.locks = locks;
         this.children = children;
         this.refused = refused;
         this.diagrams = diagrams;
         this.transcript = transcript;
         this.audit = audit;
         this.aborts = aborts;
-        this.onBehalf = onBehalf;
+        this.delegatedDecisions = delegatedDecisions;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -84,7 +84,7 @@ final class Preemption {
     /** Marks the run as yielding, so that it begins no further disruption. Uses the caller's transaction. */
     void begin(String run, PowerFailure failure) {
         runs.addYielding(run, failure);
-        leases.stopLending(run);
+        locks.stopLending(run);
         String text = reason(failure.cluster(), failure.reportedBy()) + " No further node, patch or reboot is begun.";
         Stream.concat(Stream.of(run), children.activeIds(run).stream())
                 .forEach(each -> transcript.note(each, failure.reportedBy(), text));
@@ -92,12 +92,14 @@ final class Preemption {
 
     /** Takes the next step towards the end of each run that yields to the failure of this cluster or site. */
     void advance(String name) {
-        runs.yielding().stream().filter(each -> each.reported().equals(name)).forEach(this::advance);
+        runs.findYielding().stream()
+                .filter(each -> each.reported().equals(name))
+                .forEach(this::advance);
     }
 
     private void advance(Yielding each) {
         try {
-            if (leases.runExists(each.run()) && !shutdowns.isAborted(each.run())) {
+            if (locks.runExists(each.run()) && !shutdowns.isAborted(each.run())) {
                 end(each);
             }
         } catch (RuntimeException moved) {
@@ -105,17 +107,17 @@ final class Preemption {
         }
         Stream.concat(
                         Stream.of(each.run()),
-                        children.ofParent(each.run()).stream().map(ChildRun::id))
-                .filter(run -> leases.isEffectUnknown(run) && !leases.runExists(run) && isUrgent(each))
+                        children.findByParent(each.run()).stream().map(ChildRun::id))
+                .filter(run -> locks.isEffectUnknown(run) && !locks.runExists(run) && isUrgent(each))
                 .forEach(run -> release(run, each));
     }
 
     private void end(Yielding each) {
-        List<OpenTask> tasks = runs.tasksOf(each.run());
+        List<OpenTask> tasks = runs.findOpenTasks(each.run());
         Optional<OpenTask> plan = tasks.stream()
                 .filter(task -> task.run().equals(each.run()) && task.isPlan())
                 .findFirst();
-        if (plan.isPresent() && !shutdowns.isApproved(each.run()) && answers(plan.get(), "reject", each)) {
+        if (plan.isPresent() && !shutdowns.isApproved(each.run()) && tryAnswer(plan.get(), "reject", each)) {
             return;
         }
         List<String> working = children.activeIds(each.run());
@@ -124,8 +126,8 @@ final class Preemption {
             List<OpenTask> own =
                     tasks.stream().filter(task -> task.run().equals(run)).toList();
             Yield verdict = BatteryPolicy.howToEnd(
-                    worker(run, own), Duration.between(each.since(), clock.instant()), isUrgent(each));
-            isOver &= verdict == Yield.ABORT || (verdict == Yield.SKIP && !answers(own.get(0), Decision.SKIP, each));
+                    readState(run, own), Duration.between(each.since(), clock.instant()), isUrgent(each));
+            isOver &= verdict == Yield.ABORT || (verdict == Yield.SKIP && !tryAnswer(own.get(0), Decision.SKIP, each));
         }
         if (isOver) {
             aborts.tryToAbort(each.run(), each.reportedBy(), reason(each.reported(), each.reportedBy()));
@@ -133,30 +135,31 @@ final class Preemption {
     }
 
     /** Returns false if the question stays open because it does not take this answer. The run is aborted then. */
-    private boolean answers(OpenTask task, String choice, Yielding each) {
+    private boolean tryAnswer(OpenTask task, String choice, Yielding each) {
         try {
-            onBehalf.answer(task.id(), choice, each.reportedBy(), reason(each.reported(), each.reportedBy()));
+            delegatedDecisions.answer(task.id(), choice, each.reportedBy(), reason(each.reported(), each.reportedBy()));
             return true;
         } catch (RuntimeException problem) {
-            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
+            RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
             log.info("the run {} does not take the answer {}: {}", task.run(), choice, refusal.getMessage());
             // a person or another engine may have answered first
-            return runs.tasksOf(each.run()).stream().noneMatch(open -> open.id().equals(task.id()));
+            return runs.findOpenTasks(each.run()).stream()
+                    .noneMatch(open -> open.id().equals(task.id()));
         }
     }
 
-    private Worker worker(String run, List<OpenTask> tasks) {
-        Optional<Lease> lock = leases.ofRunIfAny(run);
-        return new Worker(
-                lock.filter(lease -> lease.settings().containsKey(NodeSelector.NODE))
+    private YieldingRunState readState(String run, List<OpenTask> tasks) {
+        Optional<ClusterLock> lock = locks.findHeldByRun(run);
+        return new YieldingRunState(
+                lock.filter(held -> held.settings().containsKey(NodeSelector.NODE))
                         .isPresent(),
                 // an approved shutdown yields only after its hosts have booted, which has ended all its changes
-                !transcript.actLines(run).isEmpty()
+                !transcript.findChangeLines(run).isEmpty()
                         && lock.filter(shutdowns::isUnderWay).isEmpty(),
-                !transcript.nodesWithOpenActs(run).isEmpty(),
+                !transcript.findNodesWithOpenJobs(run).isEmpty(),
                 !tasks.isEmpty(),
                 tasks.size() == 1 && tasks.get(0).isFailure() && refused.asksAboutBattery(run),
-                DrawnDisruption.reboots(diagrams.of(run).acts()));
+                DrawnDisruption.reboots(diagrams.readForRun(run).actions()));
     }
 
     private boolean isUrgent(Yielding each) {
@@ -170,7 +173,7 @@ final class Preemption {
     private void release(String run, Yielding each) {
         String why = "Power failure: the shutdown begins with the changes of this run still in effect.";
         transaction.executeWithoutResult(status -> {
-            leases.release(run);
+            locks.release(run);
             transcript.note(run, each.reportedBy(), "The cluster lock was released. " + why);
             audit.record(AuditEvent.of(AuditKind.LOCK_RELEASED, each.reportedBy(), "Released the cluster lock")
                     .withRun(run)

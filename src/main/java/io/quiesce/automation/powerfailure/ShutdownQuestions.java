@@ -7,10 +7,10 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.run.execution.StepFailures;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.steps.children.SiteCode;
@@ -30,7 +30,7 @@ final class ShutdownQuestions {
     private static final int NAMED = 5;
 
     private final PowerFailureRuns runs;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
     private final ChildRuns children;
     private final ApprovalInAdvance rule;
@@ -39,14 +39,14 @@ final class ShutdownQuestions {
 
     ShutdownQuestions(
             PowerFailureRuns runs,
-            Leases leases,
+            ClusterLocks locks,
             Plans plans,
             ChildRuns children,
             ApprovalInAdvance rule,
             StepFailures failures,
             LeftOutHosts leftOut) {
         this.runs = runs;
-        this.leases = leases;
+        this.locks = locks;
         this.plans = plans;
         this.children = children;
         this.rule = rule;
@@ -54,54 +54,53 @@ final class ShutdownQuestions {
         this.leftOut = leftOut;
     }
 
-    List<Question> of(String run) {
-        return runs.tasksOf(run).stream()
-                .flatMap(task -> leases.ofRunIfAny(task.run()).stream()
-                        .map(lease -> task.isPlan() ? aboutPlan(task, lease) : aboutStep(task, lease)))
+    List<Question> findOpen(String run) {
+        return runs.findOpenTasks(run).stream()
+                .flatMap(task -> locks.findHeldByRun(task.run()).stream()
+                        .map(lock -> task.isPlan() ? aboutPlan(task, lock) : aboutStep(task, lock)))
                 .toList();
     }
 
-    private Question aboutStep(OpenTask task, Lease lease) {
-        var failed = failures.latest(task.run()).filter(any -> task.isFailure());
+    private Question aboutStep(OpenTask task, ClusterLock lock) {
+        var failed = failures.findLatest(task.run()).filter(any -> task.isFailure());
         String cause = failed.map(step -> step.failure().summary()).orElse(task.name() + ".");
         return new Question(
                 task,
-                lease.cluster(),
+                lock.cluster(),
                 cause,
                 Optional.empty(),
-                failed.filter(leftOut::explains).isPresent());
+                failed.filter(leftOut::explainsFailure).isPresent());
     }
 
-    private Question aboutPlan(OpenTask task, Lease lease) {
+    private Question aboutPlan(OpenTask task, ClusterLock lock) {
         List<Finding> blocks = findings(task.run())
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .toList();
         String refusal = rule.judge(task.run()) instanceof ApprovalInAdvance.NotCovered not ? not.why() : "";
-        Optional<StoredPlan> stored = plans.of(task.run());
+        Optional<StoredPlan> stored = plans.find(task.run());
         boolean hasChanged = stored.flatMap(StoredPlan::lastAgreed).isPresent();
-        var plan =
-                new WaitingPlan(lease.takenAt(), refusal.isEmpty(), !blocks.isEmpty(), hasChanged, silentBmcs(lease));
+        var plan = new WaitingPlan(lock.takenAt(), refusal.isEmpty(), !blocks.isEmpty(), hasChanged, silentBmcs(lock));
         // an editor may ask for a second approval in the middle of a run, which no new plan can replace
         boolean isApproved = stored.map(StoredPlan::approvedBy).isPresent();
         String cause = blocks.isEmpty() ? refusal : Finding.sentences(blocks, NAMED);
-        return new Question(task, lease.cluster(), cause, isApproved ? Optional.empty() : Optional.of(plan), false);
+        return new Question(task, lock.cluster(), cause, isApproved ? Optional.empty() : Optional.of(plan), false);
     }
 
     /**
      * Returns the hosts whose BMC did not answer, if that is the plan's only obstacle. A site's plan merges its
      * findings, so its hosts are taken from the plans of its clusters.
      */
-    private List<Target> silentBmcs(Lease lease) {
-        boolean hasOtherObstacle = findings(lease.runId())
+    private List<Target> silentBmcs(ClusterLock lock) {
+        boolean hasOtherObstacle = findings(lock.runId())
                 .anyMatch(finding -> finding.countsOnBattery()
                         && !SILENT_BMC.equals(finding.kind())
                         && !SiteCode.STAYS_ON.id().equals(finding.code()));
-        if (hasOtherObstacle || children.of(lease.runId()).isPresent()) {
+        if (hasOtherObstacle || children.find(lock.runId()).isPresent()) {
             return List.of();
         }
-        List<ChildRun> parts = children.ofParent(lease.runId());
+        List<ChildRun> parts = children.findByParent(lock.runId());
         return parts.isEmpty()
-                ? silentBmcs(lease.runId(), lease.cluster()).toList()
+                ? silentBmcs(lock.runId(), lock.cluster()).toList()
                 : parts.stream()
                         .flatMap(part -> silentBmcs(part.id(), part.cluster()))
                         .toList();
@@ -114,6 +113,6 @@ final class ShutdownQuestions {
     }
 
     private Stream<Finding> findings(String run) {
-        return plans.of(run).stream().flatMap(plan -> plan.findings().stream());
+        return plans.find(run).stream().flatMap(plan -> plan.findings().stream());
     }
 }

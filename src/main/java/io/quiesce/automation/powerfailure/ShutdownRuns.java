@@ -4,14 +4,14 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
-import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.LeaveOut;
@@ -32,39 +32,39 @@ final class ShutdownRuns {
 
     private final Inventory inventory;
     private final Originals runbooks;
-    private final FurtherFields further;
+    private final CustomStartFields further;
     private final Approvals approvals;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Decisions decisions;
     private final RunbookVersions versions;
     private final Plans plans;
     private final SeriesStore series;
     private final Battery battery;
-    private final OnBehalf onBehalf;
+    private final DelegatedDecisions delegatedDecisions;
 
     ShutdownRuns(
             Inventory inventory,
             Originals runbooks,
-            FurtherFields further,
+            CustomStartFields further,
             Approvals approvals,
-            Leases leases,
+            ClusterLocks locks,
             Decisions decisions,
             RunbookVersions versions,
             Plans plans,
             SeriesStore series,
             Battery battery,
-            OnBehalf onBehalf) {
+            DelegatedDecisions delegatedDecisions) {
         this.inventory = inventory;
         this.runbooks = runbooks;
         this.further = further;
         this.approvals = approvals;
-        this.leases = leases;
+        this.locks = locks;
         this.decisions = decisions;
         this.versions = versions;
         this.plans = plans;
         this.series = series;
         this.battery = battery;
-        this.onBehalf = onBehalf;
+        this.delegatedDecisions = delegatedDecisions;
     }
 
     /**
@@ -76,16 +76,16 @@ final class ShutdownRuns {
         return inventory.clustersAndSites().stream()
                 .filter(cluster -> unattended.computeIfAbsent(
                         new Version(runbook(cluster), versions.releasedFor(cluster.name(), runbook(cluster))),
-                        this::needsNobody))
+                        this::canRunUnattended))
                 .map(Cluster::name)
                 .toList();
     }
 
     private record Version(String runbook, Optional<String> id) {}
 
-    private boolean needsNobody(Version version) {
+    private boolean canRunUnattended(Version version) {
         return (runbooks.starts().containsKey(version.runbook()) || further.hasPlan(version.runbook(), version.id()))
-                && further.of(version.runbook(), version.id()).isEmpty();
+                && further.findNames(version.runbook(), version.id()).isEmpty();
     }
 
     private static String runbook(Cluster cluster) {
@@ -94,10 +94,10 @@ final class ShutdownRuns {
 
     Optional<String> running(String cluster) {
         Optional<String> shutdown = inventory.clusterOrSite(cluster).map(ShutdownRuns::runbook);
-        return leases.of(cluster)
-                .filter(lease -> shutdown.equals(Optional.of(lease.runbook())))
-                .map(Lease::runId)
-                .filter(leases::runExists);
+        return locks.findByCluster(cluster)
+                .filter(lock -> shutdown.equals(Optional.of(lock.runbook())))
+                .map(ClusterLock::runId)
+                .filter(locks::runExists);
     }
 
     boolean isSite(String name) {
@@ -117,30 +117,30 @@ final class ShutdownRuns {
      * Whether an approved, active shutdown holds this lock. A user's copy of the runbook counts if its id starts with
      * the original's.
      */
-    boolean isUnderWay(Lease holder) {
+    boolean isUnderWay(ClusterLock holder) {
         return inventory
                         .clusterOrSite(holder.cluster())
                         .filter(its -> holder.runbook().startsWith(runbook(its)))
                         .isPresent()
-                && leases.runExists(holder.runId())
+                && locks.runExists(holder.runId())
                 && isApproved(holder.runId())
                 && !isAborted(holder.runId());
     }
 
     boolean isApproved(String run) {
-        return plans.of(run).map(StoredPlan::approvedBy).isPresent();
+        return plans.find(run).map(StoredPlan::approvedBy).isPresent();
     }
 
     /**
      * Returns the site shutdown that will take this cluster down. It must be approved, or belong to an ongoing power
      * failure.
      */
-    Optional<String> ofSite(String cluster) {
+    Optional<String> findSiteShutdown(String cluster) {
         return inventory.sites().stream()
                 .filter(site -> site.clusters().contains(cluster))
                 .flatMap(site -> running(site.name()).stream())
-                .filter(run -> isApproved(run) || battery.drives(run))
-                .filter(run -> leases.ofRunIfAny(run)
+                .filter(run -> isApproved(run) || battery.isBatteryShutdown(run))
+                .filter(run -> locks.findHeldByRun(run)
                         .filter(site -> !LeaveOut.of(site).has(cluster))
                         .isPresent())
                 .filter(run -> !isAborted(run) && !skips(run, cluster))
@@ -149,33 +149,35 @@ final class ShutdownRuns {
 
     /** Returns the approval in advance that counts for a failure at that time. One with go-on comes first. */
     Optional<Approval> approval(String name, Instant failure) {
-        return approvals.of(name, failure).stream()
-                .filter(each -> onBehalf.lacks(each)
-                        .or(() -> onBehalf.lacksFor(name, each))
+        return approvals.findCovering(name, failure).stream()
+                .filter(each -> delegatedDecisions
+                        .findMissingRole(each)
+                        .or(() -> delegatedDecisions.findMissingClusterRight(name, each))
                         .isEmpty())
                 .max(Comparator.comparing(Approval::goesOn));
     }
 
     private boolean skips(String run, String cluster) {
-        return series.of(run).stream()
+        return series.find(run).stream()
                 .flatMap(its -> its.turns(TurnState.SKIPPED).stream())
                 .anyMatch(turn -> turn.name().equals(cluster));
     }
 
     boolean isAborted(String run) {
-        return decisions.latest(run, decision -> decision.is("abort")).isPresent();
+        return decisions.findLatest(run, decision -> decision.is("abort")).isPresent();
     }
 
     /** Whether a shutdown that started now would power the backend nodes off too. */
     boolean includesBackend(String cluster) {
-        return approvals.of(cluster).stream().anyMatch(Approval::backend);
+        return approvals.findCovering(cluster).stream().anyMatch(Approval::backend);
     }
 
     /** Returns the id of the new run. */
     String start(String cluster, String person, Instant failure) {
         Map<String, Object> variables = variables(cluster, "Power failure reported by %s.".formatted(person));
         boolean isApproved = approval(cluster, failure).isPresent();
-        return onBehalf.ofOperator(person, isApproved, () -> versions.start(runbookOf(cluster), variables));
+        return delegatedDecisions.runAsOperator(
+                person, isApproved, () -> versions.start(runbookOf(cluster), variables));
     }
 
     String runbookOf(String cluster) {

@@ -7,8 +7,8 @@ import io.quiesce.automation.powerfailure.Situation.Question;
 import io.quiesce.automation.powerfailure.Situation.Shutdown;
 import io.quiesce.automation.powerfailure.Situation.Stage;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.runbooks.RunResults;
@@ -37,7 +37,7 @@ final class SituationReader {
     private final HostWatch watch;
     private final LeftOutHosts leftOut;
     private final Clock clock;
-    private final Leases leases;
+    private final ClusterLocks locks;
 
     SituationReader(
             PowerFailureRuns runs,
@@ -48,7 +48,7 @@ final class SituationReader {
             HostWatch watch,
             LeftOutHosts leftOut,
             Clock clock,
-            Leases leases) {
+            ClusterLocks locks) {
         this.runs = runs;
         this.shutdowns = shutdowns;
         this.questions = questions;
@@ -57,13 +57,14 @@ final class SituationReader {
         this.watch = watch;
         this.leftOut = leftOut;
         this.clock = clock;
-        this.leases = leases;
+        this.locks = locks;
     }
 
-    Situation of(PowerFailure failure) {
+    Situation read(PowerFailure failure) {
         String name = failure.cluster();
         Optional<String> locking = shutdowns.running(name).filter(run -> !runs.yields(run));
-        List<String> linked = runs.of(failure).stream().map(Link::run).toList();
+        List<String> linked =
+                runs.findShutdowns(failure).stream().map(Link::run).toList();
         List<Shutdown> known = Stream.concat(locking.stream(), linked.stream())
                 .distinct()
                 .limit(2)
@@ -72,8 +73,10 @@ final class SituationReader {
         Optional<Shutdown> running = known.stream()
                 .filter(run -> !hasEnded(run))
                 .findFirst()
-                .or(() ->
-                        shutdowns.ofSite(name).filter(run -> !runs.yields(run)).flatMap(run -> shutdown(run, true)));
+                .or(() -> shutdowns
+                        .findSiteShutdown(name)
+                        .filter(run -> !runs.yields(run))
+                        .flatMap(run -> shutdown(run, true)));
         Optional<Shutdown> ended = known.stream()
                 .filter(run -> hasEnded(run) && linked.contains(run.run()))
                 .findFirst();
@@ -81,13 +84,13 @@ final class SituationReader {
         shutdowns.clustersOf(name).forEach(cluster -> names.add(cluster.name()));
         String own = running.map(Shutdown::run).orElse("");
         List<Holder> holders = new ArrayList<>();
-        List<Question> asked = new ArrayList<>(questions.of(own));
-        for (Lease lock : leases.holdersOf(names)) {
+        List<Question> asked = new ArrayList<>(questions.findOpen(own));
+        for (ClusterLock lock : locks.findHolders(names)) {
             boolean yields = runs.yields(lock.runId());
             if (yields || !shutdowns.isUnderWay(lock)) {
                 holders.add(new Holder(lock.runId(), yields, lock.cluster().equals(name) || !shutdowns.isSite(name)));
             } else if (!lock.runId().equals(own)) {
-                asked.addAll(questions.of(lock.runId()));
+                asked.addAll(questions.findOpen(lock.runId()));
             }
         }
         holders.removeIf(holder -> holder.run().equals(own));
@@ -111,9 +114,9 @@ final class SituationReader {
     }
 
     private Optional<Shutdown> shutdown(String run, boolean isOfSite) {
-        return Optional.ofNullable(rows.of(List.of(run)).get(run)).map(row -> {
+        return Optional.ofNullable(rows.findByIds(List.of(run)).get(run)).map(row -> {
             Instant since = Objects.requireNonNullElse(row.endedAt(), row.startedAt());
-            return new Shutdown(run, stage(row), isOfSite, since, runs.of(run));
+            return new Shutdown(run, stage(row), isOfSite, since, runs.findLink(run));
         });
     }
 

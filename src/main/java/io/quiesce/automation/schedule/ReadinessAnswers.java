@@ -6,11 +6,11 @@ import io.quiesce.core.basics.Starter;
 import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.RunTimes;
-import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.RunTimes;
+import io.quiesce.runbooks.readonly.ReadOnlyRunEndListener;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;
@@ -22,10 +22,10 @@ import org.springframework.stereotype.Component;
 
 /** Stores the results of scheduled plan-only runs as readiness, and notifies people when a result changes. */
 @Component
-final class ReadinessAnswers implements ReadOnlyRunOver {
+final class ReadinessAnswers implements ReadOnlyRunEndListener {
 
     private final Readinesses readinesses;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final ChildRuns children;
     private final Inventory inventory;
     private final Alarm alarm;
@@ -35,7 +35,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
 
     ReadinessAnswers(
             Readinesses readinesses,
-            Leases leases,
+            ClusterLocks locks,
             ChildRuns children,
             Inventory inventory,
             Alarm alarm,
@@ -43,7 +43,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
             Clock clock,
             RunTimes times) {
         this.readinesses = readinesses;
-        this.leases = leases;
+        this.locks = locks;
         this.children = children;
         this.inventory = inventory;
         this.alarm = alarm;
@@ -57,19 +57,19 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
      * because the result of their series covers them.
      */
     @Override
-    public void over(ReadOnlyRun run) {
+    public void onRunEnded(ReadOnlyRun run) {
         Answer answer = run.answer();
         if (run.kind() == ReadOnlyRun.Kind.PLAN_ONLY
                 && run.routine()
-                && !run.lease().person().equals(Starter.QUIESCE)
+                && !run.lock().person().equals(Starter.QUIESCE)
                 && answer != null
-                && children.of(run.id()).isEmpty()
-                && !isInMaintenance(run.lease().cluster())) {
-            Subject subject = Subject.of(run);
-            Optional<String> battery = batteryWarning(subject);
-            keep(
-                    subject,
-                    run.lease().person().equals(Starter.TIMER),
+                && children.find(run.id()).isEmpty()
+                && !isInMaintenance(run.lock().cluster())) {
+            ScheduleKey scheduleKey = ScheduleKey.of(run);
+            Optional<String> battery = batteryWarning(scheduleKey);
+            save(
+                    scheduleKey,
+                    run.lock().person().equals(Starter.TIMER),
                     battery.isPresent() && answer == Answer.READY ? Answer.WARNINGS : answer,
                     (run.why() + " " + battery.orElse("")).strip(),
                     run.id());
@@ -79,39 +79,41 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
     /** Whether a run holds this cluster, or this site or one of its clusters. */
     boolean isInMaintenance(String name) {
         return Stream.concat(Stream.of(name), inventory.site(name).stream().flatMap(site -> site.clusters().stream()))
-                .anyMatch(each -> leases.of(each).isPresent());
+                .anyMatch(each -> locks.findByCluster(each).isPresent());
     }
 
     /**
      * Warns if the last shutdown took longer than the battery lasts. This is deliberately not a finding of the plan,
      * where it would keep a shutdown waiting for a person while the battery runs down.
      */
-    private Optional<String> batteryWarning(Subject subject) {
+    private Optional<String> batteryWarning(ScheduleKey scheduleKey) {
         return inventory
-                .clusterOrSite(subject.cluster())
-                .filter(cluster -> cluster.stack().shutdownRunbook().equals(subject.runbook()))
+                .clusterOrSite(scheduleKey.cluster())
+                .filter(cluster -> cluster.stack().shutdownRunbook().equals(scheduleKey.runbook()))
                 .flatMap(Cluster::battery)
-                .flatMap(battery -> times.of(subject.cluster(), subject.runbook())
+                .flatMap(battery -> times.find(scheduleKey.cluster(), scheduleKey.runbook())
                         .filter(took -> took.compareTo(battery) > 0)
                         .map(took -> "The battery lasts %s, but the last shutdown took %s."
                                 .formatted(Durations.exactText(battery), Durations.exactText(took))));
     }
 
-    void startFailed(Subject subject, String why) {
-        keep(subject, false, Answer.UNKNOWN, why, "");
+    void startFailed(ScheduleKey scheduleKey, String why) {
+        save(scheduleKey, false, Answer.UNKNOWN, why, "");
     }
 
-    private void keep(Subject subject, boolean byTimer, Answer answer, String reason, String runId) {
-        Optional<Answer> before = readinesses.keep(subject, byTimer, answer, reason, runId, clock.instant());
+    private void save(ScheduleKey scheduleKey, boolean byTimer, Answer answer, String reason, String runId) {
+        Optional<Answer> before = readinesses.save(scheduleKey, byTimer, answer, reason, runId, clock.instant());
         // a first result is announced only if it is bad
         if (answer != before.orElse(Answer.READY)) {
-            String about = subject.node().isEmpty() ? subject.runbook() : subject.runbook() + " for " + subject.node();
+            String about = scheduleKey.node().isEmpty()
+                    ? scheduleKey.runbook()
+                    : scheduleKey.runbook() + " for " + scheduleKey.node();
             String was = before.map(earlier -> "Previously: %s. ".formatted(earlier.label()))
                     .orElse("");
             alarm.inform(
                     UUID.randomUUID().toString(),
                     runId,
-                    subject.cluster(),
+                    scheduleKey.cluster(),
                     "Readiness of %s: %s".formatted(about, answer.label()),
                     (reason + " " + was).strip());
         }
@@ -119,14 +121,15 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
 
     /** Removes the answers that no schedule and no timer will renew. */
     void removeOrphans() {
-        Set<Subject> scheduled = inventory.clustersAndSites().stream()
-                .flatMap(cluster -> cluster.schedule().readiness().stream().map(entry -> Subject.of(cluster, entry)))
+        Set<ScheduleKey> scheduled = inventory.clustersAndSites().stream()
+                .flatMap(
+                        cluster -> cluster.schedule().readiness().stream().map(entry -> ScheduleKey.of(cluster, entry)))
                 .collect(Collectors.toSet());
-        readinesses.subjects(false).stream()
-                .filter(subject -> !scheduled.contains(subject))
+        readinesses.findSubjects(false).stream()
+                .filter(scheduleKey -> !scheduled.contains(scheduleKey))
                 .forEach(readinesses::remove);
-        readinesses.subjects(true).stream()
-                .filter(subject -> !scheduled.contains(subject) && !hasStartTimer(subject.runbook()))
+        readinesses.findSubjects(true).stream()
+                .filter(scheduleKey -> !scheduled.contains(scheduleKey) && !hasStartTimer(scheduleKey.runbook()))
                 .forEach(readinesses::remove);
     }
 

@@ -32,26 +32,30 @@ public final class Readinesses implements NeededRuns {
     }
 
     /** Sorted by cluster, runbook and node. An entry of a schedule is missing until its first run has ended. */
-    public List<Readiness> all() {
+    public List<Readiness> findAll() {
         return database.sql(SELECT + " order by cluster, runbook, node").list(Readiness.class);
     }
 
-    public List<Readiness> of(String cluster) {
+    public List<Readiness> findByCluster(String cluster) {
         return database.sql(SELECT + " where cluster = ? order by runbook, node", cluster)
                 .list(Readiness.class);
     }
 
     /** Returns the runs behind the answers, and those that the last notifications link to. */
     @Override
-    public Set<String> now() {
+    public Set<String> neededRunIds() {
         String sql = "select run_id from readiness union select changed_by from readiness";
         return database.sql(sql).set(String.class);
     }
 
     /** Stores an answer, and returns the one before it. */
-    Optional<Answer> keep(Subject subject, boolean byTimer, Answer answer, String reason, String runId, Instant at) {
+    Optional<Answer> save(
+            ScheduleKey scheduleKey, boolean byTimer, Answer answer, String reason, String runId, Instant at) {
         Optional<Readiness> before = database.sql(
-                        SELECT + OF_SUBJECT + " for update", subject.cluster(), subject.runbook(), subject.node())
+                        SELECT + OF_SUBJECT + " for update",
+                        scheduleKey.cluster(),
+                        scheduleKey.runbook(),
+                        scheduleKey.node())
                 .optional(Readiness.class);
         String sql = before.isEmpty()
                 ? """
@@ -66,9 +70,9 @@ public final class Readinesses implements NeededRuns {
         Instant ready =
                 answer == Answer.READY ? at : before.map(Readiness::lastReadyAt).orElse(null);
         database.sql(sql)
-                .param("cluster", subject.cluster())
-                .param("runbook", subject.runbook())
-                .param("node", subject.node())
+                .param("cluster", scheduleKey.cluster())
+                .param("runbook", scheduleKey.runbook())
+                .param("node", scheduleKey.node())
                 .param("timer", byTimer)
                 .param("answer", answer)
                 .param("reason", Finding.abridged(reason))
@@ -79,12 +83,13 @@ public final class Readinesses implements NeededRuns {
         return before.map(Readiness::answer);
     }
 
-    List<Subject> subjects(boolean byTimer) {
+    List<ScheduleKey> findSubjects(boolean byTimer) {
         return database.sql("select cluster, runbook, node from readiness where by_timer = ?", byTimer)
-                .list(Subject.class);
+                .list(ScheduleKey.class);
     }
 
-    void remove(Subject subject) {
-        database.update("delete from readiness" + OF_SUBJECT, subject.cluster(), subject.runbook(), subject.node());
+    void remove(ScheduleKey scheduleKey) {
+        database.update(
+                "delete from readiness" + OF_SUBJECT, scheduleKey.cluster(), scheduleKey.runbook(), scheduleKey.node());
     }
 }

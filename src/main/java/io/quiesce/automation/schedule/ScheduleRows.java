@@ -17,19 +17,19 @@ final class ScheduleRows {
         this.database = new SqlClient(jdbc);
     }
 
-    Map<Subject, Instant> all() {
+    Map<ScheduleKey, Instant> findAll() {
         return database.sql("select cluster, runbook, node, last_at from schedule")
-                .toMap(Subject.class, Instant.class);
+                .toMap(ScheduleKey.class, Instant.class);
     }
 
     /** Call it outside a transaction. */
-    void add(Subject subject, Instant last) {
+    void add(ScheduleKey scheduleKey, Instant last) {
         try {
             database.update(
                     "insert into schedule (cluster, runbook, node, last_at) values (?, ?, ?, ?)",
-                    subject.cluster(),
-                    subject.runbook(),
-                    subject.node(),
+                    scheduleKey.cluster(),
+                    scheduleKey.runbook(),
+                    scheduleKey.node(),
                     last);
         } catch (DuplicateKeyException raced) {
             // another engine has added it, and its time counts
@@ -37,8 +37,8 @@ final class ScheduleRows {
     }
 
     /** Moves the entry on to {@code now}. Returns false if another engine has done so since {@code last} was read. */
-    boolean claim(Subject subject, Instant last, Instant now) {
+    boolean claim(ScheduleKey scheduleKey, Instant last, Instant now) {
         String sql = "update schedule set last_at = ? where cluster = ? and runbook = ? and node = ? and last_at = ?";
-        return database.update(sql, now, subject.cluster(), subject.runbook(), subject.node(), last) == 1;
+        return database.update(sql, now, scheduleKey.cluster(), scheduleKey.runbook(), scheduleKey.node(), last) == 1;
     }
 }

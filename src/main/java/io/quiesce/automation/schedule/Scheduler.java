@@ -9,8 +9,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Schedule.PlanOnly;
 import io.quiesce.inventory.Timing;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import java.time.Clock;
 import java.time.Instant;
@@ -75,7 +75,7 @@ public final class Scheduler {
     }
 
     /** @param start starts the run. Its argument claims the entry, and returns false if another engine was faster */
-    private record Entry(Subject subject, Timing timing, Consumer<BooleanSupplier> start) {}
+    private record Entry(ScheduleKey subject, Timing timing, Consumer<BooleanSupplier> start) {}
 
     @Scheduled(initialDelay = 5_000, fixedDelay = 5_000)
     void poll() {
@@ -87,7 +87,7 @@ public final class Scheduler {
             startWhatIsDue();
         } catch (RuntimeException e) {
             // run.execution already logs a database outage, once
-            if (DatabaseTrouble.of(e).isEmpty()) {
+            if (DatabaseTrouble.explain(e).isEmpty()) {
                 throw e;
             }
         }
@@ -101,7 +101,7 @@ public final class Scheduler {
             return;
         }
         Instant now = clock.instant();
-        Map<Subject, Instant> last = lastTimes(entries, now);
+        Map<ScheduleKey, Instant> last = lastTimes(entries, now);
         Function<Entry, Instant> dueAt = entry -> entry.timing().next(last.getOrDefault(entry.subject(), now), zone);
         entries.stream()
                 .filter(entry -> !dueAt.apply(entry).isAfter(now))
@@ -123,7 +123,7 @@ public final class Scheduler {
     /** The requests for a cluster's state share one run, so they cannot pile up. */
     private Entry state(Cluster cluster, Timing timing) {
         return new Entry(
-                new Subject(cluster.name(), cluster.stack().statusRunbook(), ""),
+                new ScheduleKey(cluster.name(), cluster.stack().statusRunbook(), ""),
                 timing,
                 claim -> ifClaimed(claim, () -> status.request(cluster.name(), Starter.SCHEDULE)));
     }
@@ -135,28 +135,28 @@ public final class Scheduler {
         if (!entry.node().isEmpty()) {
             variables.put("node", entry.node());
         }
-        Subject subject = Subject.of(cluster, entry);
-        return new Entry(subject, entry.timing(), claim -> startPlanOnly(subject, variables, claim));
+        ScheduleKey scheduleKey = ScheduleKey.of(cluster, entry);
+        return new Entry(scheduleKey, entry.timing(), claim -> startPlanOnly(scheduleKey, variables, claim));
     }
 
-    private void startPlanOnly(Subject subject, Map<String, String> variables, BooleanSupplier claim) {
-        List<Subject> active = runs.active().stream()
+    private void startPlanOnly(ScheduleKey scheduleKey, Map<String, String> variables, BooleanSupplier claim) {
+        List<ScheduleKey> active = runs.findActive().stream()
                 .filter(run -> run.kind() == ReadOnlyRun.Kind.PLAN_ONLY && run.routine())
-                .map(Subject::of)
+                .map(ScheduleKey::of)
                 .toList();
-        if (active.size() >= settings.atOnce() || active.contains(subject)) {
+        if (active.size() >= settings.atOnce() || active.contains(scheduleKey)) {
             return;
         }
         try {
-            ifClaimed(claim, () -> starts.planOnly(subject.runbook(), variables, Starter.SCHEDULE));
+            ifClaimed(claim, () -> starts.planOnly(scheduleKey.runbook(), variables, Starter.SCHEDULE));
         } catch (RuntimeException problem) {
             if (TransientErrors.isTransient(problem)) {
                 throw problem;
             }
-            String why = RequestRefused.among(problem)
+            String why = RequestRefused.findInCauses(problem)
                     .map(RequestRefused::getMessage)
                     .orElse(String.valueOf(problem.getMessage()));
-            ifClaimed(claim, () -> answers.startFailed(subject, "The run could not be started. " + why));
+            ifClaimed(claim, () -> answers.startFailed(scheduleKey, "The run could not be started. " + why));
         }
     }
 
@@ -169,12 +169,12 @@ public final class Scheduler {
     }
 
     /** A new entry with an interval is due at once. One with a cron line waits for its time. */
-    private Map<Subject, Instant> lastTimes(List<Entry> entries, Instant now) {
-        Map<Subject, Instant> known = rows.all();
+    private Map<ScheduleKey, Instant> lastTimes(List<Entry> entries, Instant now) {
+        Map<ScheduleKey, Instant> known = rows.findAll();
         List<Entry> added = entries.stream()
                 .filter(entry -> !known.containsKey(entry.subject()))
                 .toList();
         added.forEach(entry -> rows.add(entry.subject(), entry.timing() instanceof Timing.Every ? Instant.EPOCH : now));
-        return added.isEmpty() ? known : rows.all();
+        return added.isEmpty() ? known : rows.findAll();
     }
 }

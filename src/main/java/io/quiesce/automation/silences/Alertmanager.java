@@ -3,8 +3,8 @@ package io.quiesce.automation.silences;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.automation.notifications.channels.DeliveryFailedException;
 import io.quiesce.automation.notifications.channels.JsonServer;
-import io.quiesce.automation.notifications.channels.NotDelivered;
 import io.quiesce.core.basics.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ record Alertmanager(JsonServer server) {
      * @return the id, which is another one if the silence had lapsed
      */
     String silence(String id, Map<String, String> matchers, String comment, Instant now, Instant until)
-            throws NotDelivered {
+            throws DeliveryFailedException {
         ObjectNode silence = Json.object()
                 .put("createdBy", "Quiesce")
                 .put("comment", comment)
@@ -39,23 +39,23 @@ record Alertmanager(JsonServer server) {
         return Json.parse(answer)
                 .map(body -> body.path("silenceID").asText())
                 .filter(found -> found.matches("[\\w-]{1,255}"))
-                .orElseThrow(() -> new NotDelivered("the response has no silence id"));
+                .orElseThrow(() -> new DeliveryFailedException("the response has no silence id"));
     }
 
-    void expire(String id, Instant now) throws NotDelivered {
+    void expire(String id, Instant now) throws DeliveryFailedException {
         if (active(id, now).isPresent()) {
             server.send("DELETE", "/api/v2/silence/" + id, "", now, TIMEOUT);
         }
     }
 
-    private Optional<JsonNode> active(String id, Instant now) throws NotDelivered {
+    private Optional<JsonNode> active(String id, Instant now) throws DeliveryFailedException {
         try {
             return id.isEmpty()
                     ? Optional.empty()
                     : Json.parse(server.send("GET", "/api/v2/silence/" + id, "", now, TIMEOUT))
                             .filter(silence ->
                                     !silence.at("/status/state").asText().equals("expired"));
-        } catch (NotDelivered failed) {
+        } catch (DeliveryFailedException failed) {
             if (failed.isNotFound()) {
                 return Optional.empty();
             }

@@ -1,9 +1,9 @@
 package io.quiesce.automation.silences;
 
+import io.quiesce.automation.notifications.channels.DeliveryFailedException;
 import io.quiesce.automation.notifications.channels.HomeAddress;
 import io.quiesce.automation.notifications.channels.JsonServer;
-import io.quiesce.automation.notifications.channels.NotDelivered;
-import io.quiesce.automation.notifications.channels.NoticeFaults;
+import io.quiesce.automation.notifications.channels.NotificationSettingsException;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.basics.Starter;
@@ -12,8 +12,8 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ final class SilenceKeeper implements AutoCloseable {
     private final AtomicReference<Future<?>> lastPass = new AtomicReference<>(CompletableFuture.completedFuture(null));
     private final SilenceSettings settings;
     private final SilenceRows rows;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final SeenNodes seen;
     private final Inventory inventory;
     private final Transcript transcript;
@@ -58,7 +58,7 @@ final class SilenceKeeper implements AutoCloseable {
     SilenceKeeper(
             SilenceSettings settings,
             SilenceRows rows,
-            Leases leases,
+            ClusterLocks locks,
             SeenNodes seen,
             Inventory inventory,
             Transcript transcript,
@@ -67,7 +67,7 @@ final class SilenceKeeper implements AutoCloseable {
             ClusterStatus status) {
         this.settings = settings;
         this.rows = rows;
-        this.leases = leases;
+        this.locks = locks;
         this.seen = seen;
         this.inventory = inventory;
         this.transcript = transcript;
@@ -78,7 +78,7 @@ final class SilenceKeeper implements AutoCloseable {
     }
 
     private static Optional<Alertmanager> connect(SilenceSettings settings) {
-        Optional<JsonServer> server = JsonServer.at(settings.url());
+        Optional<JsonServer> server = JsonServer.fromUrl(settings.url());
         List<String> faults = new ArrayList<>();
         if (server.isEmpty() && !settings.url().isBlank()) {
             faults.add("quiesce.silences.url is not a URL, expected one such as http://alertmanager.example.org:9093");
@@ -90,7 +90,7 @@ final class SilenceKeeper implements AutoCloseable {
                     }
                 });
         if (!faults.isEmpty()) {
-            throw new NoticeFaults(faults);
+            throw new NotificationSettingsException(faults);
         }
         return server.map(Alertmanager::new);
     }
@@ -102,42 +102,41 @@ final class SilenceKeeper implements AutoCloseable {
     @Scheduled(fixedDelay = 2, timeUnit = TimeUnit.SECONDS)
     void poll() {
         if (isOn() && Objects.requireNonNull(lastPass.get()).isDone()) {
-            lastPass.set(beginPass());
+            lastPass.set(startReconciling());
         }
     }
 
-    Future<?> beginPass() {
+    Future<?> startReconciling() {
         return thread.submit(() -> {
             try {
-                alertmanager.ifPresent(this::pass);
+                alertmanager.ifPresent(this::reconcile);
             } catch (RuntimeException failed) {
-                if (DatabaseTrouble.of(failed).isEmpty()) {
+                if (DatabaseTrouble.explain(failed).isEmpty()) {
                     log.warn("the silences could not be updated", failed);
                 }
             }
         });
     }
 
-    private void pass(Alertmanager server) {
-        List<Silence> all = rows.all();
-        Set<String> waiting = all.isEmpty() ? Set.of() : rows.runsThatWait();
+    private void reconcile(Alertmanager server) {
+        List<Silence> all = rows.findAll();
+        Set<String> waiting = all.isEmpty() ? Set.of() : rows.findWaitingRuns();
         Map<String, Set<String>> shutDown = new HashMap<>();
         for (Silence silence : all) {
             // read the lock first, because a run marks a node as shut down before it releases the lock
-            Optional<Lease> run = runOf(silence);
+            Optional<ClusterLock> run = runOf(silence);
             boolean isShutDown = (run.isEmpty()
-                            ? seen.shutDown(silence.cluster())
-                            : shutDown.computeIfAbsent(silence.cluster(), seen::shutDown))
+                            ? seen.findShutDown(silence.cluster())
+                            : shutDown.computeIfAbsent(silence.cluster(), seen::findShutDown))
                     .contains(silence.node());
-            Silence.Run state = run.map(
-                            lease -> waiting.contains(lease.runId()) ? Silence.Run.WAITS : Silence.Run.WORKS)
+            Silence.Run state = run.map(lock -> waiting.contains(lock.runId()) ? Silence.Run.WAITS : Silence.Run.WORKS)
                     .orElse(Silence.Run.IS_OVER);
             Silence.Next next = silence.next(state, isShutDown, clock.instant(), settings.lasts());
             try {
                 if (next != Silence.Next.LEAVE && rows.claim(silence)) {
                     apply(server, next, silence, run);
                 }
-            } catch (NotDelivered failed) {
+            } catch (DeliveryFailedException failed) {
                 if (rows.noteFailure(silence.runId())) {
                     transcript.note(
                             silence.runId(),
@@ -152,26 +151,26 @@ final class SilenceKeeper implements AutoCloseable {
     /** A node may boot by itself when the power returns. Its silence ends only once a probe has seen it up. */
     private void keepStateFresh(String cluster) {
         Instant oldest = clock.instant().minus(settings.lasts());
-        boolean isFresh = status.latest(cluster)
+        boolean isFresh = status.findLatest(cluster)
                 .filter(state -> state.checkedAt().isAfter(oldest))
                 .isPresent();
         if (!isFresh
                 && inventory.cluster(cluster).isPresent()
-                && leases.of(cluster).isEmpty()
+                && locks.findByCluster(cluster).isEmpty()
                 && !status.isBeingChecked(cluster)) {
             status.request(cluster, Starter.QUIESCE);
         }
     }
 
     /** After a shutdown, the silence passes to the run that holds the lock when the node comes up. */
-    private Optional<Lease> runOf(Silence silence) {
-        return leases.ofRunIfAny(silence.runId())
-                .or(() -> leases.of(silence.cluster()).filter(any -> silence.isLong()))
-                .filter(lease -> leases.runExists(lease.runId()));
+    private Optional<ClusterLock> runOf(Silence silence) {
+        return locks.findHeldByRun(silence.runId())
+                .or(() -> locks.findByCluster(silence.cluster()).filter(any -> silence.isLong()))
+                .filter(lock -> locks.runExists(lock.runId()));
     }
 
-    private void apply(Alertmanager server, Silence.Next next, Silence silence, Optional<Lease> run)
-            throws NotDelivered {
+    private void apply(Alertmanager server, Silence.Next next, Silence silence, Optional<ClusterLock> run)
+            throws DeliveryFailedException {
         Instant now = clock.instant();
         Map<String, String> matchers = inventory
                 .cluster(silence.cluster())
@@ -186,15 +185,15 @@ final class SilenceKeeper implements AutoCloseable {
             return;
         }
         boolean isLong = next == Silence.Next.LAST_UNTIL_RESTART;
-        String runId = run.map(Lease::runId).orElse(silence.runId());
+        String runId = run.map(ClusterLock::runId).orElse(silence.runId());
         Instant until = now.plus(isLong ? settings.afterShutdown() : settings.lasts());
         String comment = "%s of %s is %s. Run: %s"
                 .formatted(
                         silence.node(),
                         silence.cluster(),
                         isLong ? "shut down" : "out of service",
-                        home.isSet() ? home.ofRun(runId) : runId);
-        rows.keep(silence, runId, server.silence(silence.id(), matchers, comment, now, until), until, isLong);
+                        home.isSet() ? home.runUrl(runId) : runId);
+        rows.save(silence, runId, server.silence(silence.id(), matchers, comment, now, until), until, isLong);
     }
 
     @Override

@@ -23,7 +23,7 @@ final class SilenceRows {
     }
 
     /** Assigns the node's silence to the run. Returns false if the run already owns it. */
-    boolean want(String cluster, String node, String runId, Instant now) {
+    boolean assign(String cluster, String node, String runId, Instant now) {
         Optional<String> owner = database.sql(
                         "select root_id from silence where cluster = ? and node = ?", cluster, node)
                 .optional(String.class);
@@ -36,7 +36,7 @@ final class SilenceRows {
         return database.update(sql, runId, now, cluster, node) > 0;
     }
 
-    List<Silence> all() {
+    List<Silence> findAll() {
         return database.sql(SELECT + "order by cluster, node").list(Silence.class);
     }
 
@@ -46,7 +46,7 @@ final class SilenceRows {
         return database.update(sql, silence.cluster(), silence.node(), silence.revision()) > 0;
     }
 
-    void keep(Silence claimed, String runId, String id, Instant endsAt, boolean isLong) {
+    void save(Silence claimed, String runId, String id, Instant endsAt, boolean isLong) {
         database.update(
                 "update silence set silence_id = ? where cluster = ? and node = ?",
                 id,
@@ -73,7 +73,7 @@ final class SilenceRows {
     }
 
     /** Returns the runs that have an open question or an incident. */
-    Set<String> runsThatWait() {
+    Set<String> findWaitingRuns() {
         String sql = "select run from %s t union select run from %s i where run is not null"
                 .formatted(EngineViews.TASKS, EngineViews.INCIDENTS);
         return Set.copyOf(database.sql(sql).list(String.class));

@@ -6,8 +6,8 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.Originals;
@@ -31,14 +31,14 @@ import org.springframework.stereotype.Component;
 public final class Silences {
 
     /** A slow Alertmanager must not hold up a shutdown on battery. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(3);
 
     private final SilenceKeeper keeper;
     private final SilenceRows rows;
     private final DeployedDiagram diagrams;
     private final ShutdownNodes shutdowns;
     private final Originals originals;
-    private final Leases leases;
+    private final ClusterLocks locks;
 
     Silences(
             SilenceKeeper keeper,
@@ -46,27 +46,27 @@ public final class Silences {
             DeployedDiagram diagrams,
             ShutdownNodes shutdowns,
             Originals originals,
-            Leases leases) {
+            ClusterLocks locks) {
         this.keeper = keeper;
         this.rows = rows;
         this.diagrams = diagrams;
         this.shutdowns = shutdowns;
         this.originals = originals;
-        this.leases = leases;
+        this.locks = locks;
     }
 
     /**
      * Wraps the context's runner so that it silences the run's nodes before its first change. Use the result for one
      * round of a step.
      */
-    public CommandRunner before(StepContext context) {
+    public CommandRunner wrapRunner(StepContext context) {
         // the clean-up of a deleted run has no diagram, and takes nothing out of service
-        if (!keeper.isOn() || !leases.runExists(context.runId())) {
+        if (!keeper.isOn() || !locks.runExists(context.runId())) {
             return context.runner();
         }
         AtomicBoolean isDone = new AtomicBoolean();
         return context.runner().sendingThrough((target, command) -> {
-            if (command.kind().isAct()) {
+            if (command.kind().isChange()) {
                 // the threads of the other nodes wait meanwhile
                 synchronized (isDone) {
                     if (!isDone.getAndSet(true)) {
@@ -82,8 +82,8 @@ public final class Silences {
         Optional<Cluster> cluster = context.findCluster();
         List<String> added = new ArrayList<>();
         for (Node node :
-                cluster.map(its -> nodesOf(new RunScope(context.lease(), its))).orElse(List.of())) {
-            if (rows.want(context.lease().cluster(), node.name(), context.runId(), context.now())) {
+                cluster.map(its -> nodesOf(new RunScope(context.lock(), its))).orElse(List.of())) {
+            if (rows.assign(context.lock().cluster(), node.name(), context.runId(), context.now())) {
                 added.add(node.name());
             }
         }
@@ -92,7 +92,7 @@ public final class Silences {
         }
         context.note(Finding.abridged("Quiesce asks Alertmanager to silence %s.".formatted(Naming.all(added))));
         try {
-            keeper.beginPass().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            keeper.startReconciling().get(CONFIRM_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException late) {
             context.note("Alertmanager has not confirmed the silences yet. The run continues.");
         } catch (InterruptedException aborted) {
@@ -105,16 +105,17 @@ public final class Silences {
      * work on the run's node, or shut down the whole cluster.
      */
     private List<Node> nodesOf(RunScope scope) {
-        Lease lease = scope.lease();
+        ClusterLock lock = scope.lock();
         Set<String> names = new HashSet<>();
-        diagrams.of(lease.runId()).acts().forEach(act -> DrawnDisruption.selectorOf(act)
+        diagrams.readForRun(lock.runId()).actions().forEach(action -> DrawnDisruption.selectorOf(action)
                 .map(scope::selectedNodes)
                 .ifPresent(names::addAll));
-        originals.of(lease.runbook()).filter(originals.ids()::contains).ifPresent(original -> {
+        originals.findOriginal(lock.runbook()).filter(originals.ids()::contains).ifPresent(original -> {
             names.addAll(scope.selectedNodes(NodeSelector.NODE));
             if (original.equals(scope.cluster().stack().shutdownRunbook())) {
                 shutdowns
-                        .of(scope.cluster(), "true".equals(lease.settings().get("powerOffBackend")))
+                        .findTargets(
+                                scope.cluster(), "true".equals(lock.settings().get("powerOffBackend")))
                         .forEach(target -> names.add(target.node()));
             }
         });

@@ -24,14 +24,14 @@ public final class ClusterStatus {
     }
 
     /** Returns the newest state; empty if the cluster was never checked. A run may have changed the cluster since. */
-    public Optional<ClusterState> latest(String cluster) {
+    public Optional<ClusterState> findLatest(String cluster) {
         String sql =
                 "select body from cluster_state where cluster = ? order by checked_at desc fetch first 1 rows only";
         return database.sql(sql, cluster).optional(String.class).map(ClusterStatus::read);
     }
 
     /** Returns the newest state of each cluster that has one, by name. */
-    public Map<String, ClusterState> all() {
+    public Map<String, ClusterState> findAll() {
         Map<String, ClusterState> states = new TreeMap<>();
         database.sql("select body from cluster_state order by checked_at").list(String.class).stream()
                 .map(ClusterStatus::read)
@@ -40,14 +40,14 @@ public final class ClusterStatus {
     }
 
     /** Returns the state that was taken right after a run that held the cluster lock. It never changes. */
-    public Optional<ClusterState> after(String runId) {
+    public Optional<ClusterState> findAfterRun(String runId) {
         return database.sql("select body from state_after where root_id = ? and body is not null", runId)
                 .optional(String.class)
                 .map(ClusterStatus::read);
     }
 
-    /** Returns {@link #after} for each of these runs that has a state, by run id. */
-    public Map<String, ClusterState> afterEach(List<String> runIds) {
+    /** Returns {@link #findAfterRun} for each of these runs that has a state, by run id. */
+    public Map<String, ClusterState> findAfterRuns(List<String> runIds) {
         Map<String, ClusterState> states = new TreeMap<>();
         if (!runIds.isEmpty()) {
             database.sql("select root_id, body from state_after where root_id in (:ids) and body is not null")
@@ -59,7 +59,7 @@ public final class ClusterStatus {
         return states;
     }
 
-    /** Whether {@link #after} is still to come. */
+    /** Whether {@link #findAfterRun} is still to come. */
     public boolean isAwaitedAfter(String runId) {
         String sql = "select count(*) from state_after where root_id = ? and body is null";
         return database.sql(sql, runId).single(Long.class) > 0;
@@ -96,8 +96,8 @@ public final class ClusterStatus {
     }
 
     /** Stores a state, also for the runs that wait for it. It becomes the latest unless a later status run has ended. */
-    void keep(ClusterState found) {
-        ClusterState state = latest(found.cluster())
+    void save(ClusterState found) {
+        ClusterState state = findLatest(found.cluster())
                 .filter(previous -> !previous.checkedAt().isAfter(found.checkedAt()))
                 .map(found::following)
                 .orElse(found);

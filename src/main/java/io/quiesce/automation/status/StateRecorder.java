@@ -4,11 +4,11 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.lease.CheckResults;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.LockTaken;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
+import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLockListener;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.runbooks.readonly.ReadOnlyRunEndListener;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.steps.clusterstate.AbsentHosts;
 import io.quiesce.steps.clusterstate.RebootCensus;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * the cluster's state.
  */
 @Component
-final class StateRecorder implements LockTaken, ReadOnlyRunOver {
+final class StateRecorder implements ClusterLockListener, ReadOnlyRunEndListener {
 
     private final StatusQueue queue;
     private final ClusterStatus status;
@@ -51,29 +51,30 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
     }
 
     @Override
-    public void taken(Lease lease) {
+    public void taken(ClusterLock lock) {
         if (settings.afterRuns()) {
-            queue.await(new StatusQueue.AfterRun(lease.cluster(), lease.runId()));
+            queue.enqueue(new StatusQueue.AfterRun(lock.cluster(), lock.runId()));
         }
     }
 
     @Override
-    public void over(ReadOnlyRun run) {
+    public void onRunEnded(ReadOnlyRun run) {
         if (run.kind() != ReadOnlyRun.Kind.STATUS) {
             return;
         }
-        String cluster = run.lease().cluster();
-        List<CheckResult> checks = StatusResults.ofRun(cluster, results.of(run.id()), run.why());
-        if (run.lease().runbook().equals(Stack.GENERIC_STATUS)) {
+        String cluster = run.lock().cluster();
+        List<CheckResult> checks =
+                StatusResults.withUnknownIfIncomplete(cluster, results.findResults(run.id()), run.why());
+        if (run.lock().runbook().equals(Stack.GENERIC_STATUS)) {
             String own = inventory
                     .cluster(cluster)
                     .map(its -> its.stack().statusRunbook())
                     .orElse("for its stack");
-            checks = StatusResults.ofGenericRun(cluster, checks, own);
+            checks = StatusResults.withStorageUnchecked(cluster, checks, own);
         }
         checks = StatusResults.withRemediesThat(remedy -> starts.isDeployed(remedy.runbook()), checks);
-        ClusterState found = new ClusterState(cluster, run.id(), run.lease().takenAt(), checks);
+        ClusterState found = new ClusterState(cluster, run.id(), run.lock().takenAt(), checks);
         ClusterState state = absent.foundShutDown(run.id()) ? found.asShutDown() : found;
-        status.keep(reboots.of(run.id()).map(state::with).orElse(state));
+        status.save(reboots.findByRun(run.id()).map(state::with).orElse(state));
     }
 }

@@ -5,9 +5,9 @@ import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -23,7 +23,7 @@ public final class StatesDuringRuns {
     private static final Duration PAUSE_IN_SERIES = Duration.ofMinutes(2);
 
     private final ClusterStatus status;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final ChildRuns children;
     private final TaskService tasks;
     private final Inventory inventory;
@@ -31,13 +31,13 @@ public final class StatesDuringRuns {
 
     StatesDuringRuns(
             ClusterStatus status,
-            Leases leases,
+            ClusterLocks locks,
             ChildRuns children,
             TaskService tasks,
             Inventory inventory,
             StatusSettings settings) {
         this.status = status;
-        this.leases = leases;
+        this.locks = locks;
         this.children = children;
         this.tasks = tasks;
         this.inventory = inventory;
@@ -52,21 +52,21 @@ public final class StatesDuringRuns {
             }
         } catch (RuntimeException e) {
             // run.execution already logs a database outage, once
-            if (DatabaseTrouble.of(e).isEmpty()) {
+            if (DatabaseTrouble.explain(e).isEmpty()) {
                 throw e;
             }
         }
     }
 
     public void requestWhatIsDue() {
-        for (Lease lease : leases.all()) {
-            String cluster = lease.cluster();
+        for (ClusterLock lock : locks.findAll()) {
+            String cluster = lock.cluster();
             if (inventory.cluster(cluster).isPresent() && !status.isBeingChecked(cluster)) {
-                Instant checked = status.latest(cluster)
+                Instant checked = status.findLatest(cluster)
                         .map(ClusterState::checkedAt)
-                        .filter(lease.takenAt()::isBefore)
-                        .orElse(lease.takenAt());
-                if (asksSince(cluster, checked) || hasEndedTurnSince(lease, checked.plus(PAUSE_IN_SERIES))) {
+                        .filter(lock.takenAt()::isBefore)
+                        .orElse(lock.takenAt());
+                if (asksSince(cluster, checked) || hasEndedTurnSince(lock, checked.plus(PAUSE_IN_SERIES))) {
                     status.request(cluster, Starter.QUIESCE);
                 }
             }
@@ -87,10 +87,10 @@ public final class StatesDuringRuns {
                 .anyMatch(task -> !task.getTaskDefinitionKey().equals(Question.APPROVE_PLAN.idAt("")));
     }
 
-    private boolean hasEndedTurnSince(Lease lease, Instant time) {
-        return children.ofParent(lease.runId()).stream()
+    private boolean hasEndedTurnSince(ClusterLock lock, Instant time) {
+        return children.findByParent(lock.runId()).stream()
                 .anyMatch(child -> !child.planOnly()
-                        && child.cluster().equals(lease.cluster())
+                        && child.cluster().equals(lock.cluster())
                         && child.endedAt() != null
                         && child.endedAt().isAfter(time));
     }

@@ -27,7 +27,7 @@ final class StatusQueue {
     /** A run that has held the cluster lock. */
     record AfterRun(String cluster, String runId) {}
 
-    List<Request> requests() {
+    List<Request> findRequests() {
         return database.sql("select cluster, person from status_request").list(Request.class);
     }
 
@@ -36,23 +36,23 @@ final class StatusQueue {
         return database.update(sql, request.cluster()) > 0;
     }
 
-    void await(AfterRun run) {
+    void enqueue(AfterRun run) {
         database.update("insert into state_after (root_id, cluster) values (?, ?)", run.runId(), run.cluster());
     }
 
-    List<AfterRun> dueAfterRuns() {
+    List<AfterRun> findDueAfterRuns() {
         return database.sql("select cluster, root_id as run_id from state_after where " + DUE_AFTER_RUN
                         + " order by root_id")
                 .list(AfterRun.class);
     }
 
-    /** Reserves the row until {@link #answerWith} names its status run, in the same transaction. */
+    /** Reserves the row until {@link #assignStatusRun} names its status run, in the same transaction. */
     boolean take(AfterRun run) {
         String sql = "update state_after set status_run = '' where root_id = ? and status_run is null";
         return database.update(sql, run.runId()) > 0;
     }
 
-    void answerWith(AfterRun run, String statusRun) {
+    void assignStatusRun(AfterRun run, String statusRun) {
         database.update("update state_after set status_run = ? where root_id = ?", statusRun, run.runId());
     }
 }

@@ -19,7 +19,7 @@ final class StatusResults {
     }
 
     /** @param why why the run did not reach its end; empty if it did */
-    static List<CheckResult> ofRun(String cluster, List<CheckResult> found, String why) {
+    static List<CheckResult> withUnknownIfIncomplete(String cluster, List<CheckResult> found, String why) {
         List<CheckResult> all = new ArrayList<>(found);
         if (!why.isEmpty()) {
             all.add(unknown(cluster, why));
@@ -33,7 +33,7 @@ final class StatusResults {
      * Adds a result which says that storage was not checked. It is unknown if all other checks are OK, because
      * reachable hosts do not prove that storage works. Otherwise it is OK, so that the problems found decide the state.
      */
-    static List<CheckResult> ofGenericRun(String cluster, List<CheckResult> results, String missingRunbook) {
+    static List<CheckResult> withStorageUnchecked(String cluster, List<CheckResult> results, String missingRunbook) {
         boolean allOk = results.stream().allMatch(result -> result.status() == CheckStatus.OK);
         List<CheckResult> all = new ArrayList<>(results);
         all.add(CheckResult.of(

@@ -10,9 +10,9 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import java.time.Clock;
 import java.util.LinkedHashSet;
@@ -44,7 +44,7 @@ public final class StatusRuns {
     private final ClusterStatus status;
     private final ReadOnlyStarts starts;
     private final ReadOnlyRuns runs;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Inventory inventory;
     private final StatusSettings settings;
     private final ApplicationAvailability application;
@@ -56,7 +56,7 @@ public final class StatusRuns {
             ClusterStatus status,
             ReadOnlyStarts starts,
             ReadOnlyRuns runs,
-            Leases leases,
+            ClusterLocks locks,
             Inventory inventory,
             StatusSettings settings,
             ApplicationAvailability application,
@@ -66,7 +66,7 @@ public final class StatusRuns {
         this.status = status;
         this.starts = starts;
         this.runs = runs;
-        this.leases = leases;
+        this.locks = locks;
         this.inventory = inventory;
         this.settings = settings;
         this.application = application;
@@ -98,7 +98,7 @@ public final class StatusRuns {
             startWhatIsDue();
         } catch (RuntimeException e) {
             // run.execution already logs a database outage, once
-            if (DatabaseTrouble.of(e).isEmpty()) {
+            if (DatabaseTrouble.explain(e).isEmpty()) {
                 throw e;
             }
         }
@@ -109,19 +109,19 @@ public final class StatusRuns {
      * results may predate them.
      */
     public synchronized void startWhatIsDue() {
-        List<AfterRun> afterRuns = queue.dueAfterRuns().stream()
-                .filter(run -> !leases.runExists(run.runId()))
+        List<AfterRun> afterRuns = queue.findDueAfterRuns().stream()
+                .filter(run -> !locks.runExists(run.runId()))
                 .toList();
-        List<Request> requests = queue.requests();
+        List<Request> requests = queue.findRequests();
         Set<String> clusters = new LinkedHashSet<>();
         afterRuns.forEach(run -> clusters.add(run.cluster()));
         requests.forEach(request -> clusters.add(request.cluster()));
         if (clusters.isEmpty()) {
             return;
         }
-        Set<String> busy = runs.active().stream()
+        Set<String> busy = runs.findActive().stream()
                 .filter(run -> run.kind() == ReadOnlyRun.Kind.STATUS)
-                .map(run -> run.lease().cluster())
+                .map(run -> run.lock().cluster())
                 .collect(Collectors.toSet());
         clusters.removeAll(busy);
         clusters.stream()
@@ -161,7 +161,7 @@ public final class StatusRuns {
             if (TransientErrors.isTransient(problem)) {
                 throw problem;
             }
-            String why = RequestRefused.among(problem)
+            String why = RequestRefused.findInCauses(problem)
                     .map(RequestRefused::getMessage)
                     .orElse(String.valueOf(problem.getMessage()));
             log.warn("the state of {} could not be checked: {}", due.cluster(), why);
@@ -173,7 +173,7 @@ public final class StatusRuns {
         ifTaken(due, taken -> {
             String noRun = UUID.randomUUID().toString();
             answerWith(taken, noRun);
-            status.keep(new ClusterState(
+            status.save(new ClusterState(
                     due.cluster(), noRun, clock.instant(), List.of(StatusResults.unknown(due.cluster(), why))));
         });
     }
@@ -190,6 +190,6 @@ public final class StatusRuns {
     }
 
     private void answerWith(List<AfterRun> afterRuns, String statusRun) {
-        afterRuns.forEach(run -> queue.answerWith(run, statusRun));
+        afterRuns.forEach(run -> queue.assignStatusRun(run, statusRun));
     }
 }

@@ -11,7 +11,7 @@ public final class Administrators {
 
     private Administrators() {}
 
-    public static boolean isOne(Collection<String> groups) {
+    public static boolean isAdministrator(Collection<String> groups) {
         return !Collections.disjoint(groups, GROUPS);
     }
 }

@@ -5,8 +5,8 @@ public final class Excerpt {
 
     private Excerpt() {}
 
-    /** @param longest the maximum number of characters, including the ellipsis */
-    public static String of(String text, int longest) {
-        return text.length() <= longest ? text : text.substring(0, longest - 1) + "…";
+    /** @param maxLength the maximum number of characters, including the ellipsis */
+    public static String truncate(String text, int maxLength) {
+        return text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…";
     }
 }

@@ -12,7 +12,7 @@ final class SecretForms {
 
     private SecretForms() {}
 
-    static Set<String> of(String value) {
+    static Set<String> printedForms(String value) {
         Set<String> forms = new HashSet<>(value.lines().toList());
         forms.add(value);
         forms.add(json(value, one -> false, "u%04x"));

@@ -49,7 +49,7 @@ public final class SecretMask {
         if (values.contains(value) || !isLongEnough(value)) {
             return;
         }
-        for (String form : SecretForms.of(value)) {
+        for (String form : SecretForms.printedForms(value)) {
             String bare = bare(form);
             if (bare.length() >= MIN_LENGTH) {
                 long key = 0;
@@ -68,18 +68,18 @@ public final class SecretMask {
     }
 
     public String hide(String text) {
-        return replaced(text, findInAnyMix(text));
+        return replaced(text, findPlainOrEncoded(text));
     }
 
     /** Like {@link #hide}, for truncated text: also masks a secret that is cut off at the end. */
-    public String hideInCut(String text) {
-        BitSet hidden = findInAnyMix(text);
+    public String hideInTruncated(String text) {
+        BitSet hidden = findPlainOrEncoded(text);
         if (!forms.isEmpty()) {
             int offset = Math.max(0, text.length() - MAX_LENGTH_AT_CUT);
             String tail = text.substring(offset);
-            hidden.set(offset + beginningAtEnd(tail), text.length());
+            hidden.set(offset + partialSecretStart(tail), text.length());
             PercentDecoded decoded = new PercentDecoded(CUT_ESCAPE.matcher(tail).replaceFirst(""));
-            int from = beginningAtEnd(decoded.text());
+            int from = partialSecretStart(decoded.text());
             if (tail.contains("%") && from < decoded.text().length()) {
                 hidden.set(offset + decoded.startOf(from), text.length());
             }
@@ -88,7 +88,7 @@ public final class SecretMask {
     }
 
     /** Returns the index of a partial secret at the end of the text, or the text's length if there is none. */
-    private int beginningAtEnd(String text) {
+    private int partialSecretStart(String text) {
         int longest = 0;
         String bare = bare(text);
         for (Set<String> alike : forms.values()) {
@@ -108,7 +108,7 @@ public final class SecretMask {
      * Finds both plain and percent-encoded secrets. Decodes in chunks, because decoding needs ten times the memory of
      * the text.
      */
-    private BitSet findInAnyMix(String text) {
+    private BitSet findPlainOrEncoded(String text) {
         BitSet hidden = find(text);
         for (int escape = forms.isEmpty() ? -1 : text.indexOf('%');
                 escape >= 0;

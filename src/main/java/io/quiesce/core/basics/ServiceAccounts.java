@@ -15,7 +15,7 @@ public final class ServiceAccounts {
 
     private ServiceAccounts() {}
 
-    public static boolean isOne(Collection<String> groups) {
+    public static boolean isServiceAccount(Collection<String> groups) {
         return groups.contains(GROUP);
     }
 }

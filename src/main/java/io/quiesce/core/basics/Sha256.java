@@ -11,12 +11,12 @@ public final class Sha256 {
     private Sha256() {}
 
     /** Returns the hash in lower-case hexadecimal, as {@code sha256sum} prints it. */
-    public static String of(byte[] bytes) {
+    public static String hex(byte[] bytes) {
         return HexFormat.of().formatHex(newDigest().digest(bytes));
     }
 
-    public static String of(String text) {
-        return of(text.getBytes(StandardCharsets.UTF_8));
+    public static String hex(String text) {
+        return hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     public static MessageDigest newDigest() {

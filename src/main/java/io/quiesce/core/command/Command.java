@@ -79,7 +79,7 @@ public record Command(
          * Whether the command runs as a detached job. It then starts once per id, and the node keeps its result until
          * {@link CommandRunner#forget} is called.
          */
-        public boolean isAct() {
+        public boolean isChange() {
             return this == ACT || this == LAST_ACT || this == LONG_ACT;
         }
     }
@@ -105,19 +105,19 @@ public record Command(
         this(id, line, input, kind, deadline, false, Optional.empty(), false, CommandSecrets.NONE, Purpose.UNSTATED);
     }
 
-    public static Command read(String id, String line, Duration deadline) {
+    public static Command readOnly(String id, String line, Duration deadline) {
         return new Command(id, line, "", Kind.READ, deadline);
     }
 
-    public static Command act(String id, String line, Duration deadline) {
+    public static Command change(String id, String line, Duration deadline) {
         return new Command(id, line, "", Kind.ACT, deadline);
     }
 
-    public static Command lastAct(String id, String line, Duration deadline) {
+    public static Command lastChange(String id, String line, Duration deadline) {
         return new Command(id, line, "", Kind.LAST_ACT, deadline);
     }
 
-    public static Command longAct(String id, String line, Duration deadline) {
+    public static Command longChange(String id, String line, Duration deadline) {
         return new Command(id, line, "", Kind.LONG_ACT, deadline);
     }
 
@@ -184,7 +184,7 @@ public record Command(
 
     /** A read-only command that exits with 0 if this change's job directory exists on the node, and with 1 if not. */
     public Command arrivalProbe() {
-        return read("arrived", CommandLine.of("test", "-d", JOB_FOLDER + id), Duration.ofSeconds(30));
+        return readOnly("arrived", CommandLine.build("test", "-d", JOB_FOLDER + id), Duration.ofSeconds(30));
     }
 
     /** Without the input, which may be a secret. */

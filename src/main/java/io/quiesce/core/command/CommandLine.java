@@ -17,7 +17,7 @@ public final class CommandLine {
     private CommandLine() {}
 
     /** A program and its arguments as one shell line; each argument reaches the program unchanged. */
-    public static String of(String program, String... arguments) {
+    public static String build(String program, String... arguments) {
         StringBuilder line = new StringBuilder(quote(program));
         for (String argument : arguments) {
             line.append(' ').append(quote(argument));
@@ -25,18 +25,18 @@ public final class CommandLine {
         return line.toString();
     }
 
-    /** As {@link #of(String, String...)}. */
-    public static String of(String program, List<String> arguments) {
-        return of(program, arguments.toArray(String[]::new));
+    /** As {@link #build(String, String...)}. */
+    public static String build(String program, List<String> arguments) {
+        return build(program, arguments.toArray(String[]::new));
     }
 
     /**
-     * Like {@link #of(String, String...)}, for a program that starts a daemon which must keep running. Replaces {@link
+     * Like {@link #build(String, String...)}, for a program that starts a daemon which must keep running. Replaces {@link
      * #MARK} with another variable, so that {@link CommandRunner#stop} spares the daemon even
      * while the rest of the command is still running.
      */
     public static String leavingDaemon(String program, String... arguments) {
-        return "env -u " + MARK + " " + LEAVES + "=1 " + of(program, arguments);
+        return "env -u " + MARK + " " + LEAVES + "=1 " + build(program, arguments);
     }
 
     /**

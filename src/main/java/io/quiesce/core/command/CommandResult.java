@@ -26,7 +26,7 @@ public sealed interface CommandResult {
         }
     }
 
-    /** The command never started, so a retry is safe. {@link Reason#mayPass} tells whether a retry can help. */
+    /** The command never started, so a retry is safe. {@link Reason#isTransient} tells whether a retry can help. */
     record NotStarted(Reason reason, String why) implements CommandResult {
 
         /** The inventory may change during a run, so a missing node is a result and not an error of the caller. */
@@ -100,7 +100,7 @@ public sealed interface CommandResult {
         CANCELLED;
 
         /** Whether trying again later may help. A wrong host key or login is not tried again. */
-        public boolean mayPass() {
+        public boolean isTransient() {
             return this == UNREACHABLE
                     || this == SILENT
                     || this == REFUSED

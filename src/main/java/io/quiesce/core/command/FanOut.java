@@ -37,7 +37,7 @@ public final class FanOut {
      * @return the results in the order of {@code targets}
      * @throws IllegalArgumentException if there is no target: an empty selection never means "all"
      */
-    public <R> Map<Target, R> over(Collection<Target> targets, Function<Target, R> work) {
+    public <R> Map<Target, R> runOnEach(Collection<Target> targets, Function<Target, R> work) {
         if (targets.isEmpty()) {
             throw new IllegalArgumentException("no node was selected; an empty selection is never 'all nodes'");
         }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 public final class FilledLine {
 
-    static final Pattern PLACE = Pattern.compile("\\{\\{ *([A-Za-z][A-Za-z0-9_]{0,63}) *}}");
+    static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ *([A-Za-z][A-Za-z0-9_]{0,63}) *}}");
 
     /** The placeholder for the name of the node that a line is about. */
     public static final String EACH = "each";
@@ -45,7 +45,8 @@ public final class FilledLine {
 
     private FilledLine(String line) {
         this.line = line;
-        this.places = PLACE.matcher(line)
+        this.places = PLACEHOLDER
+                .matcher(line)
                 .results()
                 .map(found -> new LinePlaceholder(found.group(1), found.group(), found.start(), found.end()))
                 .toList();
@@ -149,7 +150,7 @@ public final class FilledLine {
      * @param values at least one value for each placeholder, by name
      * @throws IllegalArgumentException if a placeholder has no value, or its values cannot be inserted safely
      */
-    public String with(Map<String, List<String>> values) {
+    public String fill(Map<String, List<String>> values) {
         Preview whole = preview(values);
         if (!whole.gaps().isEmpty()) {
             throw new IllegalArgumentException(
@@ -158,11 +159,11 @@ public final class FilledLine {
         return whole.texts().get(0);
     }
 
-    /** Like {@link #with}, with a node's name for {@value #EACH}. */
+    /** Like {@link #fill}, with a node's name for {@value #EACH}. */
     public String forNode(String node, Map<String, List<String>> values) {
         Map<String, List<String>> all = new HashMap<>(values);
         all.put(EACH, List.of(node));
-        return with(all);
+        return fill(all);
     }
 
     /**
@@ -200,7 +201,8 @@ public final class FilledLine {
 
     /** Fills in the values unquoted, for people to read. A placeholder without a value stays as written. */
     public String asText(Map<String, List<String>> values) {
-        return PLACE.matcher(line)
+        return PLACEHOLDER
+                .matcher(line)
                 .replaceAll(place -> Matcher.quoteReplacement(
                         String.join(", ", values.getOrDefault(place.group(1), List.of(place.group())))));
     }

@@ -26,7 +26,7 @@ public record Output(String text, long bytes, String sha256, boolean truncated) 
     /** Creates a complete output, as needed by a scripted runner or a test. */
     public static Output of(String text) {
         byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
-        return new Output(text, encoded.length, Sha256.of(encoded));
+        return new Output(text, encoded.length, Sha256.hex(encoded));
     }
 
     /** The lines of {@link #text}, without line ends. */

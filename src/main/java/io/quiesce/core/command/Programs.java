@@ -45,7 +45,7 @@ public final class Programs {
     private Programs() {}
 
     /** Returns the names of the programs, sorted. Ignores quoted text. */
-    public static Set<String> of(String line) {
+    public static Set<String> calledBy(String line) {
         Set<String> programs = new TreeSet<>();
         List<String> command = new ArrayList<>();
         Matcher word = WORD.matcher(PLACE.matcher(line).replaceAll("''"));

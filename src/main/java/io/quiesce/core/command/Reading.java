@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /**
  * A node's parsed answer, or the reason why there is none. "Not read" never means "nothing there".
  *
- * <p>For an answer in an unknown format, parsers throw {@link io.quiesce.core.command.Unreadable} instead.
+ * <p>For an answer in an unknown format, parsers throw {@link io.quiesce.core.command.UnreadableOutputException} instead.
  */
 public sealed interface Reading<T> {
 
@@ -35,7 +35,7 @@ public sealed interface Reading<T> {
         /** Whether the command could not be sent to the node, for a reason that may be temporary. */
         public boolean isSilence() {
             return result instanceof NotStarted notStarted
-                    && notStarted.reason().mayPass();
+                    && notStarted.reason().isTransient();
         }
     }
 
@@ -73,11 +73,11 @@ public sealed interface Reading<T> {
         return new NotRead<>(endingText(result), result);
     }
 
-    /** Runs the probe and turns {@link Unreadable} into {@link NotRead}. The reason quotes the unknown line. */
-    static <T> Reading<T> readable(Supplier<Reading<T>> look) {
+    /** Runs the probe and turns {@link UnreadableOutputException} into {@link NotRead}. The reason quotes the unknown line. */
+    static <T> Reading<T> readable(Supplier<Reading<T>> probe) {
         try {
-            return look.get();
-        } catch (Unreadable unreadable) {
+            return probe.get();
+        } catch (UnreadableOutputException unreadable) {
             return new NotRead<>(String.valueOf(unreadable.getMessage()), new Exited(0, Output.EMPTY, Output.EMPTY));
         }
     }

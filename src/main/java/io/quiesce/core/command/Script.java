@@ -66,7 +66,7 @@ public final class Script {
     public String sha256() {
         String digest = sha256;
         if (digest == null) {
-            digest = Sha256.of(listing());
+            digest = Sha256.hex(listing());
             sha256 = digest;
         }
         return digest;

@@ -60,7 +60,7 @@ public final class ScriptDelivery {
 
     private static String line(Script script, String written) {
         List<String> words = script.interpreter();
-        String interpreter = CommandLine.of(words.get(0), words.subList(1, words.size()));
+        String interpreter = CommandLine.build(words.get(0), words.subList(1, words.size()));
         return RECEIVE
                 + "exec </dev/null; %s %s %s"
                         .formatted(interpreter, path(script.name()), ScriptNames.arguments(written));
@@ -68,7 +68,7 @@ public final class ScriptDelivery {
 
     /** Wraps the input in braces, so that the shell runs none of it if it arrives truncated. */
     private static String input(ScriptCall call, Target target, Command command) {
-        String ofNode = FOLDER_MARK + Sha256.of(target.toString()).substring(0, 8);
+        String ofNode = FOLDER_MARK + Sha256.hex(target.toString()).substring(0, 8);
         String name = call.script().name();
         StringBuilder input = new StringBuilder("{\n" + ON_DISK)
                 .append(command.kind() == Command.Kind.READ ? IN_MEMORY_FOR_ROOT : "")

@@ -45,7 +45,7 @@ public record Sections(List<Section> all) {
             }
             Matcher next = HEADER.matcher(line);
             if (!next.matches()) {
-                throw new Unreadable(what, line, "a section's header or a line of a section");
+                throw new UnreadableOutputException(what, line, "a section's header or a line of a section");
             }
             header.ifPresent(h -> sections.add(section(h, lines)));
             lines.clear();
@@ -56,7 +56,7 @@ public record Sections(List<Section> all) {
             String output = exited.err().text().isBlank()
                     ? exited.out().text()
                     : exited.err().text();
-            throw new Unreadable(what, output.strip(), "an answer that is complete up to '@end 0'");
+            throw new UnreadableOutputException(what, output.strip(), "an answer that is complete up to '@end 0'");
         }
         return new Sections(sections);
     }
@@ -81,6 +81,7 @@ public record Sections(List<Section> all) {
     }
 
     public Section get(String what, String name) {
-        return find(name).orElseThrow(() -> new Unreadable(what, all.toString(), "a section '" + name + "'"));
+        return find(name)
+                .orElseThrow(() -> new UnreadableOutputException(what, all.toString(), "a section '" + name + "'"));
     }
 }

@@ -117,7 +117,7 @@ final class ShellParser {
         }
         Statement statement =
                 new Statement(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), isPiped);
-        Matcher function = at(FUNCTION);
+        Matcher function = matcherAtPosition(FUNCTION);
         if (function.lookingAt()) {
             statement.words().addAll(List.of(literal("function"), literal(function.group(1))));
             position = function.end();
@@ -145,7 +145,7 @@ final class ShellParser {
                 (redirection.contains("<") ? statement.inputs() : statement.outputs()).add(word());
             } else if (skip("(")) {
                 statement.body().addAll(statements(")"));
-            } else if (at(SEPARATOR).lookingAt()) {
+            } else if (matcherAtPosition(SEPARATOR).lookingAt()) {
                 return;
             } else {
                 statement.words().add(word());
@@ -176,11 +176,11 @@ final class ShellParser {
 
     /** Reads one character or one expansion, which it adds to the word. Returns its text. */
     private String piece(Word word, boolean isQuoted) {
-        Matcher placeholder = at(FilledLine.PLACE);
-        Matcher variable = at(VARIABLE);
+        Matcher placeholder = matcherAtPosition(FilledLine.PLACEHOLDER);
+        Matcher variable = matcherAtPosition(VARIABLE);
         if (placeholder.lookingAt()) {
             word.placeholders().add(placeholder.group(1));
-            return take(FilledLine.PLACE);
+            return take(FilledLine.PLACEHOLDER);
         } else if (variable.lookingAt()) {
             word.variables().add(variable.group(1));
             return take(VARIABLE);
@@ -210,7 +210,7 @@ final class ShellParser {
     }
 
     private String keyword() {
-        Matcher keyword = at(KEYWORD);
+        Matcher keyword = matcherAtPosition(KEYWORD);
         return keyword.lookingAt() ? keyword.group() : "";
     }
 
@@ -229,7 +229,7 @@ final class ShellParser {
     }
 
     private String take(Pattern pattern) {
-        Matcher found = at(pattern);
+        Matcher found = matcherAtPosition(pattern);
         if (!found.lookingAt()) {
             return "";
         }
@@ -237,7 +237,7 @@ final class ShellParser {
         return found.group();
     }
 
-    private Matcher at(Pattern pattern) {
+    private Matcher matcherAtPosition(Pattern pattern) {
         return pattern.matcher(line).region(position, line.length());
     }
 }

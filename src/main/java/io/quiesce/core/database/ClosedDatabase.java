@@ -11,12 +11,12 @@ import java.util.Set;
 public final class ClosedDatabase implements SQLExceptionOverride {
 
     /** From {@code org.h2.api.ErrorCode}: database closed, file I/O failed, and the general error that comes first. */
-    private static final Set<Integer> OF_NO_USE = Set.of(90098, 90121, 90028, 90031, 50000);
+    private static final Set<Integer> FATAL_ERROR_CODES = Set.of(90098, 90121, 90028, 90031, 50000);
 
     // qualified, because the interface has a nested type named Override
     @java.lang.Override
     public SQLExceptionOverride.Override adjudicate(SQLException problem) {
-        return OF_NO_USE.contains(problem.getErrorCode())
+        return FATAL_ERROR_CODES.contains(problem.getErrorCode())
                 ? SQLExceptionOverride.Override.MUST_EVICT
                 : SQLExceptionOverride.Override.CONTINUE_EVICT;
     }

@@ -20,7 +20,7 @@ public final class DatabaseTrouble {
     private DatabaseTrouble() {}
 
     /** Returns the explanation; empty if the problem lies elsewhere or affects only this transaction. */
-    public static Optional<String> of(Throwable problem) {
+    public static Optional<String> explain(Throwable problem) {
         boolean unusable = false;
         boolean ofDatabase = false;
         String reason = "";
@@ -43,7 +43,7 @@ public final class DatabaseTrouble {
 
     /** Describes any problem in one line, for the log. */
     public static String describe(Throwable problem) {
-        return of(problem).orElse(problem.toString());
+        return explain(problem).orElse(problem.toString());
     }
 
     /** Returns the problem and its causes, outermost first. The depth is limited, because causes can form a ring. */

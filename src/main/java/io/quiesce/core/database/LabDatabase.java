@@ -36,11 +36,11 @@ public final class LabDatabase {
     /**
      * Checks the database before the migrations run, and changes nothing.
      *
-     * @throws NotALabDatabase if the database is not known to be a lab's
+     * @throws NotALabDatabaseException if the database is not known to be a lab's
      */
     public void require() {
-        if (!past().isOfLab()) {
-            throw new NotALabDatabase(address());
+        if (!readOrigin().isOfLab()) {
+            throw new NotALabDatabaseException(address());
         }
     }
 
@@ -54,7 +54,7 @@ public final class LabDatabase {
         jdbc.sql(sql).param(lab).update();
     }
 
-    private DatabaseOrigin past() {
+    private DatabaseOrigin readOrigin() {
         Set<String> tables = jdbc.sql(TABLES).query(String.class).set();
         return new DatabaseOrigin(
                 tables.contains("lab_database") ? owner() : Owner.UNKNOWN,

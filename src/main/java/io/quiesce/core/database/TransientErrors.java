@@ -26,7 +26,7 @@ public final class TransientErrors {
     private TransientErrors() {}
 
     public static boolean isTransient(Throwable problem) {
-        return DatabaseTrouble.of(problem).isPresent()
+        return DatabaseTrouble.explain(problem).isPresent()
                 || DatabaseTrouble.withCauses(problem).stream().anyMatch(TransientErrors::isTransientItself);
     }
 

@@ -26,7 +26,7 @@ public final class Canonical {
 
     /** The fingerprint of what was added so far: SHA-256 in lower-case hexadecimal. */
     public String sha256() {
-        return Sha256.of(text.toString());
+        return Sha256.hex(text.toString());
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class CheckReport {
         return this;
     }
 
-    public CheckResult as(CheckStatus status, String sentence) {
+    public CheckResult build(CheckStatus status, String sentence) {
         String output = lines.stream().limit(MAX_LINES).map(Finding::abridged).collect(Collectors.joining("\n"));
         return new CheckResult(name, subject, status, sentence, objects, nodes, remedy, advice, output);
     }

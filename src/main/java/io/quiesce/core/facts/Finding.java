@@ -54,7 +54,7 @@ public record Finding(
     }
 
     /** Returns a copy that is identified by this key instead of by its text. */
-    public Finding ofKind(String word) {
+    public Finding withKind(String word) {
         return new Finding(severity, subject, text, word, code, values, noteOnBattery, notChecked);
     }
 
@@ -95,9 +95,9 @@ public record Finding(
     }
 
     /** Joins the first {@code max} findings, each with its subject. */
-    public static String sentences(List<Finding> findings, int most) {
+    public static String sentences(List<Finding> findings, int max) {
         return findings.stream()
-                .limit(most)
+                .limit(max)
                 .map(finding -> abridged(finding.subject + ": " + finding.text))
                 .collect(Collectors.joining(" "));
     }

@@ -25,8 +25,8 @@ public final class Naming {
     }
 
     /** Picks the verb form for the number: {@code runs} for one, {@code run} for all other numbers. */
-    public static String verb(long number, String ofOne, String ofMany) {
-        return number == 1 ? ofOne : ofMany;
+    public static String verb(long number, String singular, String plural) {
+        return number == 1 ? singular : plural;
     }
 
     /** {@code 700 MiB} or {@code 1.2 GiB}. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param results one for each subject
  */
 public record RecordedCheck(
-        String id, String name, CheckOrder order, String line, Instant checkedAt, List<CheckResult> results) {
+        String id, String name, CheckDefinition order, String line, Instant checkedAt, List<CheckResult> results) {
 
     public RecordedCheck {
         results = List.copyOf(results);

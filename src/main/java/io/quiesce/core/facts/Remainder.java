@@ -17,10 +17,10 @@ import java.util.TreeMap;
  *
  * @param unit the name of the items, in the plural
  * @param total how many items there were in all
- * @param looks all known samples, oldest first; at least one
+ * @param samples all known samples, oldest first; at least one
  * @param things the items that the last sample found; only some if there are many
  */
-public record Remainder(String unit, long total, List<RemainingCount> looks, List<RemainingItem> things) {
+public record Remainder(String unit, long total, List<RemainingCount> samples, List<RemainingItem> things) {
 
     private static final int NAMED = 3;
 
@@ -28,9 +28,9 @@ public record Remainder(String unit, long total, List<RemainingCount> looks, Lis
     private static final Duration EARLY = Duration.ofMinutes(1);
 
     public Remainder {
-        looks = List.copyOf(looks);
+        samples = List.copyOf(samples);
         things = List.copyOf(things);
-        if (looks.isEmpty()) {
+        if (samples.isEmpty()) {
             throw new IllegalArgumentException("nothing is known of %s without a sample".formatted(unit));
         }
     }
@@ -47,7 +47,7 @@ public record Remainder(String unit, long total, List<RemainingCount> looks, Lis
     }
 
     private long numberLeft() {
-        return looks.get(looks.size() - 1).left();
+        return samples.get(samples.size() - 1).left();
     }
 
     private String amount() {
@@ -99,14 +99,14 @@ public record Remainder(String unit, long total, List<RemainingCount> looks, Lis
     }
 
     private String lastProgress(Instant now, String done) {
-        for (int i = looks.size() - 1; i > 0; i--) {
-            if (looks.get(i).left() < looks.get(i - 1).left()) {
-                Duration since = Duration.between(looks.get(i).at(), now);
+        for (int i = samples.size() - 1; i > 0; i--) {
+            if (samples.get(i).left() < samples.get(i - 1).left()) {
+                Duration since = Duration.between(samples.get(i).at(), now);
                 return "; the last one %s %s"
                         .formatted(done, since.toSeconds() < 1 ? "just now" : Durations.text(since) + " ago");
             }
         }
-        Duration waited = Duration.between(looks.get(0).at(), now);
+        Duration waited = Duration.between(samples.get(0).at(), now);
         return waited.compareTo(EARLY) < 0 ? "" : "; none has %s in %s".formatted(done, Durations.text(waited));
     }
 }

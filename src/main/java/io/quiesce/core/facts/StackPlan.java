@@ -11,5 +11,5 @@ public interface StackPlan {
     String hash();
 
     /** Returns one row for each action, for comparing two plans. */
-    List<PlannedAct> acts();
+    List<PlannedAction> actions();
 }

@@ -82,7 +82,7 @@ public final class RequestRefused extends RestException {
     }
 
     /** Finds the refusal in a chain of causes. The engine wraps the exceptions of steps and listeners. */
-    public static Optional<RequestRefused> among(Throwable problem) {
+    public static Optional<RequestRefused> findInCauses(Throwable problem) {
         @Nullable Throwable cause = problem;
         for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++) {
             if (cause instanceof RequestRefused refusal) {
@@ -98,7 +98,7 @@ public final class RequestRefused extends RestException {
     }
 
     /** Marks it as the refusal to start this runbook. */
-    public RequestRefused ofStart(String runbookName, String cluster) {
+    public RequestRefused forStart(String runbookName, String cluster) {
         return with(new Attempt(attempt.run, cluster, runbookName + ", " + cluster, attempt.brief, attempt.isRecorded));
     }
 

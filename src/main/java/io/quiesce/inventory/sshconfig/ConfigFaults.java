@@ -12,18 +12,18 @@ record ConfigFaults(BiConsumer<String, String> receiver) {
 
     /** Names the keyword alone: the arguments of a command may hold a password. */
     void keyword(ConfigLine line, String expected) {
-        at(line.file(), line.number(), line.keyword(), expected);
+        report(line.file(), line.number(), line.keyword(), expected);
     }
 
     void value(ConfigLine line, String expected) {
-        at(line.file(), line.number(), line.keyword() + " " + String.join(" ", line.arguments()), expected);
+        report(line.file(), line.number(), line.keyword() + " " + String.join(" ", line.arguments()), expected);
     }
 
     void file(Path file, String expected) {
         receiver.accept("'" + file + "'", expected);
     }
 
-    void at(Path file, int number, String what, String expected) {
+    void report(Path file, int number, String what, String expected) {
         String printable = what.replaceAll("\\p{Cntrl}", "?").replaceFirst("(?<=^.{80}).+", "…");
         receiver.accept("'%s' in line %d of %s".formatted(printable, number, file), expected);
     }

@@ -147,7 +147,7 @@ final class ConfigFiles {
             if (arguments.isPresent()) {
                 lines.add(new ConfigLine(file, number, parts.group(1), arguments.get()).withJumpForProxy());
             } else {
-                faults.at(file, number, parts.group(1), "a keyword and a value, with all quotes closed");
+                faults.report(file, number, parts.group(1), "a keyword and a value, with all quotes closed");
             }
         }
         return lines;

@@ -46,7 +46,7 @@ public final class SshConfig {
     }
 
     private void refuse(ConfigLine line, String criterion) {
-        faults.at(line.file(), line.number(), "Match " + criterion, CRITERIA);
+        faults.report(line.file(), line.number(), "Match " + criterion, CRITERIA);
     }
 
     /**

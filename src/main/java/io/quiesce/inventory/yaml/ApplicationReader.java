@@ -31,7 +31,7 @@ final class ApplicationReader {
         nodesByWord.computeIfAbsent(word, any -> new HashSet<>()).add(node.name());
     }
 
-    Application read(Branch at) {
+    Application read(YamlValue at) {
         Fields fields = at.fields("name", "running", "halt", "start", "nodes", "timeout");
         return new Application(
                 InventoryReader.name(fields, "application", names),
@@ -49,26 +49,26 @@ final class ApplicationReader {
     }
 
     /** Reads a command line and fills the facts in; empty after a fault. */
-    static Optional<String> line(Branch at, Map<String, List<String>> facts) {
+    static Optional<String> line(YamlValue at, Map<String, List<String>> facts) {
         return at.text(Application.EXPECTED_LINE, Application::isLine).flatMap(line -> filled(at, line, facts));
     }
 
-    private static Optional<String> filled(Branch at, String line, Map<String, List<String>> facts) {
+    private static Optional<String> filled(YamlValue at, String line, Map<String, List<String>> facts) {
         try {
-            String filled = FilledLine.of(line).with(facts);
+            String filled = FilledLine.of(line).fill(facts);
             if (Application.isLine(filled)) {
                 return Optional.of(filled);
             }
-            at.wrong("placeholders whose facts are on one line");
+            at.reportFault("placeholders whose facts are on one line");
         } catch (IllegalArgumentException unusable) {
-            at.wrong("placeholders that the cluster's facts can fill: " + unusable.getMessage());
+            at.reportFault("placeholders that the cluster's facts can fill: " + unusable.getMessage());
         }
         return Optional.empty();
     }
 
-    private Set<String> nodes(Branch at) {
+    private Set<String> nodes(YamlValue at) {
         Set<String> nodes = new HashSet<>();
-        for (Branch item : at.oneOrMore(EXPECTED_NODES)) {
+        for (YamlValue item : at.oneOrMore(EXPECTED_NODES)) {
             item.read("a name or role of this cluster's nodes", word -> Optional.ofNullable(nodesByWord.get(word)))
                     .ifPresent(nodes::addAll);
         }

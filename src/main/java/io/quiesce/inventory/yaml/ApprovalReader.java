@@ -30,10 +30,10 @@ final class ApprovalReader {
             fields.requireIfPresent(right.key(), GROUPS).ifPresent(at -> groups.put(right, groups(at)));
         }
         return new ApprovalKeys(
-                fields.requireIfPresent("second-person", "true or false").flatMap(Branch::flag), groups);
+                fields.requireIfPresent("second-person", "true or false").flatMap(YamlValue::flag), groups);
     }
 
-    private static List<String> groups(Branch at) {
+    private static List<String> groups(YamlValue at) {
         return at.oneOrMore(GROUPS).stream()
                 .flatMap(item -> item.text(ApprovalKeys.EXPECTED_GROUP, Names::isName).stream())
                 .distinct()

@@ -19,10 +19,10 @@ import org.yaml.snakeyaml.nodes.Tag;
 /** The keys of one map in the file, those of YAML's merge key ({@code <<}) included. */
 final class Fields {
 
-    private final Branch owner;
-    private final Map<String, Branch> byKey = new LinkedHashMap<>();
+    private final YamlValue owner;
+    private final Map<String, YamlValue> byKey = new LinkedHashMap<>();
 
-    Fields(Branch owner, List<NodeTuple> tuples, Collection<String> knownKeys) {
+    Fields(YamlValue owner, List<NodeTuple> tuples, Collection<String> knownKeys) {
         this.owner = owner;
         addOwn(tuples, knownKeys);
         addMerged(tuples, knownKeys, new IdentityHashMap<>());
@@ -49,13 +49,13 @@ final class Fields {
     }
 
     /** Returns the value of a key; empty if the key is absent or has no value. */
-    Optional<Branch> get(String key) {
-        return Optional.ofNullable(byKey.get(key)).filter(branch -> !branch.isNothing());
+    Optional<YamlValue> get(String key) {
+        return Optional.ofNullable(byKey.get(key)).filter(yamlValue -> !yamlValue.isNothing());
     }
 
     /** Like {@link #get}, but records a fault if there is no value. */
-    Optional<Branch> require(String key, String expected) {
-        Optional<Branch> found = get(key);
+    Optional<YamlValue> require(String key, String expected) {
+        Optional<YamlValue> found = get(key);
         if (found.isEmpty()) {
             missing(key, expected);
         }
@@ -63,11 +63,11 @@ final class Fields {
     }
 
     /** Like {@link #get}, for a key whose default must not replace a forgotten value: an empty key is a fault. */
-    Optional<Branch> requireIfPresent(String key, String expected) {
+    Optional<YamlValue> requireIfPresent(String key, String expected) {
         return has(key) ? require(key, expected) : Optional.empty();
     }
 
-    /** Parses the value of a key that may be absent, see {@link Branch#read}. */
+    /** Parses the value of a key that may be absent, see {@link YamlValue#read}. */
     <T> Optional<T> readOptional(String key, String expected, Function<String, Optional<T>> grammar) {
         return get(key).flatMap(value -> value.read(expected, grammar));
     }
@@ -82,19 +82,19 @@ final class Fields {
     }
 
     /** Records a fault at the value of this key, if the key has one. */
-    void wrong(String key, String value, String expected) {
-        get(key).ifPresent(at -> at.wrong(value, expected));
+    void reportFault(String key, String value, String expected) {
+        get(key).ifPresent(at -> at.reportFault(value, expected));
     }
 
     void missing(String key, String expected) {
         if (!(owner.node() instanceof MappingNode)) {
             return; // "not a map" is already reported
         }
-        Branch place = byKey.get(key);
+        YamlValue place = byKey.get(key);
         if (place == null) {
-            child(key, owner.node()).wrong("missing", expected);
+            child(key, owner.node()).reportFault("missing", expected);
         } else {
-            place.wrong("nothing", expected);
+            place.reportFault("nothing", expected);
         }
     }
 
@@ -103,7 +103,7 @@ final class Fields {
         return byKey.containsKey(key);
     }
 
-    Branch owner() {
+    YamlValue owner() {
         return owner;
     }
 
@@ -113,11 +113,11 @@ final class Fields {
                 continue;
             }
             String key = key(tuple);
-            Branch place = child(key, tuple.getKeyNode());
+            YamlValue place = child(key, tuple.getKeyNode());
             if (!knownKeys.contains(key)) {
-                place.wrong("unknown key " + Branch.quoted(key), suggestion(key, knownKeys));
+                place.reportFault("unknown key " + YamlValue.quoted(key), suggestion(key, knownKeys));
             } else if (byKey.containsKey(key)) {
-                place.wrong("key " + Branch.quoted(key) + " for the second time", "each key once");
+                place.reportFault("key " + YamlValue.quoted(key) + " for the second time", "each key once");
             } else {
                 byKey.put(key, child(key, tuple.getValueNode()));
             }
@@ -138,7 +138,7 @@ final class Fields {
 
     private void merge(Node source, Collection<String> knownKeys, IdentityHashMap<Node, Boolean> visited) {
         if (!(source instanceof MappingNode map)) {
-            child("<<", source).wrong("a map to merge, named by its *alias");
+            child("<<", source).reportFault("a map to merge, named by its *alias");
         } else if (visited.put(map, true) == null) {
             for (NodeTuple tuple : map.getValue()) {
                 String key = key(tuple);
@@ -150,9 +150,9 @@ final class Fields {
         }
     }
 
-    private Branch child(String key, Node node) {
-        String path = owner.path().equals(Branch.ROOT) ? key : owner.path() + "." + key;
-        return new Branch(path, node, owner.faults());
+    private YamlValue child(String key, Node node) {
+        String path = owner.path().equals(YamlValue.ROOT) ? key : owner.path() + "." + key;
+        return new YamlValue(path, node, owner.faults());
     }
 
     private static boolean isMerge(NodeTuple tuple) {

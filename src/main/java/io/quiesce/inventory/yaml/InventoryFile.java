@@ -37,7 +37,7 @@ public final class InventoryFile {
      *
      * @param builtInStacks the stacks with built-in support
      * @param file paths inside it are relative to its folder; {@code ~} is the home of the user who runs Quiesce
-     * @throws InventoryFaults with all faults, also if the file is missing, empty or not YAML
+     * @throws InvalidInventoryException with all faults, also if the file is missing, empty or not YAML
      */
     public static Inventory read(Path file, List<Stack> builtInStacks) {
         return read(file, builtInStacks, home());
@@ -48,7 +48,7 @@ public final class InventoryFile {
     }
 
     static Inventory read(Path file, List<Stack> builtInStacks, Path home) {
-        return parse(InventoryText.of(file), file, builtInStacks, home);
+        return parse(InventoryText.read(file), file, builtInStacks, home);
     }
 
     /** Returns the host in the value of a node's {@code address}; empty if the value is invalid. */
@@ -62,20 +62,20 @@ public final class InventoryFile {
     }
 
     static Inventory parse(String text, Path file, List<Stack> builtInStacks, Path home) {
-        List<FaultInInventory> faults = new ArrayList<>();
+        List<InventoryFault> faults = new ArrayList<>();
         Path absolute = file.toAbsolutePath();
         Grammar grammar = new Grammar(Optional.ofNullable(absolute.getParent()).orElse(absolute), home);
         Optional<Inventory> inventory = tree(text, faults)
-                .map(tree -> new Branch(Branch.ROOT, tree, faults).fields("quiesce"))
+                .map(tree -> new YamlValue(YamlValue.ROOT, tree, faults).fields("quiesce"))
                 .flatMap(top -> top.require("quiesce", "ssh and clusters"))
                 .map(new InventoryReader(grammar, builtInStacks)::read);
         if (!faults.isEmpty()) {
-            throw InventoryFaults.of(file, faults);
+            throw InvalidInventoryException.of(file, faults);
         }
         return inventory.orElseThrow();
     }
 
-    static Optional<Node> tree(String text, List<FaultInInventory> faults) {
+    static Optional<Node> tree(String text, List<InventoryFault> faults) {
         try {
             Optional<Node> tree = YamlTree.parse(text, faults).filter(root -> !Tag.NULL.equals(root.getTag()));
             if (tree.isEmpty() && faults.isEmpty()) {
@@ -90,19 +90,19 @@ public final class InventoryFile {
         return Optional.empty();
     }
 
-    private static FaultInInventory faultOfFile(String value, String expected) {
-        return new FaultInInventory(Branch.ROOT, OptionalInt.empty(), value, expected);
+    private static InventoryFault faultOfFile(String value, String expected) {
+        return new InventoryFault(YamlValue.ROOT, OptionalInt.empty(), value, expected);
     }
 
     /** Reports a tab explicitly. The parser's message depends on the tab's position, and does not always mention it. */
-    private static Optional<FaultInInventory> tab(String text, MarkedYAMLException broken) {
+    private static Optional<InventoryFault> tab(String text, MarkedYAMLException broken) {
         return Optional.ofNullable(broken.getProblemMark()).flatMap(mark -> {
             int column =
                     text.lines().skip(mark.getLine()).findFirst().orElse("").indexOf('\t');
             return column < 0 || column > mark.getColumn()
                     ? Optional.empty()
-                    : Optional.of(new FaultInInventory(
-                            Branch.ROOT,
+                    : Optional.of(new InventoryFault(
+                            YamlValue.ROOT,
                             OptionalInt.of(mark.getLine() + 1),
                             "a tab at column " + (column + 1),
                             "spaces in place of tabs"));
@@ -110,7 +110,7 @@ public final class InventoryFile {
     }
 
     /** Text copied from a web page may contain Unicode spaces. They look like blanks, but are letters to YAML. */
-    private static Optional<FaultInInventory> oddBlank(String text) {
+    private static Optional<InventoryFault> oddBlank(String text) {
         List<String> lines = text.lines().toList();
         for (int line = 0; line < lines.size(); line++) {
             Matcher blank = ODD_BLANK.matcher(lines.get(line));
@@ -118,18 +118,18 @@ public final class InventoryFile {
                 int character = blank.group().charAt(0);
                 String value = "the whitespace character U+%04X at column %d".formatted(character, blank.start() + 1);
                 return Optional.of(
-                        new FaultInInventory(Branch.ROOT, OptionalInt.of(line + 1), value, "ordinary spaces"));
+                        new InventoryFault(YamlValue.ROOT, OptionalInt.of(line + 1), value, "ordinary spaces"));
             }
         }
         return Optional.empty();
     }
 
-    private static FaultInInventory notYaml(MarkedYAMLException broken) {
+    private static InventoryFault notYaml(MarkedYAMLException broken) {
         Mark mark = broken.getProblemMark();
         if (mark == null) {
             return faultOfFile("invalid YAML: " + broken.getProblem(), "a YAML file");
         }
         String value = "invalid YAML at column " + (mark.getColumn() + 1) + ": " + broken.getProblem();
-        return new FaultInInventory(Branch.ROOT, OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
+        return new InventoryFault(YamlValue.ROOT, OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
     }
 }

@@ -2,12 +2,12 @@ package io.quiesce.inventory.yaml;
 
 import io.quiesce.inventory.Address;
 import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.FactSyntax;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Names;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Site;
@@ -65,7 +65,7 @@ final class InventoryReader {
     private final List<String> builtInStacks;
     private final Map<String, Stack> stacks = new LinkedHashMap<>();
     private final Map<String, String> pathsByAddress = new HashMap<>();
-    private final Map<String, String> pathsByController = new HashMap<>();
+    private final Map<String, String> pathsByBmc = new HashMap<>();
 
     InventoryReader(Grammar grammar, List<Stack> builtInStacks) {
         this.grammar = grammar;
@@ -75,14 +75,14 @@ final class InventoryReader {
         builtInStacks.forEach(stack -> stacks.put(stack.id(), stack));
     }
 
-    Inventory read(Branch root) {
+    Inventory read(YamlValue root) {
         Fields quiesce = root.fields("ssh", "clusters", "sites");
         SshLevel ssh = ssh(quiesce);
         Map<String, String> names = new HashMap<>();
-        List<Branch> clusters = members(quiesce, "clusters", "a list of at least one cluster");
+        List<YamlValue> clusters = members(quiesce, "clusters", "a list of at least one cluster");
         if (clusters.stream().mapToInt(InventoryReader::nodeCount).sum() > MAX_NODES) {
             String value = String.format(Locale.ROOT, "more than %,d nodes", MAX_NODES);
-            quiesce.wrong("clusters", value, "no more than that: " + InventoryFile.SPLIT);
+            quiesce.reportFault("clusters", value, "no more than that: " + InventoryFile.SPLIT);
             return new Inventory(List.of());
         }
         List<Cluster> read =
@@ -92,17 +92,17 @@ final class InventoryReader {
     }
 
     /** Counts a cluster's nodes without reading them, and records no fault. A cluster without any counts as one. */
-    private static int nodeCount(Branch cluster) {
-        Fields fields = new Branch(cluster.path(), cluster.node(), new ArrayList<>()).fields(CLUSTER_KEYS);
+    private static int nodeCount(YamlValue cluster) {
+        Fields fields = new YamlValue(cluster.path(), cluster.node(), new ArrayList<>()).fields(CLUSTER_KEYS);
         return Math.max(1, members(fields, "nodes", "nodes").size());
     }
 
-    private Cluster cluster(Branch at, SshLevel above, Map<String, String> names) {
+    private Cluster cluster(YamlValue at, SshLevel above, Map<String, String> names) {
         Fields fields = at.fields(CLUSTER_KEYS);
         String name = name(fields, "cluster", names);
         approvals.read(name, fields);
         Optional<Stack> stack = fields.require("stack", expectedStack()).flatMap(this::stack);
-        SshLevel ssh = ssh(fields).over(above);
+        SshLevel ssh = ssh(fields).withDefaults(above);
 
         Map<String, List<String>> facts = facts(fields);
         RebootReader reboot = new RebootReader(fields, facts);
@@ -124,28 +124,28 @@ final class InventoryReader {
                 facts,
                 schedule,
                 SiteReader.battery(fields),
-                SecretReader.ofCluster(fields, grammar));
+                SecretReader.readClusterSecrets(fields, grammar));
     }
 
     /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */
-    private Optional<Stack> stack(Branch at) {
+    private Optional<Stack> stack(YamlValue at) {
         Optional<String> word = at.scalar();
         if (word.isPresent() && stacks.containsKey(word.get())) {
             return word.map(stacks::get);
         }
         Optional<String> meant = word.flatMap(text -> Names.surelyMeant(text, builtInStacks));
         if (meant.isPresent()) {
-            at.wrong("%s (did you mean %s?)".formatted(expectedStack(), meant.get()));
+            at.reportFault("%s (did you mean %s?)".formatted(expectedStack(), meant.get()));
             return Optional.empty();
         }
         return at.text(expectedStack(), Stack::isWord).map(text -> addStack(text, at));
     }
 
-    private Stack addStack(String word, Branch at) {
+    private Stack addStack(String word, YamlValue at) {
         Stack stack = Stack.called(word);
         Optional<Stack> similar =
                 stacks.values().stream().filter(stack::overlaps).findFirst();
-        similar.ifPresent(other -> at.wrong(
+        similar.ifPresent(other -> at.reportFault(
                 "a word that can be told apart from the stack %s: the ids of runbooks begin with the word and a hyphen"
                         .formatted(other.id())));
         stacks.put(word, stack);
@@ -157,7 +157,7 @@ final class InventoryReader {
     }
 
     private Node node(
-            Branch at,
+            YamlValue at,
             Optional<Stack> stack,
             SshLevel above,
             Map<String, String> names,
@@ -167,12 +167,11 @@ final class InventoryReader {
         String name = name(fields, "node", names);
         Optional<HostAndPort> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
         Set<Role> roles = roles(fields, stack);
-        SshLevel written = nodeSsh(fields).over(above);
+        SshLevel written = nodeSsh(fields).withDefaults(above);
         SshLevel ssh = place.map(it -> written.withPortOf(it, fields)).orElse(written);
-        Optional<PowerControl> control =
-                fields.get("power").flatMap(power::read).map(it -> routes.withManagementHost(it, ssh));
-        control.flatMap(PowerControl::controller).ifPresent(controller -> requireOwnController(fields, controller));
-        NodeRoute route = routes.ofNode(place.map(HostAndPort::host).orElse(UNREAD), ssh);
+        Optional<Bmc> control = fields.get("power").flatMap(power::read).map(it -> routes.withManagementHost(it, ssh));
+        control.flatMap(Bmc::bmcAddress).ifPresent(bmc -> requireOwnBmc(fields, bmc));
+        NodeRoute route = routes.resolve(place.map(HostAndPort::host).orElse(UNREAD), ssh);
         if (place.isPresent() && route.port() != SshLevel.UNREAD_PORT) {
             requireOwnAddress(fields, route);
         }
@@ -195,10 +194,10 @@ final class InventoryReader {
         Fields underSsh = fields.under("ssh", SshLevel.KEYS);
         for (String key : List.of("user", "port", "identity", "sudo")) {
             if (underSsh.get(key).isPresent()) {
-                fields.wrong(key, "set both here and under ssh", "one of the two");
+                fields.reportFault(key, "set both here and under ssh", "one of the two");
             }
         }
-        return direct.over(SshLevel.read(underSsh, grammar));
+        return direct.withDefaults(SshLevel.read(underSsh, grammar));
     }
 
     private Set<Role> roles(Fields fields, Optional<Stack> stack) {
@@ -213,7 +212,7 @@ final class InventoryReader {
                 .toList();
         String expected = "a list of at least one " + (allowed.isEmpty() ? "role" : "of " + String.join(", ", allowed));
         Set<Role> roles = new LinkedHashSet<>();
-        for (Branch item : members(fields, "roles", expected)) {
+        for (YamlValue item : members(fields, "roles", expected)) {
             Optional<String> word = allowed.isEmpty()
                     ? item.text(Role.EXPECTED, Role::isWord)
                     : item.text(oneOf(item, allowed), allowed::contains);
@@ -244,34 +243,34 @@ final class InventoryReader {
                     if (FactSyntax.isName(name)) {
                         facts.put(name, values(value));
                     } else {
-                        value.wrong("the name " + Branch.quoted(name), FactSyntax.EXPECTED_NAME);
+                        value.reportFault("the name " + YamlValue.quoted(name), FactSyntax.EXPECTED_NAME);
                     }
                 });
         return facts;
     }
 
-    private static List<String> values(Branch at) {
+    private static List<String> values(YamlValue at) {
         return at.oneOrMore(FactSyntax.EXPECTED_VALUE).stream()
                 .flatMap(item -> item.text(FactSyntax.EXPECTED_VALUE).stream())
                 .toList();
     }
 
     /** Reads a list that only some stacks allow. Records a fault if the cluster has another stack. */
-    private List<Branch> stackSpecificList(String key, String expected, Fields fields, Optional<Stack> stack) {
-        Optional<Branch> at = fields.get(key);
+    private List<YamlValue> stackSpecificList(String key, String expected, Fields fields, Optional<Stack> stack) {
+        Optional<YamlValue> at = fields.get(key);
         if (at.isPresent() && stack.isPresent() && !stack.get().lists().contains(key)) {
             String allowing = stacks.values().stream()
                     .filter(other -> other.lists().contains(key))
                     .map(Stack::id)
                     .collect(Collectors.joining(", "));
             String value = key + " in a cluster of the stack " + stack.get().id();
-            at.get().wrong(value, key + " only with the stack " + allowing);
+            at.get().reportFault(value, key + " only with the stack " + allowing);
             return List.of();
         }
         return at.map(it -> it.items(expected)).orElse(List.of());
     }
 
-    private static VPool vpool(Branch at, Map<String, String> names) {
+    private static VPool vpool(YamlValue at, Map<String, String> names) {
         Fields fields = at.fields("name", "mount", "config");
         String name = name(fields, "vPool", names);
         String mount = text(fields, "mount", "an absolute path", it -> it.startsWith("/"));
@@ -296,16 +295,16 @@ final class InventoryReader {
         String endpoint = Address.canonical(route.host()).orElse(route.host()) + " port " + route.port() + behind;
         String other = pathsByAddress.putIfAbsent(endpoint, place);
         if (other != null) {
-            fields.wrong("address", endpoint, "a unique address and port (also at " + other + ")");
+            fields.reportFault("address", endpoint, "a unique address and port (also at " + other + ")");
         }
     }
 
     /** Two nodes must not share a BMC, because its power state and its commands apply to one host. */
-    private void requireOwnController(Fields fields, String controller) {
-        String key = controller.toLowerCase(Locale.ROOT).replaceFirst("/+$", "");
-        String other = pathsByController.putIfAbsent(key, fields.owner().path());
+    private void requireOwnBmc(Fields fields, String bmc) {
+        String key = bmc.toLowerCase(Locale.ROOT).replaceFirst("/+$", "");
+        String other = pathsByBmc.putIfAbsent(key, fields.owner().path());
         if (other != null) {
-            fields.wrong("power", controller, "a BMC that no other node has (also at " + other + ")");
+            fields.reportFault("power", bmc, "a BMC that no other node has (also at " + other + ")");
         }
     }
 
@@ -314,12 +313,13 @@ final class InventoryReader {
                 && nodes.stream().noneMatch(node -> node.roles().isEmpty());
         if (allRolesRead && nodes.stream().noneMatch(node -> node.roles().contains(needed))) {
             String role = needed.word();
-            fields.wrong("nodes", "no node with the role " + role, "at least one %s in the cluster".formatted(role));
+            fields.reportFault(
+                    "nodes", "no node with the role " + role, "at least one %s in the cluster".formatted(role));
         }
     }
 
     /** The members of a list that must be there and must not be empty. */
-    private static List<Branch> members(Fields fields, String key, String expected) {
+    private static List<YamlValue> members(Fields fields, String key, String expected) {
         return fields.require(key, expected)
                 .map(at -> at.atLeastOneItem(expected))
                 .orElse(List.of());
@@ -327,12 +327,12 @@ final class InventoryReader {
 
     /** Reads a name, and records a fault if it is malformed or a duplicate. */
     static String name(Fields fields, String what, Map<String, String> taken) {
-        Optional<Branch> at = fields.require("name", Names.EXPECTED);
+        Optional<YamlValue> at = fields.require("name", Names.EXPECTED);
         Optional<String> name = at.flatMap(value -> value.text(Names.EXPECTED, Names::isName));
         name.ifPresent(word -> {
             String other = taken.putIfAbsent(word, fields.owner().path());
             if (other != null) {
-                at.get().wrong("a unique name for this " + what + " (also at " + other + ")");
+                at.get().reportFault("a unique name for this " + what + " (also at " + other + ")");
             }
         });
         return name.orElse(UNREAD);
@@ -344,7 +344,7 @@ final class InventoryReader {
                 .orElse(UNREAD);
     }
 
-    private static String oneOf(Branch at, List<String> allowed) {
+    private static String oneOf(YamlValue at, List<String> allowed) {
         String choices = allowed.size() == 1 ? allowed.get(0) : "one of " + String.join(", ", allowed);
         Optional<String> nearest = at.scalar().flatMap(word -> Names.nearest(word, allowed));
         return nearest.isPresent() ? choices + " (did you mean " + nearest.get() + "?)" : choices;

@@ -22,32 +22,32 @@ final class InventoryText {
 
     private InventoryText() {}
 
-    /** @throws InventoryFaults if the file is missing, too large or no text */
-    static String of(Path file) {
-        return of(file, bytesOf(file));
+    /** @throws InvalidInventoryException if the file is missing, too large or no text */
+    static String read(Path file) {
+        return decode(file, bytesOf(file));
     }
 
-    /** @throws InventoryFaults if the file is missing or too large */
+    /** @throws InvalidInventoryException if the file is missing or too large */
     static byte[] bytesOf(Path file) {
         byte[] bytes;
         try (InputStream input = Files.newInputStream(file)) {
             bytes = input.readNBytes(InventoryFile.MAX_BYTES + 1);
         } catch (NoSuchFileException missing) {
-            throw InventoryFaults.ofFile(
+            throw InvalidInventoryException.ofFile(
                     file, "no such file", "an inventory; create one with 'quiesce init', or see inventory/sample.yml");
         } catch (IOException unreadable) {
-            throw InventoryFaults.ofFile(
+            throw InvalidInventoryException.ofFile(
                     file, "cannot be read: " + unreadable, "a file that the user who runs Quiesce can read");
         }
         if (bytes.length > InventoryFile.MAX_BYTES) {
             String value = "larger than %d MiB".formatted(InventoryFile.MAX_BYTES >> 20);
-            throw InventoryFaults.ofFile(file, value, "no more than that: " + InventoryFile.SPLIT);
+            throw InvalidInventoryException.ofFile(file, value, "no more than that: " + InventoryFile.SPLIT);
         }
         return bytes;
     }
 
-    /** @throws InventoryFaults if the bytes are no text */
-    static String of(Path file, byte[] bytes) {
+    /** @throws InvalidInventoryException if the bytes are no text */
+    static String decode(Path file, byte[] bytes) {
         return printable(file, decoded(file, bytes).replaceFirst("^\uFEFF+", ""));
     }
 
@@ -97,14 +97,15 @@ final class InventoryText {
         return text;
     }
 
-    private static InventoryFaults faultBehind(Path file, CharSequence before, String value, String expected) {
+    private static InvalidInventoryException faultBehind(
+            Path file, CharSequence before, String value, String expected) {
         int line = 1;
         int lineStart = 0;
         for (Matcher end = LINE_BREAK.matcher(before); end.find(); line++) {
             lineStart = end.end();
         }
         OptionalInt column = OptionalInt.of(before.length() - lineStart + 1);
-        return InventoryFaults.of(
-                file, List.of(new FaultInInventory(Branch.ROOT, OptionalInt.of(line), column, value, expected)));
+        return InvalidInventoryException.of(
+                file, List.of(new InventoryFault(YamlValue.ROOT, OptionalInt.of(line), column, value, expected)));
     }
 }

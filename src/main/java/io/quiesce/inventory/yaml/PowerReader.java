@@ -1,10 +1,10 @@
 package io.quiesce.inventory.yaml;
 
 import io.quiesce.inventory.Address;
+import io.quiesce.inventory.Bmc;
+import io.quiesce.inventory.Bmc.WakeOnLan;
 import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.JumpHost;
-import io.quiesce.inventory.PowerControl;
-import io.quiesce.inventory.PowerControl.WakeOnLan;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import java.net.URI;
@@ -36,25 +36,25 @@ final class PowerReader {
         this.grammar = grammar;
     }
 
-    Optional<PowerControl> read(Branch at) {
+    Optional<Bmc> read(YamlValue at) {
         if (at.scalar().filter("by-hand"::equals).isPresent()) {
-            return Optional.of(new PowerControl.PowerButton());
+            return Optional.of(new Bmc.PowerButton());
         }
         Fields kinds = at.fields(KINDS);
         List<String> given = Stream.of(KINDS).filter(kinds::has).toList();
         if (given.size() != 1) {
             if (at.node() instanceof MappingNode) {
-                at.wrong(given.isEmpty() ? "none" : String.join(" and ", given), ONE_KIND);
+                at.reportFault(given.isEmpty() ? "none" : String.join(" and ", given), ONE_KIND);
             }
             return Optional.empty();
         }
         String kind = given.get(0);
         return kind.equals("by-hand")
                 ? byHand(kinds)
-                : kinds.require(kind, "a map with its settings").flatMap(settings -> ofKind(kind, settings));
+                : kinds.require(kind, "a map with its settings").flatMap(settings -> readKind(kind, settings));
     }
 
-    private Optional<PowerControl> ofKind(String kind, Branch at) {
+    private Optional<Bmc> readKind(String kind, YamlValue at) {
         return switch (kind) {
             case "redfish" -> redfish(at);
             case "ipmi" -> ipmi(at);
@@ -62,12 +62,12 @@ final class PowerReader {
         };
     }
 
-    private static Optional<PowerControl> byHand(Fields kinds) {
-        kinds.get("by-hand").ifPresent(extra -> extra.wrong("nothing under it: write power: by-hand"));
-        return Optional.of(new PowerControl.PowerButton());
+    private static Optional<Bmc> byHand(Fields kinds) {
+        kinds.get("by-hand").ifPresent(extra -> extra.reportFault("nothing under it: write power: by-hand"));
+        return Optional.of(new Bmc.PowerButton());
     }
 
-    private Optional<PowerControl> redfish(Branch at) {
+    private Optional<Bmc> redfish(YamlValue at) {
         Fields fields = at.fields(SecretReader.withKeys("password", "url", "user", "system", "certificate", "auth"));
         Optional<URI> url = fields.require("url", URL).flatMap(PowerReader::url);
         Optional<String> user = user(fields);
@@ -78,10 +78,10 @@ final class PowerReader {
         if (url.isEmpty() || user.isEmpty() || password.isEmpty()) {
             return Optional.empty(); // the missing value is already reported
         }
-        return Optional.of(new PowerControl.Redfish(url.get(), user.get(), password.get(), system, certificate, login));
+        return Optional.of(new Bmc.Redfish(url.get(), user.get(), password.get(), system, certificate, login));
     }
 
-    private Optional<PowerControl> ipmi(Branch at) {
+    private Optional<Bmc> ipmi(YamlValue at) {
         Fields fields =
                 at.fields(SecretReader.withKeys("password", "address", "user", "cipher-suite", "privilege", "through"));
         Optional<String> address = fields.readRequired("address", Grammar.ADDRESS, Grammar::address);
@@ -94,11 +94,10 @@ final class PowerReader {
         if (address.isEmpty() || user.isEmpty() || password.isEmpty()) {
             return Optional.empty(); // the missing value is already reported
         }
-        return Optional.of(
-                new PowerControl.Ipmi(address.get(), user.get(), password.get(), cipherSuite, privilege, through));
+        return Optional.of(new Bmc.Ipmi(address.get(), user.get(), password.get(), cipherSuite, privilege, through));
     }
 
-    private static Optional<PowerControl> wakeOnLan(Branch at) {
+    private static Optional<Bmc> wakeOnLan(YamlValue at) {
         String expected = "six pairs of hexadecimal digits, such as 52:54:00:12:34:56";
         Fields fields = at.fields("mac", "broadcast", "port");
         String broadcast =
@@ -121,15 +120,15 @@ final class PowerReader {
         return fields.readRequired("user", Grammar.USER, Grammar::user);
     }
 
-    private static Optional<URI> url(Branch at) {
+    private static Optional<URI> url(YamlValue at) {
         Optional<String> text = at.scalar();
         Optional<URI> url = text.flatMap(PowerReader::parsed);
         if (url.isEmpty()) {
             // an address with a password in it must not get into a log
             if (text.filter(it -> it.contains("@")).isPresent()) {
-                at.wrong("a URL with a user in it", URL);
+                at.reportFault("a URL with a user in it", URL);
             } else {
-                at.wrong(URL);
+                at.reportFault(URL);
             }
         }
         return url;
@@ -140,7 +139,7 @@ final class PowerReader {
             URI url = new URI(text);
             boolean isHttp = "http".equalsIgnoreCase(url.getScheme());
             boolean isValid = url.getHost() != null
-                    && (isHttp ? isOwnMachine(url.getHost()) : "https".equalsIgnoreCase(url.getScheme()))
+                    && (isHttp ? isLoopback(url.getHost()) : "https".equalsIgnoreCase(url.getScheme()))
                     && url.getRawUserInfo() == null
                     && url.getRawQuery() == null
                     && url.getRawFragment() == null;
@@ -150,7 +149,7 @@ final class PowerReader {
         }
     }
 
-    private static boolean isOwnMachine(String host) {
+    private static boolean isLoopback(String host) {
         return host.equals("localhost") || (host.startsWith("127.") && Address.isIpv4(host)) || host.equals("[::1]");
     }
 }

@@ -18,7 +18,7 @@ final class RebootReader {
     private static final List<String> LINES = List.of("patch", "needed", "health", "before", "after");
 
     private final Map<String, List<String>> clusterFacts;
-    private final Map<String, Branch> clusterLines;
+    private final Map<String, YamlValue> clusterLines;
     private final Duration patchTimeout;
     private final Duration timeout;
     /** A line of the cluster is filled in for each node, but its fault is recorded once. */
@@ -34,7 +34,7 @@ final class RebootReader {
 
     RebootSettings read(Fields node, String name, Map<String, List<String>> nodeFacts) {
         Fields fields = node.under("reboot", KEYS);
-        Map<String, Branch> lines = new HashMap<>(clusterLines);
+        Map<String, YamlValue> lines = new HashMap<>(clusterLines);
         lines.putAll(lines(fields));
         Map<String, List<String>> facts = new HashMap<>(clusterFacts);
         facts.putAll(nodeFacts);
@@ -51,14 +51,14 @@ final class RebootReader {
                 line.apply("after"));
     }
 
-    private static Map<String, Branch> lines(Fields fields) {
-        Map<String, Branch> lines = new HashMap<>();
+    private static Map<String, YamlValue> lines(Fields fields) {
+        Map<String, YamlValue> lines = new HashMap<>();
         LINES.forEach(
                 key -> fields.requireIfPresent(key, Application.EXPECTED_LINE).ifPresent(at -> lines.put(key, at)));
         return lines;
     }
 
-    private Optional<String> filled(Branch at, Map<String, List<String>> facts) {
+    private Optional<String> filled(YamlValue at, Map<String, List<String>> facts) {
         if (faultyPaths.contains(at.path())) {
             return Optional.empty();
         }

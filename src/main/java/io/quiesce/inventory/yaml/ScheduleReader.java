@@ -29,7 +29,7 @@ final class ScheduleReader {
 
     Schedule read(Fields cluster) {
         Fields fields = cluster.under("schedule", "state", "readiness");
-        List<Branch> entries = fields.get("readiness")
+        List<YamlValue> entries = fields.get("readiness")
                 .map(at -> at.items("a list of runbooks, each with cron or every"))
                 .orElse(List.of());
         return new Schedule(
@@ -37,7 +37,7 @@ final class ScheduleReader {
                 entries.stream().flatMap(at -> entry(at).stream()).toList());
     }
 
-    private Optional<PlanOnly> entry(Branch at) {
+    private Optional<PlanOnly> entry(YamlValue at) {
         Fields fields = at.fields("runbook", "node", "variables", "cron", "every");
         String ofStack = "the id of a runbook with a plan"
                 + stack.map(it -> ", which begins with " + it.id() + "-").orElse("");
@@ -51,14 +51,14 @@ final class ScheduleReader {
         String other = runbook.map(id -> pathsByEntry.putIfAbsent(List.of(id, node), at.path()))
                 .orElse(null);
         if (other != null) {
-            at.wrong("the same runbook and node as " + other, "each of them once");
+            at.reportFault("the same runbook and node as " + other, "each of them once");
         }
         return runbook.flatMap(id -> timing.map(when -> new PlanOnly(id, node, variables, when)));
     }
 
     private boolean isRunbook(String id) {
         return id.length() <= MAX_RUNBOOK
-                && stack.map(it -> it.isOf(id) && !id.equals(it.statusRunbook()))
+                && stack.map(it -> it.ownsRunbook(id) && !id.equals(it.statusRunbook()))
                         .orElse(true);
     }
 
@@ -69,8 +69,8 @@ final class ScheduleReader {
                 .orElse(Map.of())
                 .forEach((name, value) -> {
                     if (RESERVED.contains(name)) {
-                        value.wrong(
-                                "the name " + Branch.quoted(name),
+                        value.reportFault(
+                                "the name " + YamlValue.quoted(name),
                                 "none of cluster, reason, planOnly and node, which the schedule sets");
                     } else {
                         value.text("a single value").ifPresent(text -> variables.put(name, text));
@@ -84,7 +84,7 @@ final class ScheduleReader {
             return fields.require("every", Timing.Every.EXPECTED + ", or the key cron")
                     .flatMap(at -> at.read(Timing.Every.EXPECTED, Timing.Every::parse));
         }
-        fields.wrong("every", "set together with cron", "one of the two");
+        fields.reportFault("every", "set together with cron", "one of the two");
         return timing(fields, "cron", Timing.Cron.EXPECTED, Timing.Cron::parse);
     }
 

@@ -39,7 +39,7 @@ final class SecretReader {
     }
 
     /** Reads the {@code secrets} of a cluster. The names are in upper case, as in the variables that carry them. */
-    static Map<String, SecretSource> ofCluster(Fields cluster, Grammar grammar) {
+    static Map<String, SecretSource> readClusterSecrets(Fields cluster, Grammar grammar) {
         Map<String, SecretSource> secrets = new TreeMap<>();
         cluster.get("secrets")
                 .filter(SecretReader::requireMap)
@@ -48,11 +48,11 @@ final class SecretReader {
                 .forEach((name, at) -> {
                     String upper = name.toUpperCase(Locale.ROOT);
                     if (!NAME.matcher(name).matches()) {
-                        at.wrong(
-                                "the name " + Branch.quoted(name),
+                        at.reportFault(
+                                "the name " + YamlValue.quoted(name),
                                 "at most 64 letters, digits and '_', beginning with a letter");
                     } else if (secrets.containsKey(upper)) {
-                        at.wrong("the name " + Branch.quoted(name), "names that differ in more than case");
+                        at.reportFault("the name " + YamlValue.quoted(name), "names that differ in more than case");
                     } else if (requireMap(at)) {
                         Fields fields = at.fields(keys("").toArray(String[]::new));
                         requireOne(fields, "", "no source");
@@ -62,24 +62,24 @@ final class SecretReader {
         return secrets;
     }
 
-    private static boolean requireMap(Branch at) {
+    private static boolean requireMap(YamlValue at) {
         boolean isMap = at.node() instanceof MappingNode;
         if (!isMap) {
-            at.wrong(NOT_SHOWN, "for each secret " + ONE_SOURCE + ", never the secret itself");
+            at.reportFault(NOT_SHOWN, "for each secret " + ONE_SOURCE + ", never the secret itself");
         }
         return isMap;
     }
 
     private static void requireOne(Fields fields, String prefix, String lack) {
         if (given(fields, prefix).isEmpty()) {
-            fields.owner().wrong(lack, oneOf(prefix));
+            fields.owner().reportFault(lack, oneOf(prefix));
         }
     }
 
     private static Optional<SecretSource> source(Fields fields, String prefix, Grammar grammar) {
         List<String> given = given(fields, prefix);
         if (given.size() > 1) {
-            fields.owner().wrong(String.join(" and ", given), oneOf(prefix));
+            fields.owner().reportFault(String.join(" and ", given), oneOf(prefix));
         }
         Optional<SecretSource> file = fields.get(prefix + "file")
                 .flatMap(at -> checked(at, at.scalar().flatMap(grammar::path), "a path"))
@@ -94,9 +94,9 @@ final class SecretReader {
         return file.or(() -> variable).or(() -> command);
     }
 
-    private static <T> Optional<T> checked(Branch at, Optional<T> value, String expected) {
+    private static <T> Optional<T> checked(YamlValue at, Optional<T> value, String expected) {
         if (value.isEmpty()) {
-            at.wrong(NOT_SHOWN, expected);
+            at.reportFault(NOT_SHOWN, expected);
         }
         return value;
     }

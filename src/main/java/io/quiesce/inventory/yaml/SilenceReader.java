@@ -21,7 +21,7 @@ final class SilenceReader {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
     private static final String EXPECTED = "a regular expression that does not match an empty label";
 
-    private final Optional<Map<String, Branch>> ofCluster;
+    private final Optional<Map<String, YamlValue>> ofCluster;
     private final Map<String, List<String>> clusterFacts;
 
     /** A matcher of the cluster is filled in for each node, but its fault is recorded once. */
@@ -33,7 +33,7 @@ final class SilenceReader {
     }
 
     Map<String, String> read(Fields node, String name, String address, Map<String, List<String>> nodeFacts) {
-        Optional<Map<String, Branch>> written = matchers(node).or(() -> ofCluster);
+        Optional<Map<String, YamlValue>> written = matchers(node).or(() -> ofCluster);
         if (written.isEmpty()) {
             String host = address.contains(":") ? "[" + address + "]" : address;
             return Map.of("instance", anyOf(List.of(name, address, host)) + "(:[0-9]+)?");
@@ -52,16 +52,16 @@ final class SilenceReader {
         return matchers;
     }
 
-    private static Optional<Map<String, Branch>> matchers(Fields fields) {
+    private static Optional<Map<String, YamlValue>> matchers(Fields fields) {
         return fields.get(KEY)
                 .map(at -> at.scalar().filter(NONE::equals).isPresent()
                         ? Map.of()
                         : at.entries("none, or a map of labels to regular expressions"));
     }
 
-    private static Optional<String> filled(String label, Branch at, Map<String, List<String>> values) {
+    private static Optional<String> filled(String label, YamlValue at, Map<String, List<String>> values) {
         if (!LABEL.matcher(label).matches()) {
-            at.wrong("the label " + Branch.quoted(label), "a label of letters, digits and '_'");
+            at.reportFault("the label " + YamlValue.quoted(label), "a label of letters, digits and '_'");
             return Optional.empty();
         }
         return at.text(EXPECTED).flatMap(text -> {
@@ -78,8 +78,9 @@ final class SilenceReader {
             if (unknown.isEmpty() && isSelective(regex)) {
                 return Optional.of(regex);
             }
-            at.wrong(unknown.map("the placeholders node, address or a fact of each node, which %s is not"::formatted)
-                    .orElse(EXPECTED));
+            at.reportFault(
+                    unknown.map("the placeholders node, address or a fact of each node, which %s is not"::formatted)
+                            .orElse(EXPECTED));
             return Optional.empty();
         });
     }

@@ -30,20 +30,20 @@ final class SiteReader {
     }
 
     List<Site> read(Fields quiesce) {
-        List<Branch> sites =
+        List<YamlValue> sites =
                 quiesce.get("sites").map(at -> at.items("a list of sites")).orElse(List.of());
         clusters.stream()
                 .map(Cluster::stack)
                 .filter(stack -> !sites.isEmpty() && (stack.equals(Site.STACK) || stack.overlaps(Site.STACK)))
                 .findFirst()
-                .ifPresent(stack -> quiesce.wrong(
+                .ifPresent(stack -> quiesce.reportFault(
                         "sites",
                         "sites beside the stack " + stack.id(),
                         "another word for that stack: the runbooks of sites begin with site-"));
         return sites.stream().map(this::site).toList();
     }
 
-    private Site site(Branch at) {
+    private Site site(YamlValue at) {
         Fields fields = at.fields("name", "tiers", "schedule", "battery", "approval");
         String name = InventoryReader.name(fields, "site", takenNames);
         approvals.read(name, fields);
@@ -55,24 +55,24 @@ final class SiteReader {
                 .toList();
         Schedule schedule = new ScheduleReader(Optional.of(Site.STACK), List.of()).read(fields);
         if (schedule.state().isPresent()) {
-            fields.wrong(
+            fields.reportFault(
                     "schedule", "state in the schedule of a site", "only readiness: each cluster has its own state");
         }
         return new Site(name, tiers, schedule, battery(fields));
     }
 
     /** Each tier must be a list, because {@code tiers: [a, b]} could mean one tier or two. */
-    private List<String> tier(Branch at, Set<String> listed) {
+    private List<String> tier(YamlValue at, Set<String> listed) {
         List<String> known = clusters.stream().map(Cluster::name).toList();
         List<String> tier = new ArrayList<>();
-        for (Branch item : at.atLeastOneItem("a list of clusters, such as [ceph-east]")) {
+        for (YamlValue item : at.atLeastOneItem("a list of clusters, such as [ceph-east]")) {
             String hint = item.scalar()
                     .flatMap(word -> Names.nearest(word, known))
                     .map(" (did you mean %s?)"::formatted)
                     .orElse("");
             item.text("the name of a cluster" + hint, known::contains).ifPresent(name -> {
                 if (!listed.add(name)) {
-                    item.wrong("each cluster once in a site");
+                    item.reportFault("each cluster once in a site");
                 }
                 tier.add(name);
             });

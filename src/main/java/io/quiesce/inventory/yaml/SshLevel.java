@@ -31,16 +31,16 @@ record SshLevel(
         Optional<Duration> connectTimeout,
         Optional<List<Hop>> jumps,
         Optional<Boolean> sudo,
-        Optional<Branch> config) {
+        Optional<YamlValue> config) {
 
     /**
      * A jump host as it is written.
      *
      * @param at its place in the inventory; empty if it comes from an ssh_config
      */
-    record Hop(String host, SshLevel own, Optional<Branch> at) {
+    record Hop(String host, SshLevel own, Optional<YamlValue> at) {
 
-        static Hop of(UserAndHost written, Optional<Branch> at) {
+        static Hop of(UserAndHost written, Optional<YamlValue> at) {
             return new Hop(written.host(), login(written.user(), written.port()), at);
         }
     }
@@ -100,7 +100,7 @@ record SshLevel(
     }
 
     /** These settings, completed by those of the level above. */
-    SshLevel over(SshLevel above) {
+    SshLevel withDefaults(SshLevel above) {
         return new SshLevel(
                 user.or(above::user),
                 port.or(above::port),
@@ -115,14 +115,14 @@ record SshLevel(
     }
 
     /** Reads a path, and records a fault unless it names a readable file. */
-    static Path file(Branch at, Grammar grammar) {
+    static Path file(YamlValue at, Grammar grammar) {
         Optional<Path> path = at.read("a path", grammar::path);
         path.filter(file -> !Files.isRegularFile(file) || !Files.isReadable(file))
-                .ifPresent(file -> at.wrong(Branch.quoted(file.toString()), READABLE));
+                .ifPresent(file -> at.reportFault(YamlValue.quoted(file.toString()), READABLE));
         return path.orElse(Path.of("unread"));
     }
 
-    private static Optional<String> agent(Branch at, Grammar grammar) {
+    private static Optional<String> agent(YamlValue at, Grammar grammar) {
         return switch (at.scalar().orElse("").toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> Optional.of(LoginKeys.USUAL_AGENT);
             case "false", "no", "off", "none" -> Optional.empty();
@@ -131,7 +131,7 @@ record SshLevel(
         };
     }
 
-    private static List<Hop> jumps(Branch at, Grammar grammar) {
+    private static List<Hop> jumps(YamlValue at, Grammar grammar) {
         if (at.scalar().filter("none"::equals).isPresent()) {
             return List.of();
         }
@@ -139,19 +139,19 @@ record SshLevel(
                 .flatMap(item -> item.node() instanceof MappingNode ? hop(item, grammar).stream() : hops(item))
                 .toList();
         if (hops.size() > MAX_JUMPS) {
-            at.wrong(hops.size() + " jump hosts", "at most " + MAX_JUMPS);
+            at.reportFault(hops.size() + " jump hosts", "at most " + MAX_JUMPS);
             return List.of();
         }
         return hops;
     }
 
-    private static Stream<Hop> hops(Branch at) {
+    private static Stream<Hop> hops(YamlValue at) {
         return Stream.of(at.scalar().orElse("").split(",", -1))
                 .flatMap(text -> at.read(Grammar.JUMP, all -> Grammar.userAndHost(text.strip())).stream())
                 .map(written -> Hop.of(written, Optional.of(at)));
     }
 
-    private static Optional<Hop> hop(Branch at, Grammar grammar) {
+    private static Optional<Hop> hop(YamlValue at, Grammar grammar) {
         Fields fields = at.fields(JUMP_KEYS);
         SshLevel own = read(fields, grammar);
         return fields.readRequired("address", Grammar.PLACE, Grammar::place)
@@ -161,8 +161,8 @@ record SshLevel(
     /** A port in the address overrides the SSH settings. It is a fault if the key {@code port} stands beside it. */
     SshLevel withPortOf(HostAndPort place, Fields fields) {
         if (place.port().isPresent()) {
-            fields.wrong("port", "set both here and in the address", "one of the two");
+            fields.reportFault("port", "set both here and in the address", "one of the two");
         }
-        return login(Optional.empty(), place.port()).over(this);
+        return login(Optional.empty(), place.port()).withDefaults(this);
     }
 }

@@ -1,7 +1,7 @@
 package io.quiesce.inventory.yaml;
 
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.JumpHost;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.SshOptions;
 import io.quiesce.inventory.SshOptions.LoginKeys;
@@ -56,7 +56,7 @@ final class SshRoutes {
                 .toList();
     }
 
-    NodeRoute ofNode(String address, SshLevel node) {
+    NodeRoute resolve(String address, SshLevel node) {
         Server server = server(address, node, node.jumps(), node, 0);
         return new NodeRoute(
                 server.host(),
@@ -69,16 +69,16 @@ final class SshRoutes {
     }
 
     /** Looks up the host that runs ipmitool in the node's ssh_config, if there is one. */
-    PowerControl withManagementHost(PowerControl control, SshLevel node) {
-        if (!(control instanceof PowerControl.Ipmi ipmi) || config(node).isEmpty()) {
-            return control;
+    Bmc withManagementHost(Bmc bmc, SshLevel node) {
+        if (!(bmc instanceof Bmc.Ipmi ipmi) || config(node).isEmpty()) {
+            return bmc;
         }
         Optional<JumpHost> through = ipmi.through().map(host -> {
             Optional<Integer> port = Optional.of(host.port()).filter(number -> number != Grammar.SSH_PORT);
             return server(host.host(), SshLevel.login(Optional.of(host.user()), port), node.jumps(), node, 0)
                     .asJumpHost();
         });
-        return new PowerControl.Ipmi(
+        return new Bmc.Ipmi(
                 ipmi.address(), ipmi.user(), ipmi.password(), ipmi.cipherSuite(), ipmi.privilege(), through);
     }
 
@@ -113,7 +113,9 @@ final class SshRoutes {
         }
         Hop last = hops.get(hops.size() - 1);
         if (last.own().user().isEmpty() && config(node).isEmpty()) {
-            last.at().ifPresent(at -> at.wrong("a user for the jump host, as in user@host, or the key ssh.config"));
+            last.at()
+                    .ifPresent(
+                            at -> at.reportFault("a user for the jump host, as in user@host, or the key ssh.config"));
         }
         Optional<List<Hop>> before =
                 Optional.of(hops.subList(0, hops.size() - 1)).filter(list -> !list.isEmpty());
@@ -172,6 +174,7 @@ final class SshRoutes {
         return node.config()
                 .filter(at -> at.scalar().filter("none"::equals).isEmpty())
                 .flatMap(at -> at.read("a path, or none", grammar::path)
-                        .map(file -> configs.computeIfAbsent(file, any -> new SshConfig(file, local, at::wrong))));
+                        .map(file ->
+                                configs.computeIfAbsent(file, any -> new SshConfig(file, local, at::reportFault))));
     }
 }

@@ -47,20 +47,20 @@ public record StackFile(
 
     /** @throws IllegalArgumentException if the text has faults; the message names each with its line */
     public static StackFile read(String text) {
-        List<FaultInInventory> faults = new ArrayList<>();
+        List<InventoryFault> faults = new ArrayList<>();
         Optional<Node> tree = text.lines().allMatch(line -> line.matches("\\s*(#.*)?"))
                 ? Optional.empty()
                 : InventoryFile.tree(text, faults);
-        StackFile file = tree.map(node -> of(new Branch(Branch.ROOT, node, faults)))
+        StackFile file = tree.map(node -> of(new YamlValue(YamlValue.ROOT, node, faults)))
                 .orElse(new StackFile(Optional.empty(), List.of(), Map.of(), List.of(), List.of(), List.of()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(
-                    faults.stream().limit(10).map(FaultInInventory::toString).collect(Collectors.joining(". ")));
+                    faults.stream().limit(10).map(InventoryFault::toString).collect(Collectors.joining(". ")));
         }
         return file;
     }
 
-    private static StackFile of(Branch root) {
+    private static StackFile of(YamlValue root) {
         Fields fields = root.fields("title", "packages", "groups", "data-checks", "preflight", "transient");
         Optional<String> title = fields.get("title").flatMap(at -> at.text(EXPECTED_TITLE, TITLE.asMatchPredicate()));
         Map<String, String> roles = new LinkedHashMap<>();
@@ -86,13 +86,13 @@ public record StackFile(
                         .toList());
     }
 
-    private static List<Preflight> preflight(Branch list) {
-        List<Branch> items = list.items("a list of checks, each with name and script");
+    private static List<Preflight> preflight(YamlValue list) {
+        List<YamlValue> items = list.items("a list of checks, each with name and script");
         if (items.size() > MAX_PREFLIGHT) {
-            list.wrong(items.size() + " checks", MAX_PREFLIGHT + " at most");
+            list.reportFault(items.size() + " checks", MAX_PREFLIGHT + " at most");
         }
         Map<String, Preflight> byName = new LinkedHashMap<>();
-        for (Branch item : items) {
+        for (YamlValue item : items) {
             Fields fields = item.fields("name", "script", "ask");
             Optional<String> name = fields.require("name", EXPECTED_TITLE)
                     .flatMap(at -> at.text(EXPECTED_TITLE, TITLE.asMatchPredicate()));
@@ -103,13 +103,13 @@ public record StackFile(
             if (name.isPresent()
                     && script.isPresent()
                     && byName.put(name.get(), new Preflight(name.get(), script.get(), ask.equals("every"))) != null) {
-                fields.wrong("name", Branch.quoted(name.get()) + " for the second time", "each name once");
+                fields.reportFault("name", YamlValue.quoted(name.get()) + " for the second time", "each name once");
             }
         }
         return List.copyOf(byName.values());
     }
 
-    private static Optional<String> script(Branch at) {
+    private static Optional<String> script(YamlValue at) {
         return at.text(EXPECTED_SCRIPT, name -> name.matches("[\\w.-]+"));
     }
 }

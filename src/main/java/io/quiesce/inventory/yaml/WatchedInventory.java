@@ -28,7 +28,7 @@ public final class WatchedInventory {
     private final boolean isWatched;
 
     private volatile InventoryVersion lastGood;
-    private volatile List<FaultInInventory> faults = List.of();
+    private volatile List<InventoryFault> faults = List.of();
 
     private Reading last;
     private byte[] lastBytes;
@@ -39,15 +39,15 @@ public final class WatchedInventory {
      * @param text null if the file could not be read
      * @param entries null if there are faults
      */
-    private record Reading(@Nullable String text, Inventory.@Nullable Entries entries, List<FaultInInventory> faults) {}
+    private record Reading(@Nullable String text, Inventory.@Nullable Entries entries, List<InventoryFault> faults) {}
 
-    /** @throws InventoryFaults if the file is faulty now */
+    /** @throws InvalidInventoryException if the file is faulty now */
     public WatchedInventory(Path file, List<Stack> builtInStacks) {
         this.file = file;
         this.builtInStacks = List.copyOf(builtInStacks);
         this.isWatched = Files.isRegularFile(file);
         this.lastBytes = InventoryText.bytesOf(file);
-        String text = InventoryText.of(file, lastBytes);
+        String text = InventoryText.decode(file, lastBytes);
         Inventory.Entries entries = parse(text).entries();
         this.lastGood = version(text, entries);
         this.last = new Reading(text, entries, List.of());
@@ -62,15 +62,15 @@ public final class WatchedInventory {
     }
 
     /** Returns why the present file is refused; empty if it is {@link #lastGood}. */
-    public Optional<InventoryFaults> refusal() {
-        List<FaultInInventory> now = faults;
-        return now.isEmpty() ? Optional.empty() : Optional.of(InventoryFaults.of(file, now));
+    public Optional<InvalidInventoryException> refusal() {
+        List<InventoryFault> now = faults;
+        return now.isEmpty() ? Optional.empty() : Optional.of(InvalidInventoryException.of(file, now));
     }
 
     /**
      * Reads a text as if it stood in the file.
      *
-     * @throws InventoryFaults if it is faulty
+     * @throws InvalidInventoryException if it is faulty
      */
     public Inventory parse(String text) {
         return InventoryFile.parse(text, file, builtInStacks, InventoryFile.home());
@@ -99,10 +99,10 @@ public final class WatchedInventory {
             }
             pollsSinceParse = 0;
             lastBytes = bytes;
-            text = InventoryText.of(file, bytes);
+            text = InventoryText.decode(file, bytes);
             refuseIfCutOff(text);
             return new Reading(text, parse(text).entries(), List.of());
-        } catch (InventoryFaults faulty) {
+        } catch (InvalidInventoryException faulty) {
             return new Reading(text, null, faulty.faults());
         }
     }
@@ -118,7 +118,7 @@ public final class WatchedInventory {
                 && whole.startsWith(text)
                 && !isLineBreak(text.charAt(text.length() - 1))
                 && !isLineBreak(whole.charAt(text.length()))) {
-            throw InventoryFaults.ofFile(
+            throw InvalidInventoryException.ofFile(
                     file, "cut off in the middle of a line", "the whole file; if this is all, add a line break");
         }
     }

@@ -50,7 +50,7 @@ final class YamlTree {
 
     /** Ends the parsing. The fault is recorded already. */
     @SuppressWarnings("serial") // never leaves this class
-    private static final class LimitExceeded extends RuntimeException {}
+    private static final class YamlLimitException extends RuntimeException {}
 
     /** Every other scalar is read as text, so matching it against numbers and dates would only cost time. */
     private static final class TextResolver extends Resolver {
@@ -63,13 +63,13 @@ final class YamlTree {
         }
     }
 
-    private final List<FaultInInventory> faults;
+    private final List<InventoryFault> faults;
     private final Deque<OpenCollection> open = new ArrayDeque<>();
     private final Map<String, Integer> valuesByAnchor = new HashMap<>();
     private int values;
     private int aliases;
 
-    private YamlTree(List<FaultInInventory> faults) {
+    private YamlTree(List<InventoryFault> faults) {
         this.faults = faults;
     }
 
@@ -78,10 +78,10 @@ final class YamlTree {
      *
      * @throws org.yaml.snakeyaml.error.YAMLException if the text is not YAML
      */
-    static Optional<Node> parse(String text, List<FaultInInventory> faults) {
+    static Optional<Node> parse(String text, List<InventoryFault> faults) {
         try {
             return Optional.ofNullable(new YamlTree(faults).compose(text));
-        } catch (LimitExceeded exceeded) {
+        } catch (YamlLimitException exceeded) {
             return Optional.empty();
         }
     }
@@ -152,19 +152,19 @@ final class YamlTree {
     private void checkTag(@Nullable String tag, Mark at) {
         if (tag != null
                 && HARMLESS_TAGS.stream().noneMatch(known -> known.getValue().equals(tag))) {
-            String value = "the YAML tag " + Branch.quoted(tag.replace(Tag.PREFIX, "!!"));
+            String value = "the YAML tag " + YamlValue.quoted(tag.replace(Tag.PREFIX, "!!"));
             addFault(at, value, "no tag: put the whole line in quotes if it begins with '!'");
         }
     }
 
-    private LimitExceeded exceeded(Mark at, int limit, String what, String remedy) {
+    private YamlLimitException exceeded(Mark at, int limit, String what, String remedy) {
         String value = String.format(Locale.ROOT, "more than %,d %s", limit, what);
         addFault(at, value, "no more than that: " + remedy);
-        return new LimitExceeded();
+        return new YamlLimitException();
     }
 
     private void addFault(Mark at, String value, String expected) {
-        faults.add(new FaultInInventory(
-                Branch.ROOT, OptionalInt.of(at.getLine() + 1), OptionalInt.of(at.getColumn() + 1), value, expected));
+        faults.add(new InventoryFault(
+                YamlValue.ROOT, OptionalInt.of(at.getLine() + 1), OptionalInt.of(at.getColumn() + 1), value, expected));
     }
 }

@@ -34,17 +34,17 @@ public final class AuditLog {
 
     private final AuditRows rows;
     private final HostIndex hosts;
-    private final TransactionTemplate atOnce;
+    private final TransactionTemplate ownTransaction;
     private final SiemLog siem;
     private final Clock clock;
-    private final Repeats repeats = new Repeats();
+    private final RepeatedEvents repeatedEvents = new RepeatedEvents();
     private final Queue<AuditEvent> summaries = new ConcurrentLinkedQueue<>();
 
     AuditLog(JdbcClient jdbc, PlatformTransactionManager transactions, SiemLog siem, Clock clock) {
         this.rows = new AuditRows(jdbc);
         this.hosts = new HostIndex(jdbc);
-        this.atOnce = new TransactionTemplate(transactions);
-        this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        this.ownTransaction = new TransactionTemplate(transactions);
+        this.ownTransaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         this.siem = siem;
         this.clock = clock;
     }
@@ -82,32 +82,32 @@ public final class AuditLog {
     }
 
     /**
-     * Records a login or a refusal in a transaction of its own. {@link Repeats} are counted and summarised later. If
+     * Records a login or a refusal in a transaction of its own. {@link RepeatedEvents} are counted and summarised later. If
      * the database fails, the event is treated as a repeat: people must be able to log in when its disk is full.
      *
      * @return false if the event is only counted, as a repeat
      */
     public boolean recordAtOnce(AuditEvent given) {
         AuditEvent event = AuditRows.fit(withToken(given));
-        boolean isNew = repeats.isNew(event, clock.instant());
+        boolean isNew = repeatedEvents.isNew(event, clock.instant());
         if (isNew && !commit(event)) {
-            repeats.countUnrecorded(event, clock.instant());
+            repeatedEvents.countUnrecorded(event, clock.instant());
         }
         return isNew;
     }
 
     /** Whether a person has lately caused so many events of a kind that no other table should list each of them. */
     public boolean isFlood(AuditKind kind, String person) {
-        return repeats.isFlood(kind, person);
+        return repeatedEvents.isFlood(kind, person);
     }
 
-    public Optional<AuditEntry> latest(AuditKind kind) {
-        return rows.latest(kind);
+    public Optional<AuditEntry> findLatest(AuditKind kind) {
+        return rows.findLatest(kind);
     }
 
     @Scheduled(initialDelay = 60_000, fixedDelay = 60_000)
     void recordRepeats() {
-        recordRepeats(clock.instant().minus(Repeats.PERIOD));
+        recordRepeats(clock.instant().minus(RepeatedEvents.PERIOD));
     }
 
     @EventListener(ContextClosedEvent.class)
@@ -118,7 +118,7 @@ public final class AuditLog {
     private synchronized void recordRepeats(Instant begunBy) {
         // while the database fails, repeats are only counted and no summaries pile up in memory
         if (commitSummaries()) {
-            summaries.addAll(repeats.close(begunBy));
+            summaries.addAll(repeatedEvents.close(begunBy));
             commitSummaries();
         }
     }
@@ -132,7 +132,7 @@ public final class AuditLog {
 
     private boolean commit(AuditEvent event) {
         try {
-            atOnce.executeWithoutResult(status -> record(event));
+            ownTransaction.executeWithoutResult(status -> record(event));
             return true;
         } catch (DataAccessException | TransactionException failed) {
             // the package execution logs an outage, once

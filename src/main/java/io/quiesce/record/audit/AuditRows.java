@@ -103,7 +103,7 @@ public final class AuditRows {
         return first("run_id = ? and runbook <> '' order by run_id, no", runId);
     }
 
-    Optional<AuditEntry> latest(AuditKind kind) {
+    Optional<AuditEntry> findLatest(AuditKind kind) {
         return first("kind = ? order by no desc", kind.value());
     }
 

@@ -46,11 +46,11 @@ public final class SiemLog implements AutoCloseable {
     /** Queues one line, which has no line break. Never waits and never throws. */
     public void write(String jsonLine) {
         if (isOn) {
-            writer.execute(() -> appendPatiently(jsonLine));
+            writer.execute(() -> appendWithRetries(jsonLine));
         }
     }
 
-    private void appendPatiently(String line) {
+    private void appendWithRetries(String line) {
         try {
             boolean written = append(line, true);
             while (!written && !closing.await(1, TimeUnit.SECONDS)) {

@@ -1,10 +1,10 @@
 package io.quiesce.record.mask;
 
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshOptions;
 import io.quiesce.inventory.VPool;
@@ -55,19 +55,19 @@ public final class InventoryNames {
         addValues("value", node.facts());
     }
 
-    private void addBmc(PowerControl power) {
-        if (power instanceof PowerControl.Redfish redfish) {
+    private void addBmc(Bmc power) {
+        if (power instanceof Bmc.Redfish redfish) {
             addEndpoint(redfish.url().getAuthority());
             names.add("login", redfish.user());
             redfish.system().ifPresent(system -> names.add("name", system));
             redfish.certificate().ifPresent(this::addPath);
             addSource(redfish.password());
-        } else if (power instanceof PowerControl.Ipmi ipmi) {
+        } else if (power instanceof Bmc.Ipmi ipmi) {
             addEndpoint(ipmi.address());
             names.add("login", ipmi.user());
             ipmi.through().ifPresent(this::addJumpHost);
             addSource(ipmi.password());
-        } else if (power instanceof PowerControl.WakeOnLan wake) {
+        } else if (power instanceof Bmc.WakeOnLan wake) {
             names.addHost(wake.broadcast());
         }
     }

@@ -12,7 +12,7 @@ final class ResultEvents {
     private ResultEvents() {}
 
     /** Returns an event for each row, and then one for the summary. The problems come last, and so top the page. */
-    static List<AuditEvent> from(StepResult result, String person) {
+    static List<AuditEvent> toAuditEvents(StepResult result, String person) {
         ResultSummary header = result.header();
         List<AuditEvent> events = new ArrayList<>();
         events.add(event(AuditKind.STEP_RESULT, person, header.title() + ": " + header.summary(), header)

@@ -71,7 +71,7 @@ public final class StepResults {
     private void close(String runId, long no, String person) {
         transcript.write(() -> {
             if (database.update("update step_result set closed = true where no = ? and not closed", no) > 0) {
-                ResultEvents.from(find(runId, no).orElseThrow(), person)
+                ResultEvents.toAuditEvents(find(runId, no).orElseThrow(), person)
                         .forEach(event -> audit.record(event.withRun(runId)));
             }
         });

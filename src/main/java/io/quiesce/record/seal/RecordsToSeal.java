@@ -8,7 +8,7 @@ import java.util.List;
 public interface RecordsToSeal {
 
     /** Returns the ids of the ended runs that are not in the table {@code sealed_run}, the latest first. */
-    List<String> pending(int atMost);
+    List<String> pending(int max);
 
     /** Writes the record as JSON. Throws if it cannot be read. */
     void write(String runId, Writer out) throws IOException;

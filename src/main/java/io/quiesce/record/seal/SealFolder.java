@@ -49,7 +49,7 @@ final class SealFolder {
 
     SealFolder(Path folder, String engine) {
         this.folder = folder.toAbsolutePath();
-        this.engine = Seal.isWord(engine) ? engine : "engine-" + shortHash(engine);
+        this.engine = Seal.isValidName(engine) ? engine : "engine-" + shortHash(engine);
     }
 
     /** The engine's name, or a substitute if a seal cannot hold it. */
@@ -117,7 +117,7 @@ final class SealFolder {
         }
     }
 
-    void keepHead(Stamp head) throws IOException {
+    void saveHead(Stamp head) throws IOException {
         write(headFile(), head.number() + " " + head.time() + " " + head.hash());
     }
 
@@ -149,6 +149,6 @@ final class SealFolder {
     }
 
     private static String shortHash(String text) {
-        return Sha256.of(text).substring(0, 8);
+        return Sha256.hex(text).substring(0, 8);
     }
 }

@@ -64,7 +64,7 @@ final class SealRows {
     private static Link link(ResultSet row, int index) throws SQLException {
         Instant made = SqlTimes.read(row, "made_at");
         return new Link(
-                new Stamp(row.getLong("no"), made, Sha256.of(row.getString("body"))),
+                new Stamp(row.getLong("no"), made, Sha256.hex(row.getString("body"))),
                 row.getLong("total_events"),
                 row.getLong("last_event"),
                 row.getLong("settled"));
@@ -77,7 +77,7 @@ final class SealRows {
                 .orElse(0L);
     }
 
-    List<AuditEntry> unsealedAfter(long number) {
+    List<AuditEntry> findUnsealedAfter(long number) {
         String sql =
                 """
                 select %s from audit_event e
@@ -88,7 +88,7 @@ final class SealRows {
     }
 
     /** Returns events that no seal will ever cover: too old for the next one, or assigned to one that does not exist. */
-    List<Long> strayEvents(long settled, int atMost) {
+    List<Long> strayEvents(long settled, int limit) {
         String sql =
                 """
                 select e.no from audit_event e
@@ -96,12 +96,12 @@ final class SealRows {
                 union all
                 select s.event_no from sealed_event s where not exists (select 1 from seal where seal.no = s.seal_no)
                 order by 1 fetch first %d rows only""";
-        return database.sql(sql.formatted(atMost), settled).list(Long.class);
+        return database.sql(sql.formatted(limit), settled).list(Long.class);
     }
 
-    int countAfter(long number, int atMost) {
+    int countAfter(long number, int limit) {
         String sql = "select count(*) from (select no from audit_event where no > ? fetch first %d rows only) e"
-                .formatted(atMost);
+                .formatted(limit);
         return database.sql(sql, number).single(Integer.class);
     }
 
@@ -177,7 +177,7 @@ final class SealRows {
      * Returns the events that the database assigns to this seal. Stops at twice a seal's capacity, which is enough to
      * detect tampering.
      */
-    List<AuditEntry> eventsOf(long seal) {
+    List<AuditEntry> findEvents(long seal) {
         String sql =
                 """
                 select %s from sealed_event s join audit_event e on e.no = s.event_no

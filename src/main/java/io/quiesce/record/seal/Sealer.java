@@ -86,7 +86,7 @@ final class Sealer {
             // events commit out of order, so the search starts well below the newest sealed one
             long after = head.settled();
             for (int made = 0; made < SEALS_PER_PASS; made++) {
-                List<AuditEntry> events = rows.unsealedAfter(after);
+                List<AuditEntry> events = rows.findUnsealedAfter(after);
                 List<SpooledRecord> now = made == 0 ? spooled : List.of();
                 if (events.isEmpty() && now.isEmpty() && head.stamp().time().isAfter(dayAgo())) {
                     return moreRecords;
@@ -115,7 +115,7 @@ final class Sealer {
             Link head = rows.head();
             List<String> left = runs.stream()
                     .distinct()
-                    .filter(run -> Seal.isWord(run) && !rows.isRemoved(run))
+                    .filter(run -> Seal.isValidName(run) && !rows.isRemoved(run))
                     .limit(MAX_REMOVED)
                     .toList();
             if (left.isEmpty()) {
@@ -165,12 +165,12 @@ final class Sealer {
 
     private Optional<SpooledRecord> spool(String run, Instant now) throws IOException {
         try {
-            if (!Seal.isWord(run)) {
+            if (!Seal.isValidName(run)) {
                 throw new IOException("its id has special characters");
             }
             return Optional.of(SpooledRecord.of(run, records));
         } catch (IOException | RuntimeException e) {
-            if (DatabaseTrouble.of(e).isPresent() || Thread.currentThread().isInterrupted()) {
+            if (DatabaseTrouble.explain(e).isPresent() || Thread.currentThread().isInterrupted()) {
                 throw e;
             }
             log.warn("The record of run {} cannot be sealed, and is tried again in an hour: {}", run, e.toString());
@@ -188,16 +188,16 @@ final class Sealer {
                 Instant.now(clock).truncatedTo(ChronoUnit.MILLIS),
                 folder.engine(),
                 head.stamp().hash(),
-                Sha256.of(StoredFiles.linesOf(events)),
+                Sha256.hex(StoredFiles.linesOf(events)),
                 events.stream()
-                        .map(event -> new Seal.Entry(Sha256.of(StoredFiles.lineOf(event)), String.valueOf(event.no())))
+                        .map(event -> new Seal.Entry(Sha256.hex(StoredFiles.lineOf(event)), String.valueOf(event.no())))
                         .toList(),
                 spooled.stream()
                         .map(record -> new Seal.Entry(record.hash(), record.runId()))
                         .toList(),
                 removed);
         Link link = new Link(
-                new Stamp(seal.number(), seal.time(), Sha256.of(seal.text())),
+                new Stamp(seal.number(), seal.time(), Sha256.hex(seal.text())),
                 head.totalEvents() + events.size(),
                 events.stream().mapToLong(AuditEntry::no).reduce(head.lastEvent(), Math::max),
                 settled);
@@ -214,7 +214,7 @@ final class Sealer {
         if (folder.head()
                 .map(own -> own.number() < link.number() && rows.contains(own))
                 .orElse(true)) {
-            folder.keepHead(link.stamp());
+            folder.saveHead(link.stamp());
         }
         return Optional.of(link);
     }

@@ -58,7 +58,7 @@ public final class Seals implements DisposableBean {
     private final Sealer sealer;
     private final StoredChain chain;
     private final SealRows rows;
-    private final SealNews news;
+    private final SealPublisher news;
     private final Clock clock;
     private final ScheduledExecutorService sealing =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("seal"));
@@ -70,7 +70,7 @@ public final class Seals implements DisposableBean {
     private volatile String sealingTrouble = "";
     private volatile String verifyingTrouble = "";
 
-    Seals(SealSettings settings, Sealer sealer, StoredChain chain, SealRows rows, SealNews news, Clock clock) {
+    Seals(SealSettings settings, Sealer sealer, StoredChain chain, SealRows rows, SealPublisher news, Clock clock) {
         this.settings = settings;
         this.sealer = sealer;
         this.chain = chain;
@@ -187,7 +187,7 @@ public final class Seals implements DisposableBean {
     private boolean seal() {
         try {
             boolean more = sealer.sealPending();
-            news.newest(rows.head().stamp());
+            news.publishHead(rows.head().stamp());
             List<String> unreadable = sealer.unreadableRuns();
             sealingTrouble = unreadable.isEmpty()
                     ? ""
@@ -214,7 +214,7 @@ public final class Seals implements DisposableBean {
                 Verified result = new Verified(Instant.now(clock), basis, chain.verify());
                 verified = result;
                 if (result.verdict() != Verdict.INTACT) {
-                    news.faults(result.result());
+                    news.publishFaults(result.result());
                 }
             }
             verifyingTrouble = "";
@@ -231,15 +231,15 @@ public final class Seals implements DisposableBean {
     /** Logs a problem once. The engine reports an outage of the database itself. */
     private String reported(String what, Exception problem, String before) {
         String trouble = what + DatabaseTrouble.describe(problem);
-        if (!trouble.equals(before) && DatabaseTrouble.of(problem).isEmpty() && !sealing.isShutdown()) {
+        if (!trouble.equals(before) && DatabaseTrouble.explain(problem).isEmpty() && !sealing.isShutdown()) {
             log.warn("{}", trouble);
         }
         return trouble;
     }
 
-    private static void await(Future<?> work, Duration atMost) {
+    private static void await(Future<?> work, Duration timeout) {
         try {
-            work.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+            work.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException stillAtWork) {
             log.debug("the work goes on in the background");
         } catch (ExecutionException e) {

@@ -122,7 +122,7 @@ final class StoredChain {
 
     private void addSeals(StreamedZip zip, Iterator<Long> seals) throws IOException {
         while (seals.hasNext()) {
-            for (String name : SealedFiles.ofSeal(seals.next())) {
+            for (String name : SealedFiles.fileNames(seals.next())) {
                 zip.add(name, file -> copy(name, file));
             }
         }

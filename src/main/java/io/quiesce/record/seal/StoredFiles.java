@@ -37,13 +37,13 @@ record StoredFiles(SealRows rows) implements SealedFiles {
     public Stream<String> names() {
         SealRows.Contents contents = rows.contents();
         return Stream.concat(
-                rows.seals(Long.MIN_VALUE, contents.lastSeal()).flatMap(seal -> SealedFiles.ofSeal(seal).stream()),
+                rows.seals(Long.MIN_VALUE, contents.lastSeal()).flatMap(seal -> SealedFiles.fileNames(seal).stream()),
                 contents.runs().stream().map(StoredFiles::nameOfRecord));
     }
 
     /** An id such as {@code ../x} must not become a path in an auditor's archive. */
     static String nameOfRecord(String run) {
-        return SealedFiles.record(Seal.isWord(run) ? run : Sha256.of(run));
+        return SealedFiles.record(Seal.isValidName(run) ? run : Sha256.hex(run));
     }
 
     @Override
@@ -54,7 +54,7 @@ record StoredFiles(SealRows rows) implements SealedFiles {
         }
         long seal = SealedFiles.numberIn(name).orElse(0L);
         String text = name.equals(SealedFiles.events(seal))
-                ? linesOf(rows.eventsOf(seal))
+                ? linesOf(rows.findEvents(seal))
                 : rows.text(seal, name.equals(SealedFiles.seal(seal)) ? "body" : "signature");
         return new ByteArrayInputStream(text.getBytes(UTF_8));
     }

@@ -21,17 +21,17 @@ public final class AbortedRuns {
         this.database = new SqlClient(jdbc);
     }
 
-    public void keep(String runId, RecordedAbort abort) {
+    public void save(String runId, RecordedAbort abort) {
         String sql = "insert into aborted_run (root_id, person, reason) values (?, ?, ?)";
         database.update(sql, runId, abort.person(), abort.reason());
     }
 
-    public Optional<RecordedAbort> of(String runId) {
-        return Optional.ofNullable(of(List.of(runId)).get(runId));
+    public Optional<RecordedAbort> find(String runId) {
+        return Optional.ofNullable(findByRuns(List.of(runId)).get(runId));
     }
 
     /** Maps each run's id to its abort. Runs without a recorded abort have no entry. */
-    public Map<String, RecordedAbort> of(Collection<String> runIds) {
+    public Map<String, RecordedAbort> findByRuns(Collection<String> runIds) {
         if (runIds.isEmpty()) {
             return Map.of();
         }

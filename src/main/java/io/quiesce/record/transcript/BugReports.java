@@ -44,14 +44,14 @@ public final class BugReports {
      * @param begun when the piece of work began
      * @param note builds the note from the report's number
      */
-    public void keep(
-            String runId, Instant begun, BugReportText asItIs, BugReportText masked, IntFunction<String> note) {
+    public void save(
+            String runId, Instant begun, BugReportText unmasked, BugReportText masked, IntFunction<String> note) {
         String count = "select count(*) from bug_report where root_id = ? and begun_at = ?";
         transaction.executeWithoutResult(status -> {
             if (database.sql(count, runId, begun).single(Integer.class) == 0) {
-                List<BugReportSummary> newestFirst = of(runId);
+                List<BugReportSummary> newestFirst = findByRun(runId);
                 int number = newestFirst.isEmpty() ? 1 : newestFirst.get(0).number() + 1;
-                insert(runId, number, false, begun, asItIs);
+                insert(runId, number, false, begun, unmasked);
                 insert(runId, number, true, begun, masked);
                 transcript.note(runId, note.apply(number));
             }
@@ -82,7 +82,7 @@ public final class BugReports {
     }
 
     /** The reports of a run, the newest first. */
-    public List<BugReportSummary> of(String runId) {
+    public List<BugReportSummary> findByRun(String runId) {
         String sql =
                 """
                 select no as number, made_at as at, title from bug_report

@@ -31,7 +31,7 @@ public final class Cautions implements NeededRuns {
     }
 
     /** Saves a caution, replacing the run's earlier one for the same node and topic. */
-    public void keep(String runId, Caution caution) {
+    public void save(String runId, Caution caution) {
         transcript.write(() -> {
             database.update(
                     "delete from caution where root_id = ? and node = ? and topic = ?",
@@ -63,25 +63,25 @@ public final class Cautions implements NeededRuns {
     }
 
     /** Returns the runs that have an open warning on this topic. */
-    public List<String> runsWithOpen(String cluster, String topic) {
+    public List<String> findRunsWithWarning(String cluster, String topic) {
         String sql = "select distinct root_id from caution where cluster = ? and topic = ? and " + OPEN + " order by 1";
         return database.sql(sql, cluster, topic).list(String.class);
     }
 
     /** Returns the run's cautions, the warnings first. */
-    public List<Caution> of(String runId) {
+    public List<Caution> findByRun(String runId) {
         return database.sql(SELECT + "where root_id = ? order by kind desc, node, topic", runId)
                 .list(Caution.class);
     }
 
     /** Returns the warnings that still apply, of all clusters. */
-    public List<Caution> open() {
+    public List<Caution> findOpen() {
         return database.sql(SELECT + "where " + OPEN + " order by cluster, node, topic")
                 .list(Caution.class);
     }
 
     @Override
-    public Set<String> now() {
+    public Set<String> neededRunIds() {
         return Set.copyOf(
                 database.sql("select root_id from caution where " + OPEN).list(String.class));
     }

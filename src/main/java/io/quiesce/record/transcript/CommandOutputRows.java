@@ -3,8 +3,8 @@ package io.quiesce.record.transcript;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.LastAnswers.FullOutput;
-import io.quiesce.record.transcript.LastAnswers.ReadKey;
+import io.quiesce.record.transcript.LastOutputCache.FullOutput;
+import io.quiesce.record.transcript.LastOutputCache.ReadKey;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -15,23 +15,24 @@ final class CommandOutputRows {
     private static final int MAX_FLOOD = 64 * 1024;
 
     private final JdbcClient jdbc;
-    private final LastAnswers answers;
+    private final LastOutputCache answers;
     private final ReadKey key;
-    private final boolean isRead;
+    private final boolean isReadOnly;
     private final long number;
     private @Nullable FullOutput toRemember;
 
-    CommandOutputRows(JdbcClient jdbc, LastAnswers answers, String runId, Target target, Command command, long number) {
+    CommandOutputRows(
+            JdbcClient jdbc, LastOutputCache answers, String runId, Target target, Command command, long number) {
         this.jdbc = jdbc;
         this.answers = answers;
         this.key = new ReadKey(runId, target.cluster(), target.node(), command.line(), command.input());
-        this.isRead = command.kind() == Command.Kind.READ;
+        this.isReadOnly = command.kind() == Command.Kind.READ;
         this.number = number;
     }
 
-    void keep(Output out, Output err) {
+    void save(Output out, Output err) {
         if (out.bytes() > 0) {
-            keepAnswer(out);
+            saveStandardOutput(out);
         }
         if (err.bytes() > 0) {
             insert("err", Transcript.storable(withoutFlood(err)), err, null);
@@ -45,12 +46,12 @@ final class CommandOutputRows {
      * If a read-only command mostly repeats an earlier output, stores only the differences. The output of a change is
      * never shortened this way.
      */
-    private void keepAnswer(Output out) {
+    private void saveStandardOutput(Output out) {
         String text = Transcript.storable(withoutFlood(out));
-        if (isRead && !out.truncated()) {
-            FullOutput earlier = answers.of(key).orElse(null);
+        if (isReadOnly && !out.truncated()) {
+            FullOutput earlier = answers.find(key).orElse(null);
             if (earlier != null) {
-                Optional<String> shortened = Repetition.shortened(text, earlier.text(), earlier.command());
+                Optional<String> shortened = OutputDelta.shortened(text, earlier.text(), earlier.command());
                 if (shortened.isPresent()) {
                     insert("out", shortened.get(), out, earlier.command());
                     return;
@@ -64,7 +65,7 @@ final class CommandOutputRows {
     /** Caches the output so that later outputs can refer to it. Call it only after the commit. */
     void remember() {
         if (toRemember != null) {
-            answers.keep(key, toRemember);
+            answers.save(key, toRemember);
         }
     }
 

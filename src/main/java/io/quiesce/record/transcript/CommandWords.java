@@ -29,7 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 final class CommandWords implements SmartLifecycle {
 
-    private static final int AT_ONCE = 20;
+    private static final int BATCH_SIZE = 20;
     private static final long PAUSE_MILLIS = 1000;
     private static final Logger log = LoggerFactory.getLogger(CommandWords.class);
 
@@ -88,7 +88,7 @@ final class CommandWords implements SmartLifecycle {
                 """
                 select no, command_no as command from unread_command
                 order by no fetch first %s rows only for update skip locked"""
-                        .formatted(AT_ONCE);
+                        .formatted(BATCH_SIZE);
         return Boolean.TRUE.equals(transaction.execute(status -> {
             List<QueuedCommand> batch = jdbc.sql(sql).query(QueuedCommand.class).list();
             if (batch.isEmpty()) {
@@ -96,11 +96,11 @@ final class CommandWords implements SmartLifecycle {
             }
             Map<String, Set<String>> byRun = new HashMap<>();
             batch.stream().map(QueuedCommand::command).distinct().forEach(command -> collectWords(command, byRun));
-            byRun.forEach(words::keep);
+            byRun.forEach(words::save);
             jdbc.sql("delete from unread_command where no in (:read)")
                     .param("read", batch.stream().map(QueuedCommand::no).toList())
                     .update();
-            return batch.size() == AT_ONCE;
+            return batch.size() == BATCH_SIZE;
         }));
     }
 
@@ -109,9 +109,9 @@ final class CommandWords implements SmartLifecycle {
                 .param(command)
                 .query(row -> {
                     Set<String> ofRun = byRun.computeIfAbsent(row.getString("root_id"), run -> new LinkedHashSet<>());
-                    ofRun.add(Words.node(row.getString("node")));
-                    ofRun.addAll(Words.of(row.getString("line")));
-                    outputs(command).forEach(text -> ofRun.addAll(Words.of(text)));
+                    ofRun.add(SearchWords.node(row.getString("node")));
+                    ofRun.addAll(SearchWords.extract(row.getString("line")));
+                    outputs(command).forEach(text -> ofRun.addAll(SearchWords.extract(text)));
                 });
     }
 
@@ -120,7 +120,7 @@ final class CommandWords implements SmartLifecycle {
         return jdbc.sql("select text, repeats from command_output where command_no = ?")
                 .param(command)
                 .query((row, index) ->
-                        row.getObject("repeats") == null ? row.getString(1) : Repetition.differing(row.getString(1)))
+                        row.getObject("repeats") == null ? row.getString(1) : OutputDelta.differing(row.getString(1)))
                 .list();
     }
 

@@ -10,9 +10,9 @@ import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.Decision.Confirmation;
 import io.quiesce.record.transcript.decisions.DecisionEvents;
 import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.decisions.LegacyDecisions;
+import io.quiesce.record.transcript.decisions.LegacyDecisions.StoredRow;
 import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.record.transcript.decisions.ReleasedDecisions;
-import io.quiesce.record.transcript.decisions.ReleasedDecisions.StoredRow;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -68,39 +68,39 @@ public final class Decisions {
                 .param(answer.forceRequest().orElse(null))
                 .param(Transcript.cut(answer.label()))
                 .update(no, "no");
-        new RunWords(jdbc).keep(task.runId(), Words.withNumbers(answer.comment()));
-        DecisionEvents events = new DecisionEvents(jdbc, task.runId(), of(task.runId())).quotingWhatWasShown();
+        new RunWords(jdbc).save(task.runId(), SearchWords.extractWithNumbers(answer.comment()));
+        DecisionEvents events = new DecisionEvents(jdbc, task.runId(), findByRun(task.runId())).quotingWhatWasShown();
         audit.record(addition.apply(
-                events.of(Objects.requireNonNull(no.getKey()).longValue()).event()));
+                events.toEvent(Objects.requireNonNull(no.getKey()).longValue()).event()));
     }
 
     /** Returns a run's decisions, oldest first. An answer at <i>Confirm force</i> is part of the decision it is about. */
-    public List<Decision> of(String runId) {
-        return stored(jdbc, runId);
+    public List<Decision> findByRun(String runId) {
+        return findStored(jdbc, runId);
     }
 
-    /** Like {@link #of}, for a migration. */
-    public static List<Decision> stored(JdbcClient jdbc, String runId) {
+    /** Like {@link #findByRun}, for a migration. */
+    public static List<Decision> findStored(JdbcClient jdbc, String runId) {
         String sql =
                 """
                 select task_id, task, question, person, decided_at, choice, step, objects, unclear, confirm_task_id,
                     confirmed_by, force_request is not null as forceful,
                     case when question is null or question = ? then shown end as shown
                 from decision where root_id = ? order by no""";
-        return ReleasedDecisions.complete(jdbc.sql(sql)
+        return LegacyDecisions.complete(jdbc.sql(sql)
                 .params(Question.CONFIRM_FORCE.value(), runId)
                 .query(Decisions::read)
                 .list());
     }
 
     /** Returns the run's latest decision that matches. */
-    public Optional<Decision> latest(String runId, Predicate<Decision> wanted) {
-        return of(runId).stream().filter(wanted).reduce((earlier, later) -> later);
+    public Optional<Decision> findLatest(String runId, Predicate<Decision> wanted) {
+        return findByRun(runId).stream().filter(wanted).reduce((earlier, later) -> later);
     }
 
     /** Returns the run's latest decision about one of these step beans. */
-    public Optional<Decision> latestAbout(String runId, Set<String> steps) {
-        return latest(runId, decision -> steps.contains(decision.step()));
+    public Optional<Decision> findLatestAbout(String runId, Set<String> steps) {
+        return findLatest(runId, decision -> steps.contains(decision.step()));
     }
 
     /** Returns the objects whose failure a person skipped, at any step. */
@@ -115,7 +115,7 @@ public final class Decisions {
 
     /** Returns all objects that the matching decisions cover. */
     public Set<String> objects(String runId, Predicate<Decision> wanted) {
-        return of(runId).stream()
+        return findByRun(runId).stream()
                 .filter(wanted)
                 .flatMap(decision -> decision.objects().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -130,16 +130,16 @@ public final class Decisions {
                 .param(workId)
                 .query(String.class)
                 .set();
-        return latestAbout(runId, step)
+        return findLatestAbout(runId, step)
                 .filter(decision -> decision.is(Decision.RETRY))
                 .map(Decision::unclear)
                 .orElse(Set.of());
     }
 
     /** Returns the confirmed decision for this force, unless people have decided about the same objects again since. */
-    public Optional<Decision> confirmed(String runId, String choice) {
+    public Optional<Decision> findConfirmed(String runId, String choice) {
         Decision current = null;
-        for (Decision decision : of(runId)) {
+        for (Decision decision : findByRun(runId)) {
             if (decision.choice().equals(choice)
                     || (current != null && current.step().equals(decision.step()))) {
                 current = decision;
@@ -156,7 +156,7 @@ public final class Decisions {
         Decision decision = new Decision(
                 row.getString("task_id"),
                 row.getObject("decided_at", OffsetDateTime.class).toInstant(),
-                question.orElseGet(() -> ReleasedDecisions.question(task)),
+                question.orElseGet(() -> LegacyDecisions.question(task)),
                 row.getString("choice"),
                 row.getString("person"),
                 question.isEmpty()

@@ -20,7 +20,7 @@ final class Fence {
         this.transaction = new TransactionTemplate(transactions);
     }
 
-    <T> T within(BooleanSupplier stillOurs, Supplier<T> work) {
+    <T> T runGuarded(BooleanSupplier stillOurs, Supplier<T> work) {
         ours.set(stillOurs);
         try {
             return work.get();
@@ -33,7 +33,7 @@ final class Fence {
      * Writes first and checks ownership afterwards, in one transaction. In the other order, the engine could stall
      * between the check and the write. An engine that has taken over waits for the lock that the write holds.
      *
-     * @throws Superseded if another engine has taken over the work; the write is rolled back
+     * @throws SupersededException if another engine has taken over the work; the write is rolled back
      */
     void write(Runnable write) {
         BooleanSupplier stillOurs = ours.get();
@@ -44,7 +44,7 @@ final class Fence {
         transaction.executeWithoutResult(status -> {
             write.run();
             if (!stillOurs.getAsBoolean()) {
-                throw new Superseded();
+                throw new SupersededException();
             }
         });
     }

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 final class HostChanges {
 
-    private static final Set<String> POWER_READS = Set.of("power state", "power uuid");
+    private static final Set<String> POWER_QUERIES = Set.of("power state", "power uuid");
 
     private HostChanges() {}
 
@@ -23,11 +23,11 @@ final class HostChanges {
      *
      * @param number the command's line in the transcript
      */
-    static Optional<AuditEvent> of(
+    static Optional<AuditEvent> toAuditEvent(
             JdbcClient jdbc, Origin origin, Target target, Command command, long number, boolean isStop) {
-        boolean isChange = command.kind().isAct()
-                ? !collects(jdbc, command, number)
-                : isStop || (command.kind() == Command.Kind.POWER && !POWER_READS.contains(command.line()));
+        boolean isChange = command.kind().isChange()
+                ? !pollsEarlierJob(jdbc, command, number)
+                : isStop || (command.kind() == Command.Kind.POWER && !POWER_QUERIES.contains(command.line()));
         if (!isChange) {
             return Optional.empty();
         }
@@ -68,7 +68,7 @@ final class HostChanges {
      * Whether this command only polls a job that is already started. A change is sent again under its id until it has
      * exited. A long-running change answers each poll with exit code 0 while it runs.
      */
-    private static boolean collects(JdbcClient jdbc, Command command, long number) {
+    private static boolean pollsEarlierJob(JdbcClient jdbc, Command command, long number) {
         String sql =
                 """
                 select outcome is null or outcome <> 'exited' or (kind = 'long_act' and exit_code = 0) from command

@@ -9,5 +9,5 @@ import java.util.Set;
 public interface NeededRuns {
 
     /** Returns the ids of the needed runs on all clusters. */
-    Set<String> now();
+    Set<String> neededRunIds();
 }

@@ -14,16 +14,16 @@ public record Origin(String runId, String workId, String step, String person) {
 
     /** Returns the prefix of all command ids of a run. No other run has the same prefix. */
     public static String runPrefix(String runId) {
-        return Sha256.of(runId).substring(0, 10) + ".";
+        return Sha256.hex(runId).substring(0, 10) + ".";
     }
 
     /** Returns the full id of a change's job on a node. An id that is already full is returned unchanged. */
-    public String actId(String node, String id) {
+    public String jobId(String node, String id) {
         return id.startsWith(runPrefix(runId)) ? id : prefix(node) + id;
     }
 
     /** Returns the prefix of all command ids of this piece of work on a node. */
     String prefix(String node) {
-        return runPrefix(runId) + Sha256.of(workId).substring(0, 8) + "." + node + ".";
+        return runPrefix(runId) + Sha256.hex(workId).substring(0, 8) + "." + node + ".";
     }
 }

@@ -24,7 +24,7 @@ public final class RefusedAttempts {
 
     private final SqlClient database;
     private final Transcript transcript;
-    private final TransactionTemplate atOnce;
+    private final TransactionTemplate ownTransaction;
     private final Clock clock;
     private final AuditLog audit;
 
@@ -36,8 +36,8 @@ public final class RefusedAttempts {
             AuditLog audit) {
         this.database = new SqlClient(jdbc);
         this.transcript = transcript;
-        this.atOnce = new TransactionTemplate(transactions);
-        this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        this.ownTransaction = new TransactionTemplate(transactions);
+        this.ownTransaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         this.clock = clock;
         this.audit = audit;
     }
@@ -50,25 +50,25 @@ public final class RefusedAttempts {
      *
      * @param why the sentence that the person was told
      */
-    public void keep(Optional<String> runId, String person, String why) {
-        keep(runId, "", person, why, why);
+    public void save(Optional<String> runId, String person, String why) {
+        save(runId, "", person, why, why);
     }
 
     /**
-     * Like {@link #keep(Optional, String, String)}. If a person causes a flood of refusals, further ones are only
+     * Like {@link #save(Optional, String, String)}. If a person causes a flood of refusals, further ones are only
      * counted in the audit log.
      *
      * @param cluster empty if it is unknown, or that of the run
      * @param brief the sentence for the audit log, which must not contain a host's output
      */
-    public void keep(Optional<String> runId, String cluster, String person, String why, String brief) {
+    public void save(Optional<String> runId, String cluster, String person, String why, String brief) {
         audit.recordAtOnce(AuditEvent.of(AuditKind.REFUSED, person, "Was refused: " + brief)
                 .withRun(runId.orElse(""))
                 .withCluster(cluster));
         if (audit.isFlood(AuditKind.REFUSED, person)) {
             return;
         }
-        atOnce.executeWithoutResult(status -> {
+        ownTransaction.executeWithoutResult(status -> {
             if (runId.isPresent()) {
                 transcript.note(runId.get(), person, "%s was refused: %s".formatted(person, why));
             } else {
@@ -90,7 +90,7 @@ public final class RefusedAttempts {
     }
 
     /** Returns the timer starts that were refused in the last 24 hours, the newest first. */
-    public List<RefusedAttempt> ofTimers() {
+    public List<RefusedAttempt> findRecentTimerStarts() {
         String sql =
                 """
                 select refused_at as at, person, text from refused_attempt
@@ -100,8 +100,8 @@ public final class RefusedAttempts {
     }
 
     /** Returns the latest attempts that belong to no run, the newest first. */
-    public List<RefusedAttempt> latest(int atMost) {
+    public List<RefusedAttempt> findLatest(int limit) {
         String sql = "select refused_at as at, person, text from refused_attempt order by no desc limit %s";
-        return database.sql(sql.formatted(atMost)).list(RefusedAttempt.class);
+        return database.sql(sql.formatted(limit)).list(RefusedAttempt.class);
     }
 }

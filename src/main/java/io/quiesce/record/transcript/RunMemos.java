@@ -29,7 +29,7 @@ public final class RunMemos {
     }
 
     /** Returns the run's memo; empty if none has been written. */
-    public Optional<String> of(MemoKind kind, String runId) {
+    public Optional<String> find(MemoKind kind, String runId) {
         String sql = "select body from %s where root_id = ?".formatted(kind.table);
         return database.sql(sql, runId).optional(String.class);
     }
@@ -84,20 +84,20 @@ public final class RunMemos {
     public record DatedMemo(String runId, Instant madeAt, String body) {}
 
     /** Returns the clusters that have memos of this kind. */
-    public List<String> clusters(MemoKind kind) {
+    public List<String> findClusters(MemoKind kind) {
         String sql = "select distinct cluster from %s order by cluster".formatted(kind.table);
         return database.sql(sql).list(String.class);
     }
 
     /** Returns the latest memos of a cluster, the newest first. Read-only runs leave nothing for later runs. */
-    public List<DatedMemo> latest(MemoKind kind, String cluster, int atMost) {
+    public List<DatedMemo> findLatest(MemoKind kind, String cluster, int limit) {
         String sql =
                 """
                 select root_id as run_id, made_at, body from %s
                 where cluster = ? and root_id not in (select root_id from read_only_run)
                 and root_id not in (select root_id from waiting_run where not has_lock)
                 order by made_at desc fetch first %s rows only"""
-                        .formatted(kind.table, atMost);
+                        .formatted(kind.table, limit);
         return database.sql(sql, cluster).list(DatedMemo.class);
     }
 }

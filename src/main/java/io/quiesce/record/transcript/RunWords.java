@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 final class RunWords {
 
-    private static final int AT_ONCE = 200;
+    private static final int BATCH_SIZE = 200;
 
     private final JdbcClient jdbc;
 
@@ -25,10 +25,10 @@ final class RunWords {
     }
 
     /** Adds only the words that the run lacks. Hosts mostly repeat their output. */
-    void keep(String runId, Collection<String> words) {
+    void save(String runId, Collection<String> words) {
         List<String> all = new ArrayList<>(new LinkedHashSet<>(words));
-        for (int from = 0; from < all.size(); from += AT_ONCE) {
-            add(runId, all.subList(from, Math.min(from + AT_ONCE, all.size())));
+        for (int from = 0; from < all.size(); from += BATCH_SIZE) {
+            add(runId, all.subList(from, Math.min(from + BATCH_SIZE, all.size())));
         }
     }
 

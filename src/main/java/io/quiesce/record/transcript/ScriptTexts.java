@@ -14,22 +14,22 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class ScriptTexts {
 
     private final SqlClient database;
-    private final TransactionTemplate atOnce;
+    private final TransactionTemplate ownTransaction;
 
-    ScriptTexts(JdbcClient jdbc, TransactionTemplate atOnce) {
+    ScriptTexts(JdbcClient jdbc, TransactionTemplate ownTransaction) {
         this.database = new SqlClient(jdbc);
-        this.atOnce = atOnce;
+        this.ownTransaction = ownTransaction;
     }
 
     /**
      * Commits the text unless it is stored, and returns its digest. A recent {@code used_at} protects the text from the
      * clean-up until the command that refers to it is stored.
      */
-    synchronized String keep(Script script, Instant now) {
+    synchronized String save(Script script, Instant now) {
         String text = script.listing();
-        String sha256 = Sha256.of(text);
+        String sha256 = Sha256.hex(text);
         try {
-            atOnce.executeWithoutResult(status -> {
+            ownTransaction.executeWithoutResult(status -> {
                 // once an hour is enough, and spares a write for each command
                 if (!isUsedSince(sha256, now.minus(Duration.ofHours(1))) && !markUsed(sha256, now)) {
                     database.update(

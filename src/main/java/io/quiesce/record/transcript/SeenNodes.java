@@ -50,7 +50,7 @@ public final class SeenNodes implements PresenceListener {
     /** A node as it was seen last. */
     public record LastSighting(Target target, NodePresence presence, Instant at) {}
 
-    public List<LastSighting> all() {
+    public List<LastSighting> findAll() {
         return database.sql("select cluster, node, presence, seen_at as at from seen_node order by cluster, node")
                 .list(LastSighting.class);
     }
@@ -66,7 +66,7 @@ public final class SeenNodes implements PresenceListener {
 
     @Override
     public void saw(Target target, NodePresence presence) {
-        tryToWrite(() -> keep(target, presence));
+        tryToWrite(() -> save(target, presence));
     }
 
     @Override
@@ -77,12 +77,12 @@ public final class SeenNodes implements PresenceListener {
     }
 
     /** Returns the nodes that a run has shut down, and that have not been seen up since. */
-    public Set<String> shutDown(String cluster) {
+    public Set<String> findShutDown(String cluster) {
         return Set.copyOf(database.sql("select node from seen_node where cluster = ? and shut_down", cluster)
                 .list(String.class));
     }
 
-    private void keep(Target target, NodePresence presence) {
+    private void save(Target target, NodePresence presence) {
         Instant now = clock.instant();
         if (presence == NodePresence.UP) {
             answered.put(target, now);

@@ -52,13 +52,13 @@ public final class SentCommands {
     public record Sent(long no, Instant at, String node, String line, String ended, String printed) {}
 
     /** Returns the commands of a step's latest piece of work, the latest first. */
-    public List<Sent> ofLastWork(String runId, String step, Collection<String> nodes, int atMost) {
-        return commands(runId, step, nodes, LAST_WORK, atMost);
+    public List<Sent> findInLastWork(String runId, String step, Collection<String> nodes, int limit) {
+        return commands(runId, step, nodes, LAST_WORK, limit);
     }
 
     /** Returns the changes from all executions of a step, the latest first. */
-    public List<Sent> acts(String runId, String step, Collection<String> nodes, int atMost) {
-        return commands(runId, step, nodes, "c.kind = 'act'", atMost);
+    public List<Sent> findChanges(String runId, String step, Collection<String> nodes, int limit) {
+        return commands(runId, step, nodes, "c.kind = 'act'", limit);
     }
 
     /**
@@ -78,10 +78,10 @@ public final class SentCommands {
                 .isPresent();
     }
 
-    private List<Sent> commands(String runId, String step, Collection<String> nodes, String condition, int atMost) {
+    private List<Sent> commands(String runId, String step, Collection<String> nodes, String condition, int limit) {
         return nodes.isEmpty()
                 ? List.of()
-                : database.sql("%s and %s order by c.no desc limit %s".formatted(SELECT, condition, atMost))
+                : database.sql("%s and %s order by c.no desc limit %s".formatted(SELECT, condition, limit))
                         .param("root", runId)
                         .param("step", step)
                         .param("nodes", List.copyOf(nodes))
@@ -105,7 +105,7 @@ public final class SentCommands {
     private static String standardOutput(ResultSet row) throws SQLException {
         String text = row.getString("printed");
         String repeated = row.getString("repeated");
-        String whole = repeated == null ? text : Repetition.whole(text, repeated);
+        String whole = repeated == null ? text : OutputDelta.restore(text, repeated);
         return whole.substring(0, Math.min(whole.length(), KEPT_CHARACTERS));
     }
 

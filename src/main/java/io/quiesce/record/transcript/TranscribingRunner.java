@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The runner of one execution of a step. Gives each command its full id and a transcript line before sending it.
  *
  * <p>Callers pass short ids. A repeated read-only command or power request gets a numeric suffix. A change keeps its
- * id, so the node runs it only once until {@link #forgetActs} is called. A full id stays as it is, and attaches to the
+ * id, so the node runs it only once until {@link #forgetJobs} is called. A full id stays as it is, and attaches to the
  * job that an earlier execution started.
  */
 public final class TranscribingRunner implements CommandRunner {
@@ -69,7 +69,7 @@ public final class TranscribingRunner implements CommandRunner {
             return command.id();
         }
         String id = origin.prefix(target.node()) + command.id();
-        if (command.kind().isAct()) {
+        if (command.kind().isChange()) {
             return id;
         }
         int turn = timesSent.merge(id, 1, Integer::sum);
@@ -85,8 +85,8 @@ public final class TranscribingRunner implements CommandRunner {
      * Lets the nodes remove the job files of this step's changes, including those from earlier rounds or from a dead
      * engine. Call it after the step's final outcome is stored.
      */
-    public void forgetActs() {
-        transcript.acts(origin.runId(), origin.workId()).forEach(act -> wire.forget(act.target(), act.id()));
+    public void forgetJobs() {
+        transcript.findJobs(origin.runId(), origin.workId()).forEach(job -> wire.forget(job.target(), job.id()));
     }
 
     /**
@@ -95,31 +95,30 @@ public final class TranscribingRunner implements CommandRunner {
      * @param alreadyTried the ids of jobs to skip, because a stop was already tried; this method adds the ids it tries
      * @return the nodes where a job may still be running, because the stop failed or left processes
      */
-    public Set<Target> endOvertaken(Set<String> alreadyTried, FanOut everywhere) {
-        Map<Target, List<String>> acts = new LinkedHashMap<>();
-        for (Transcript.ActOnNode act : transcript.overtakenActs(origin.runId())) {
-            if (alreadyTried.add(act.id())) {
-                acts.computeIfAbsent(act.target(), node -> new ArrayList<>()).add(act.id());
+    public Set<Target> stopCancelledJobs(Set<String> alreadyTried, FanOut fanOut) {
+        Map<Target, List<String>> jobs = new LinkedHashMap<>();
+        for (Transcript.JobOnNode job : transcript.findCancelledJobs(origin.runId())) {
+            if (alreadyTried.add(job.id())) {
+                jobs.computeIfAbsent(job.target(), node -> new ArrayList<>()).add(job.id());
             }
         }
-        if (acts.isEmpty()) {
+        if (jobs.isEmpty()) {
             return Set.of();
         }
         try {
-            return stopAll(acts, everywhere);
+            return stopAll(jobs, fanOut);
         } catch (RuntimeException | Error e) {
             // for example a database outage: the repeated step must try to stop these jobs again
-            acts.values().forEach(alreadyTried::removeAll);
+            jobs.values().forEach(alreadyTried::removeAll);
             throw e;
         }
     }
 
-    private Set<Target> stopAll(Map<Target, List<String>> acts, FanOut everywhere) {
+    private Set<Target> stopAll(Map<Target, List<String>> jobs, FanOut fanOut) {
         Set<Target> stillBusy = new LinkedHashSet<>();
-        everywhere
-                .over(acts.keySet(), node -> stopEach(node, acts.getOrDefault(node, List.of())))
+        fanOut.runOnEach(jobs.keySet(), node -> stopEach(node, jobs.getOrDefault(node, List.of())))
                 .forEach((node, stopped) -> {
-                    if (!stopped.equals(acts.get(node))) {
+                    if (!stopped.equals(jobs.get(node))) {
                         stillBusy.add(node);
                     }
                     transcript.markRemoved(stopped);
@@ -133,7 +132,7 @@ public final class TranscribingRunner implements CommandRunner {
     }
 
     /**
-     * Removes the files of one job, given its short id. {@link #forgetActs} does so for all jobs when the step ends.
+     * Removes the files of one job, given its short id. {@link #forgetJobs} does so for all jobs when the step ends.
      */
     @Override
     public void forget(Target target, String id) {
@@ -142,7 +141,7 @@ public final class TranscribingRunner implements CommandRunner {
 
     @Override
     public CommandResult stop(Target target, String idPrefix) {
-        Command asLine = Command.read("stop", "end all processes of " + idPrefix, Duration.ofSeconds(1));
+        Command asLine = Command.readOnly("stop", "end all processes of " + idPrefix, Duration.ofSeconds(1));
         CommandResult result = sendWithLine(target, asLine, idPrefix, () -> wire.stop(target, idPrefix));
         if (idPrefix.equals(Origin.runPrefix(origin.runId())) && nothingIsLeft(result)) {
             transcript.markRemoved(origin.runId(), target);
@@ -166,7 +165,7 @@ public final class TranscribingRunner implements CommandRunner {
             return cancellation();
         }
         CommandResult result = sending.get();
-        transcript.recordEnd(origin, target, command, number.getAsLong(), MaskedResults.whole(result));
+        transcript.recordEnd(origin, target, command, number.getAsLong(), MaskedResults.maskAll(result));
         return result;
     }
 

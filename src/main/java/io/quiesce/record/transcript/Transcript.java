@@ -85,10 +85,10 @@ public final class Transcript {
 
     private final JdbcClient jdbc;
     private final SqlClient database;
-    private final TransactionTemplate atOnce;
+    private final TransactionTemplate ownTransaction;
     private final Clock clock;
     private final RunWords words;
-    private final LastAnswers answers = new LastAnswers();
+    private final LastOutputCache answers = new LastOutputCache();
     private final Fence fence;
     private final ScriptTexts scripts;
     private final AuditLog audit;
@@ -96,12 +96,12 @@ public final class Transcript {
     public Transcript(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock, AuditLog audit) {
         this.jdbc = jdbc;
         this.database = new SqlClient(jdbc);
-        this.atOnce = new TransactionTemplate(transactions);
-        this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        this.ownTransaction = new TransactionTemplate(transactions);
+        this.ownTransaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         this.clock = clock;
         this.words = new RunWords(jdbc);
         this.fence = new Fence(transactions);
-        this.scripts = new ScriptTexts(jdbc, atOnce);
+        this.scripts = new ScriptTexts(jdbc, ownTransaction);
         this.audit = audit;
     }
 
@@ -111,9 +111,9 @@ public final class Transcript {
      * @param node the node that the run is about; empty if it is about the whole cluster
      */
     public void indexStart(String runId, List<String> nodes, String reason) {
-        Set<String> searchWords = new LinkedHashSet<>(Words.withNumbers(reason));
-        nodes.stream().map(Words::node).forEach(searchWords::add);
-        words.keep(runId, searchWords);
+        Set<String> searchWords = new LinkedHashSet<>(SearchWords.extractWithNumbers(reason));
+        nodes.stream().map(SearchWords::node).forEach(searchWords::add);
+        words.save(runId, searchWords);
     }
 
     /**
@@ -129,17 +129,17 @@ public final class Transcript {
      * Runs a piece of work on this thread. Its calls to {@link #write} succeed only while this engine owns the work.
      *
      * @param stillOurs asks the database whether this engine still owns the work
-     * @throws Superseded if the work writes after another engine has taken it over
+     * @throws SupersededException if the work writes after another engine has taken it over
      */
-    public <T> T within(BooleanSupplier stillOurs, Supplier<T> work) {
-        return fence.within(stillOurs, work);
+    public <T> T runFenced(BooleanSupplier stillOurs, Supplier<T> work) {
+        return fence.runGuarded(stillOurs, work);
     }
 
     /**
      * Changes a run's stored data, in the caller's transaction if there is one. Every write of a step must go through
      * this method, whatever the table.
      *
-     * @throws Superseded if another engine has taken over this thread's piece of work; the change is rolled back
+     * @throws SupersededException if another engine has taken over this thread's piece of work; the change is rolled back
      */
     public void write(Runnable change) {
         fence.write(change);
@@ -154,14 +154,14 @@ public final class Transcript {
     OptionalLong recordSending(
             Origin origin, Target target, Command command, @Nullable String stopPrefix, BooleanSupplier maySend) {
         String script =
-                command.script().map(call -> scripts.keep(call.script(), now())).orElse(null);
-        OptionalLong line = atOnce.execute(status -> {
+                command.script().map(call -> scripts.save(call.script(), now())).orElse(null);
+        OptionalLong line = ownTransaction.execute(status -> {
             if (!maySend.getAsBoolean()) {
                 return OptionalLong.empty();
             }
             long number = insertLine(origin, target, command, stopPrefix, script);
             CommandWords.queue(jdbc, number);
-            HostChanges.of(jdbc, origin, target, command, number, stopPrefix != null)
+            HostChanges.toAuditEvent(jdbc, origin, target, command, number, stopPrefix != null)
                     .ifPresent(audit::record);
             return OptionalLong.of(number);
         });
@@ -197,45 +197,45 @@ public final class Transcript {
     }
 
     /** A command line that a step has sent, and the id of its task. */
-    public record ActLine(String task, String line) {}
+    public record ChangeLine(String task, String line) {}
 
     /** Returns the distinct command lines of a run's changes that may have reached a node. */
-    public Set<ActLine> actLines(String runId) {
+    public Set<ChangeLine> findChangeLines(String runId) {
         String sql =
                 """
                 select distinct step as task, line from command
                 where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""";
-        return database.sql(sql, runId).set(ActLine.class);
+        return database.sql(sql, runId).set(ChangeLine.class);
     }
 
     /** A job whose directory may still exist on a node. */
-    public record ActOnNode(Target target, String id) {}
+    public record JobOnNode(Target target, String id) {}
 
     /** Returns the distinct jobs, from all rounds of a piece of work, that may have reached their nodes. */
-    List<ActOnNode> acts(String runId, String workId) {
+    List<JobOnNode> findJobs(String runId, String workId) {
         String sql =
                 """
                 select distinct cluster, node, command_id as id from command c
                 where root_id = ? and work_id = ? and kind = 'act'
                   and (outcome is null or outcome <> 'not started') and %s"""
                         .formatted(NOT_HELD);
-        return database.sql(sql, runId, workId).list(ActOnNode.class);
+        return database.sql(sql, runId, workId).list(JobOnNode.class);
     }
 
     /**
      * Returns the jobs whose directories can be removed, because their step had ended by {@code over}. For a cancelled
      * step, only jobs that exited are included. The run's clean-up handles the others.
      */
-    public List<ActOnNode> forgettableActs(Instant over) {
-        return forgettableActs("w.ended_at <= ?", over);
+    public List<JobOnNode> findRemovableJobs(Instant over) {
+        return findRemovableJobs("w.ended_at <= ?", over);
     }
 
-    /** Like {@link #forgettableActs(Instant)}, but for one run and regardless of when its steps ended. */
-    public List<ActOnNode> forgettableActs(String runId) {
-        return forgettableActs("w.root_id = ?", runId);
+    /** Like {@link #findRemovableJobs(Instant)}, but for one run and regardless of when its steps ended. */
+    public List<JobOnNode> findRemovableJobs(String runId) {
+        return findRemovableJobs("w.root_id = ?", runId);
     }
 
-    private List<ActOnNode> forgettableActs(String condition, Object value) {
+    private List<JobOnNode> findRemovableJobs(String condition, Object value) {
         String sql =
                 """
                 select distinct c.cluster, c.node, c.command_id as id from command c join work w on w.id = c.work_id
@@ -244,25 +244,25 @@ public final class Transcript {
                     or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED'
                      or exists (select 1 from open_change ended where ended.name = c.command_id))"""
                         .formatted(condition, NOT_HELD);
-        return database.sql(sql, value).list(ActOnNode.class);
+        return database.sql(sql, value).list(JobOnNode.class);
     }
 
     /** Returns the jobs of a run's cancelled steps whose end is unknown. They may still be running. */
-    List<ActOnNode> overtakenActs(String runId) {
+    List<JobOnNode> findCancelledJobs(String runId) {
         String sql =
                 """
                 select distinct c.cluster, c.node, c.command_id as id from command c join work w on w.id = c.work_id
                 where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true and %s and %s
                 order by c.cluster, c.node, c.command_id"""
                         .formatted(END_UNKNOWN, NOT_LEFT_RUNNING);
-        return database.sql(sql, runId).list(ActOnNode.class);
+        return database.sql(sql, runId).list(JobOnNode.class);
     }
 
     /** Records that the directories of these jobs have been removed from their nodes. */
     public void markRemoved(Collection<String> ids) {
         if (!ids.isEmpty()) {
             String sql = "update command set kept = false where kept = true and command_id in (:ids)";
-            atOnce.executeWithoutResult(
+            ownTransaction.executeWithoutResult(
                     status -> database.sql(sql).param("ids", ids).update());
         }
     }
@@ -270,26 +270,26 @@ public final class Transcript {
     /** Records that all job directories of this run have been removed from a node. */
     void markRemoved(String runId, Target target) {
         String sql = "update command set kept = false where kept = true and root_id = ? and cluster = ? and node = ?";
-        atOnce.executeWithoutResult(status -> database.update(sql, runId, target.cluster(), target.node()));
+        ownTransaction.executeWithoutResult(status -> database.update(sql, runId, target.cluster(), target.node()));
     }
 
     void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
         // runners restore the flag after an interrupt has ended their wait
         boolean isCancelled = Thread.currentThread().isInterrupted();
         CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.runId(), target, command, number);
-        atOnce.executeWithoutResult(status -> {
+        ownTransaction.executeWithoutResult(status -> {
             if (result instanceof Exited exited) {
                 end(number, "exited", exited.code(), "");
-                printed.keep(exited.out(), exited.err());
+                printed.save(exited.out(), exited.err());
             } else if (result instanceof NotStarted notStarted) {
                 end(number, "not started", null, notStarted.reason() + ": " + notStarted.why());
             } else if (result instanceof TimedOut timedOut) {
                 endUnknown(number, "timed out", isCancelled, timedOutDetail(timedOut, isCancelled));
-                printed.keep(timedOut.out(), timedOut.err());
+                printed.save(timedOut.out(), timedOut.err());
             } else if (result instanceof ConnectionLost lost) {
                 boolean isOurs = isCancelled && !lost.hasEnded();
                 endUnknown(number, "connection lost", isOurs, isOurs ? CANCELLED + "; " + lost.why() : lost.why());
-                printed.keep(lost.out(), lost.err());
+                printed.save(lost.out(), lost.err());
             }
         });
         printed.remember();
@@ -320,7 +320,7 @@ public final class Transcript {
                 """
                 insert into sample (root_id, drain, taken_at, remaining, total, unit, rest, sentence)
                 values (?, ?, ?, ?, ?, ?, ?, ?)""";
-        atOnce.executeWithoutResult(status -> write(() -> database.update(
+        ownTransaction.executeWithoutResult(status -> write(() -> database.update(
                 sql,
                 runId,
                 drain,
@@ -334,7 +334,7 @@ public final class Transcript {
 
     /** Replaces a list in the process instance of this piece of work; see {@link ObjectLists}. */
     public void recordList(String workId, String name, List<ListedObject> objects) {
-        atOnce.executeWithoutResult(
+        ownTransaction.executeWithoutResult(
                 status -> write(() -> new ObjectLists(jdbc).replace(workId, name, objects, Instant.now(clock))));
     }
 
@@ -364,12 +364,12 @@ public final class Transcript {
     }
 
     /** The last answers of a run for a report, the latest first. Steps read {@link Decisions} instead. */
-    public List<RecordedDecision> lastDecisions(String runId, int atMost) {
+    public List<RecordedDecision> lastDecisions(String runId, int limit) {
         String sql =
                 """
                 select decided_at as at, task, person, choice, comment_text as comment from decision
                 where root_id = ? order by no desc limit %s"""
-                        .formatted(atMost);
+                        .formatted(limit);
         return database.sql(sql, runId).list(RecordedDecision.class);
     }
 
@@ -383,7 +383,7 @@ public final class Transcript {
     public record PointOfNoReturn(String node, Instant since) {}
 
     /** Records that the run is about to send an irreversible request to a node. */
-    public void passesPointOfNoReturn(String runId, String node) {
+    public void recordPointOfNoReturn(String runId, String node) {
         write(() -> {
             clearPointOfNoReturn(runId);
             database.update(
@@ -407,7 +407,7 @@ public final class Transcript {
         String masked = SecretMask.KNOWN.hide(text);
         write(() -> {
             database.update("insert into note (root_id, noted_at, text) values (?, ?, ?)", runId, now(), cut(masked));
-            words.keep(runId, Words.withNumbers(masked));
+            words.save(runId, SearchWords.extractWithNumbers(masked));
         });
     }
 
@@ -419,7 +419,7 @@ public final class Transcript {
     public void note(String runId, String person, String text) {
         note(runId, text);
         if (!person.isEmpty()) {
-            words.keep(runId, Set.of(Words.person(person)));
+            words.save(runId, Set.of(SearchWords.person(person)));
         }
     }
 
@@ -464,7 +464,7 @@ public final class Transcript {
      * Returns the nodes where a job of this run may still be running. The job's end is unknown, and no later stop
      * reported zero processes.
      */
-    public Set<Target> nodesWithOpenActs(String runId) {
+    public Set<Target> findNodesWithOpenJobs(String runId) {
         return Set.copyOf(database.sql(
                         """
                         select distinct cluster, node from command c

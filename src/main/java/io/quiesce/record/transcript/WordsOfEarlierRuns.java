@@ -50,21 +50,26 @@ final class WordsOfEarlierRuns implements JavaMigration {
         JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
         RunWords words = new RunWords(jdbc);
         jdbc.sql("select distinct root_id, node from command")
-                .query((row, index) -> new EarlierText(0, row.getString("root_id"), Words.node(row.getString("node"))))
+                .query((row, index) ->
+                        new EarlierText(0, row.getString("root_id"), SearchWords.node(row.getString("node"))))
                 .list()
-                .forEach(node -> words.keep(node.runId(), Set.of(node.text())));
-        inPortions(jdbc, words, Words::of, "select no, root_id, line from command where no > ? order by no");
+                .forEach(node -> words.save(node.runId(), Set.of(node.text())));
+        inPortions(jdbc, words, SearchWords::extract, "select no, root_id, line from command where no > ? order by no");
         inPortions(
                 jdbc,
                 words,
-                Words::withNumbers,
+                SearchWords::extractWithNumbers,
                 "select no, root_id, comment_text from decision where no > ? order by no");
-        inPortions(jdbc, words, Words::withNumbers, "select no, root_id, text from note where no > ? order by no");
+        inPortions(
+                jdbc,
+                words,
+                SearchWords::extractWithNumbers,
+                "select no, root_id, text from note where no > ? order by no");
         for (String stream : List.of("out", "err")) {
             inPortions(
                     jdbc,
                     words,
-                    Words::of,
+                    SearchWords::extract,
                     "select o.command_no, c.root_id, o.text from command_output o join command c on c.no = o.command_no"
                             + " where o.stream = '" + stream + "' and o.command_no > ? order by o.command_no");
         }
@@ -80,7 +85,7 @@ final class WordsOfEarlierRuns implements JavaMigration {
                     .param(portion.get(portion.size() - 1).number())
                     .query((row, index) -> new EarlierText(row.getLong(1), row.getString(2), row.getString(3)))
                     .list();
-            portion.forEach(said -> words.keep(said.runId(), cut.apply(said.text())));
+            portion.forEach(said -> words.save(said.runId(), cut.apply(said.text())));
         }
     }
 
@@ -90,15 +95,15 @@ final class WordsOfEarlierRuns implements JavaMigration {
                         + " and d.NAME_ in ('reason', 'node') and d.TEXT_ is not null")
                 .query((row, index) -> startedWith(row))
                 .list()
-                .forEach(said -> words.keep(said.runId(), said.words()));
+                .forEach(said -> words.save(said.runId(), said.words()));
     }
 
     private record EarlierStart(String runId, Set<String> words) {}
 
     private static EarlierStart startedWith(ResultSet row) throws SQLException {
-        Set<String> words = new LinkedHashSet<>(Words.withNumbers(row.getString(3)));
+        Set<String> words = new LinkedHashSet<>(SearchWords.extractWithNumbers(row.getString(3)));
         if (row.getString(2).equals("node")) {
-            words.add(Words.node(row.getString(3)));
+            words.add(SearchWords.node(row.getString(3)));
         }
         return new EarlierStart(row.getString(1), words);
     }

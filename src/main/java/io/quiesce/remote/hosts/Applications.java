@@ -1,8 +1,8 @@
 package io.quiesce.remote.hosts;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Reading.Read;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** The inventory's command lines for applications. They run in the locale of the host, and only their exit codes count. */
 public final class Applications {
 
-    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(30);
+    private static final Duration PROBE_DEADLINE = Duration.ofSeconds(30);
 
     /** How long one call waits for a halt or a start. The step calls again until the timeout has passed. */
     private static final Duration MAX_POLL = Duration.ofSeconds(30);
@@ -34,15 +34,17 @@ public final class Applications {
      * the code is {@linkplain io.quiesce.core.command.CommandResult.Exited#isAnswer no answer}. A node that the
      * application does not name is not asked.
      */
-    public Reading<Boolean> runs(Target target, Application application) {
+    public Reading<Boolean> isRunning(Target target, Application application) {
         if (!application.mayRunOn(target.node())) {
             return new Read<>(false);
         }
-        Command look = Command.read(
-                        Label.of("application-running", application.name()), application.running(), LOOK_DEADLINE)
+        Command probe = Command.readOnly(
+                        CommandLabel.build("application-running", application.name()),
+                        application.running(),
+                        PROBE_DEADLINE)
                 .inHostLocale();
         return Reading.of(
-                runner.runProbe(target, look),
+                runner.runProbe(target, probe),
                 exited -> exited.isAnswer()
                         ? new Read<>(exited.ok())
                         : new NotRead<>(
@@ -74,6 +76,7 @@ public final class Applications {
                 .timeout()
                 .filter(timeout -> timeout.compareTo(MAX_POLL) < 0)
                 .orElse(MAX_POLL);
-        return Command.act(Label.of(verb, application.name()), line, wait).inHostLocale();
+        return Command.change(CommandLabel.build(verb, application.name()), line, wait)
+                .inHostLocale();
     }
 }

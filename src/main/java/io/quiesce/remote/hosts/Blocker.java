@@ -1,6 +1,6 @@
 package io.quiesce.remote.hosts;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +29,7 @@ public record Blocker(Kind kind, String pid, String name, String detail) {
     static Blocker parse(String line) {
         Matcher fields = LINE.matcher(line);
         if (!fields.matches()) {
-            throw new Unreadable("the package locks and inhibitors", line, "kind|pid|name|detail");
+            throw new UnreadableOutputException("the package locks and inhibitors", line, "kind|pid|name|detail");
         }
         Kind kind =
                 switch (fields.group(1)) {

@@ -86,22 +86,22 @@ public final class BlockerProbe {
     private BlockerProbe() {}
 
     /** Returns what a reboot or a power-off has to wait for. */
-    public static Reading<List<Blocker>> all(Target target, CommandRunner runner) {
+    public static Reading<List<Blocker>> findAll(Target target, CommandRunner runner) {
         return read(target, runner, "package_managers; inhibitors");
     }
 
     /** Returns what a patch has to wait for. */
-    public static Reading<List<Blocker>> packageManagers(Target target, CommandRunner runner) {
+    public static Reading<List<Blocker>> findPackageManagers(Target target, CommandRunner runner) {
         return read(target, runner, "package_managers");
     }
 
     /** Whether {@link #GUARD} has ended the command, which has then changed nothing. */
-    public static boolean hasStopped(CommandResult result) {
+    public static boolean wasBlocked(CommandResult result) {
         return result instanceof Exited exited && exited.code() == BLOCKED;
     }
 
     private static Reading<List<Blocker>> read(Target target, CommandRunner runner, String calls) {
-        Command probe = Command.read("blockers", FUNCTIONS + calls + "\necho '" + END + "'\n", DEADLINE);
+        Command probe = Command.readOnly("blockers", FUNCTIONS + calls + "\necho '" + END + "'\n", DEADLINE);
         return Reading.readable(() -> Reading.of(runner.runProbe(target, probe), BlockerProbe::parse));
     }
 

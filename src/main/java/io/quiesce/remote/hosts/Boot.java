@@ -78,7 +78,7 @@ public record Boot(
     }
 
     public static Reading<Boot> read(Target target, CommandRunner runner) {
-        return Reading.of(runner.run(target, Command.read("which-boot", SCRIPT, DEADLINE)), Boot::parse);
+        return Reading.of(runner.run(target, Command.readOnly("which-boot", SCRIPT, DEADLINE)), Boot::parse);
     }
 
     private static Reading<Boot> parse(Exited exited) {

@@ -87,7 +87,7 @@ public record CheckOutput(String name, Cluster cluster) {
     }
 
     /** Returns a result for each node, in the order of their names. */
-    public List<CheckResult> ofEach(Map<Target, CommandResult> answers) {
+    public List<CheckResult> readPerNode(Map<Target, CommandResult> answers) {
         return answers.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(answer -> read(answer.getKey().node(), answer.getKey().node(), answer.getValue()))
@@ -99,7 +99,7 @@ public record CheckOutput(String name, Cluster cluster) {
      *
      * @param answers the result from the node that answered, or from all nodes tried if none did; not empty
      */
-    public CheckResult ofCluster(Map<Target, CommandResult> answers) {
+    public CheckResult readForCluster(Map<Target, CommandResult> answers) {
         List<CheckResult> each = answers.entrySet().stream()
                 .map(answer -> read(cluster.name(), answer.getKey().node(), answer.getValue()))
                 .toList();
@@ -157,7 +157,7 @@ public record CheckOutput(String name, Cluster cluster) {
                 .map(value -> value.replaceAll("\\s+", " "))
                 .filter(value -> REMEDY.matcher(value).matches())
                 .map(value -> value.split(" "))
-                .filter(words -> cluster.stack().isOf(words[0]) && (words.length == 1 || isNode(words[1])))
+                .filter(words -> cluster.stack().ownsRunbook(words[0]) && (words.length == 1 || isNode(words[1])))
                 .map(words -> new Remedy(words[0], words.length == 1 ? null : words[1]))
                 .findFirst();
     }

@@ -44,7 +44,7 @@ public record Identity(String node, String name, List<String> ids) {
      * @param going the names of the nodes to shut down
      * @param engineHostIds the ids of the machine on which this engine runs
      */
-    public static List<Finding> beforeOff(
+    public static List<Finding> findShutdownObstacles(
             Collection<Identity> identities, Collection<String> going, Set<String> engineHostIds) {
         List<Finding> findings = new ArrayList<>();
         for (Identity identity : identities) {

@@ -97,15 +97,16 @@ public final class Patch {
     public static Command command(String line, List<String> packages, Duration timeout) {
         Duration poll = Collections.min(List.of(timeout, POLL));
         Command patch = line.equals(RebootSettings.AUTO)
-                ? Command.act("patch", functions(packages) + WATCHED_UPGRADE + APPLY, poll)
-                : Command.act("patch", line, poll).inHostLocale();
+                ? Command.change("patch", functions(packages) + WATCHED_UPGRADE + APPLY, poll)
+                : Command.change("patch", line, poll).inHostLocale();
         return patch.describedAs("Patch the host");
     }
 
     /** Does a dry run of the patch. It does not refresh the package lists, because planning must change nothing. */
     public static Reading<Preview> preview(Target target, List<String> packages, CommandRunner runner) {
         String script = functions(packages) + "echo \"$manager\"; would_change\n";
-        return Reading.of(runner.runProbe(target, Command.read("patch-preview", script, DEADLINE)), Patch::readPreview);
+        return Reading.of(
+                runner.runProbe(target, Command.readOnly("patch-preview", script, DEADLINE)), Patch::readPreview);
     }
 
     private static Reading<Preview> readPreview(Exited exited) {
@@ -121,7 +122,7 @@ public final class Patch {
 
     /** Returns the installed packages that match the patterns, each as its name, a blank and its version. */
     public static Reading<List<String>> installed(Target target, List<String> packages, CommandRunner runner) {
-        Command list = Command.read("stack-packages", "manager=; all=\n" + filter(packages) + LIST, DEADLINE);
+        Command list = Command.readOnly("stack-packages", "manager=; all=\n" + filter(packages) + LIST, DEADLINE);
         return Reading.of(runner.runProbe(target, list), Patch::linesOf);
     }
 

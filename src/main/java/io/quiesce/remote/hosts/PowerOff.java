@@ -55,7 +55,7 @@ public final class PowerOff {
      * @param expectedMachineId the node's machine id when the plan was made; never blank
      */
     public Reading<PowerOffAnswer> request(Target target, String expectedMachineId) {
-        Command command = Command.lastAct("power-off", script(expectedMachineId), DEADLINE)
+        Command command = Command.lastChange("power-off", script(expectedMachineId), DEADLINE)
                 .wrapping(LINE)
                 .describedAs("Shut down the host");
         CommandResult result = runner.run(target, command);
@@ -68,7 +68,7 @@ public final class PowerOff {
                 String output = exited.out().text().strip();
                 return new Reading.Read<>(new PowerOffAnswer.WrongNode(output.replaceFirst("^wrong node:\\s*", "")));
             }
-            if (BlockerProbe.hasStopped(exited)) {
+            if (BlockerProbe.wasBlocked(exited)) {
                 return new Reading.Read<>(new PowerOffAnswer.Blocked());
             }
             if (exited.ok()) {
@@ -92,7 +92,7 @@ public final class PowerOff {
     }
 
     /** Whether a request that was not answered may have reached the node all the same. */
-    public static boolean mayHaveBeenHeard(CommandResult result) {
+    public static boolean mayHaveArrived(CommandResult result) {
         return result instanceof CommandResult.ConnectionLost || result instanceof CommandResult.TimedOut;
     }
 }

@@ -45,7 +45,7 @@ public final class Reboot {
                                 CommandLine.quote(bootId),
                                 OTHER_BOOT,
                                 BlockerProbe.GUARD);
-        return Command.act(ID, script, REQUEST_POLL).wrapping(LINE).describedAs("Reboot the host");
+        return Command.change(ID, script, REQUEST_POLL).wrapping(LINE).describedAs("Reboot the host");
     }
 
     /** Whether this is a {@link #request}, or a later poll of one, which carries its full id. */
@@ -61,7 +61,7 @@ public final class Reboot {
         return result instanceof Exited exited
                 && !exited.ok()
                 && exited.code() != OTHER_BOOT
-                && !BlockerProbe.hasStopped(exited)
+                && !BlockerProbe.wasBlocked(exited)
                 && exited.code() <= KILLED;
     }
 }

@@ -45,8 +45,8 @@ public record RebootNeed(boolean isNeeded, String output) {
     /** Only the exit codes 0 and 1 are an answer, and only if no program of the line is missing. */
     public static Reading<RebootNeed> ask(Target target, String line, CommandRunner runner) {
         Command command = line.equals(RebootSettings.AUTO)
-                ? Command.read("reboot-needed", PackageManager.needsRebootScript(), DEADLINE)
-                : Command.read("reboot-needed", line, DEADLINE).inHostLocale();
+                ? Command.readOnly("reboot-needed", PackageManager.needsRebootScript(), DEADLINE)
+                : Command.readOnly("reboot-needed", line, DEADLINE).inHostLocale();
         return Reading.of(runner.runProbe(target, command), exited -> whyUnknown(exited)
                 .or(() -> missingProgram(target, line, runner))
                 .<Reading<RebootNeed>>map(why -> new Reading.NotRead<>(why, exited))
@@ -83,7 +83,7 @@ public record RebootNeed(boolean isNeeded, String output) {
                                 .map(word -> word.group(1))
                                 .collect(Collectors.joining(" ")));
         CommandResult result = runner.runProbe(
-                target, Command.read("needed-programs", script, DEADLINE).inHostLocale());
+                target, Command.readOnly("needed-programs", script, DEADLINE).inHostLocale());
         return result instanceof Exited exited && exited.ok()
                 ? Optional.empty()
                 : Optional.of(Reading.endingText(result));

@@ -40,13 +40,13 @@ public final class RunningJob {
     public record JobState(boolean runs, OptionalInt exitCode) {}
 
     /** @param id the full id of the change */
-    public static Reading<Boolean> runs(Target target, String id, CommandRunner runner) {
+    public static Reading<Boolean> isRunning(Target target, String id, CommandRunner runner) {
         return state(target, id, runner).map(JobState::runs);
     }
 
     public static Reading<JobState> state(Target target, String id, CommandRunner runner) {
         String line = "job=%s\n%s".formatted(CommandLine.quote(id), PROBE);
-        return Reading.of(runner.run(target, Command.read("still-runs", line, Duration.ofSeconds(30))), exited -> {
+        return Reading.of(runner.run(target, Command.readOnly("still-runs", line, Duration.ofSeconds(30))), exited -> {
             Matcher answer = ANSWER.matcher(exited.out().text().strip());
             if (!exited.ok() || !answer.matches()) {
                 return new Reading.NotRead<>(Reading.endingText(exited), exited);

@@ -2,7 +2,7 @@ package io.quiesce.remote.power;
 
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Reason;
-import io.quiesce.inventory.PowerControl.WakeOnLan;
+import io.quiesce.inventory.Bmc.WakeOnLan;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -18,34 +18,34 @@ final class MagicPacket implements PowerDriver {
 
     private static final int TIMES = 16;
 
-    private final WakeOnLan control;
+    private final WakeOnLan settings;
 
-    MagicPacket(WakeOnLan control) {
-        this.control = control;
+    MagicPacket(WakeOnLan settings) {
+        this.settings = settings;
     }
 
     @Override
     public CommandResult ask(PowerRequest request, String id, Duration limit) {
         return switch (request) {
             case STATE, UUID ->
-                PowerRequestFailed.refused("wake-on-lan cannot be read").result();
+                PowerRequestException.refused("wake-on-lan cannot be read").result();
             case ON -> send();
             case FORCE_OFF ->
-                PowerRequestFailed.refused("wake-on-lan only switches on").result();
+                PowerRequestException.refused("wake-on-lan only switches on").result();
         };
     }
 
     private CommandResult send() {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.setBroadcast(true);
-            byte[] packet = packet(control.mac());
-            InetAddress everybody = InetAddress.getByName(control.broadcast());
-            socket.send(new DatagramPacket(packet, packet.length, everybody, control.port()));
+            byte[] packet = packet(settings.mac());
+            InetAddress everybody = InetAddress.getByName(settings.broadcast());
+            socket.send(new DatagramPacket(packet, packet.length, everybody, settings.port()));
             return PowerWord.SENT.answer();
         } catch (IOException e) {
             String cause = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-            String why = "no magic packet could be sent to %s: %s".formatted(control.broadcast(), cause);
-            return PowerRequestFailed.notSent(Reason.UNREACHABLE, why).result();
+            String why = "no magic packet could be sent to %s: %s".formatted(settings.broadcast(), cause);
+            return PowerRequestException.notSent(Reason.UNREACHABLE, why).result();
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * <p>Every request is a command with a line in the transcript. Read the state before switching: a request for the
  * current state changes nothing, and some BMCs refuse it. Read the state afterwards too, because
- * {@link Switched.SwitchAccepted} does not prove that the node was switched.
+ * {@link SwitchResult.SwitchAccepted} does not prove that the node was switched.
  */
 public final class Power {
 
@@ -35,7 +35,9 @@ public final class Power {
     /** Whether the command asks a BMC to change the power state. An unknown request counts as a change. */
     public static boolean isChange(Command command) {
         return command.kind() == Command.Kind.POWER
-                && PowerRequest.of(command.line()).filter(PowerRequest::isRead).isEmpty();
+                && PowerRequest.parse(command.line())
+                        .filter(PowerRequest::isReadOnly)
+                        .isEmpty();
     }
 
     /** Reads a node's power state. Returns {@link PowerUnknown} on any failure, or without a readable BMC. */
@@ -50,53 +52,53 @@ public final class Power {
     public Optional<SystemUuid> uuid(Target target) {
         CommandResult result = run(target, PowerRequest.UUID);
         return result instanceof Exited exited && exited.ok()
-                ? SystemUuid.in(exited.out().text())
+                ? SystemUuid.findIn(exited.out().text())
                 : Optional.empty();
     }
 
-    public Switched on(Target target) {
+    public SwitchResult switchOn(Target target) {
         return switched(run(target, PowerRequest.ON));
     }
 
     /** Cuts a node's power, so unwritten data is lost. Needs a person's decision; never use it as a fallback. */
-    public Switched forceOff(Target target) {
+    public SwitchResult forceOff(Target target) {
         return switched(run(target, PowerRequest.FORCE_OFF));
     }
 
     private CommandResult run(Target target, PowerRequest request) {
-        Duration limit = request.isRead() ? READ_DEADLINE : SWITCH_DEADLINE;
+        Duration limit = request.isReadOnly() ? READ_DEADLINE : SWITCH_DEADLINE;
         return runner.run(target, Command.power(request.id(), request.line(), limit));
     }
 
     static PowerState state(CommandResult result) {
         if (result instanceof Exited exited && exited.ok()) {
-            Optional<PowerState> state = PowerWord.in(exited.out()).flatMap(PowerWord::state);
+            Optional<PowerState> state = PowerWord.parse(exited.out()).flatMap(PowerWord::state);
             return state.orElseGet(() -> new PowerUnknown(unexpectedAnswer(
                     exited, PowerWord.ON, PowerWord.OFF, PowerWord.POWERING_ON, PowerWord.POWERING_OFF)));
         }
-        return new PowerUnknown(reason(result), PowerRequestFailed.isLoginRefused(result));
+        return new PowerUnknown(reason(result), PowerRequestException.isLoginRefused(result));
     }
 
-    static Switched switched(CommandResult result) {
+    static SwitchResult switched(CommandResult result) {
         if (result instanceof Exited exited && exited.ok()) {
-            boolean taken = PowerWord.in(exited.out())
+            boolean taken = PowerWord.parse(exited.out())
                     .filter(word -> word == PowerWord.ACCEPTED || word == PowerWord.SENT)
                     .isPresent();
             return taken
-                    ? new Switched.SwitchAccepted()
-                    : new Switched.Unclear(unexpectedAnswer(exited, PowerWord.ACCEPTED, PowerWord.SENT));
+                    ? new SwitchResult.SwitchAccepted()
+                    : new SwitchResult.Unclear(unexpectedAnswer(exited, PowerWord.ACCEPTED, PowerWord.SENT));
         }
         if (result instanceof Exited) {
-            return new Switched.SwitchRefused(reason(result));
+            return new SwitchResult.SwitchRefused(reason(result));
         }
         return result instanceof NotStarted
-                ? new Switched.NotSent(reason(result))
-                : new Switched.Unclear(reason(result));
+                ? new SwitchResult.NotSent(reason(result))
+                : new SwitchResult.Unclear(reason(result));
     }
 
     private static String unexpectedAnswer(Exited exited, PowerWord... expected) {
         return "the BMC said '%s', expected %s"
-                .formatted(ControllerExcerpt.of(exited.out().text()), PowerWord.listed(expected));
+                .formatted(BmcExcerpt.shorten(exited.out().text()), PowerWord.listed(expected));
     }
 
     private static String reason(CommandResult result) {

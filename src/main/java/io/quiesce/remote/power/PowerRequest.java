@@ -19,11 +19,11 @@ enum PowerRequest {
     }
 
     /** Whether the request changes nothing, so that it is safe to send at any time and to repeat. */
-    boolean isRead() {
+    boolean isReadOnly() {
         return this == STATE || this == UUID;
     }
 
-    /** Returns the command line for the transcript; {@link #of} parses it. */
+    /** Returns the command line for the transcript; {@link #parse} parses it. */
     String line() {
         return "power " + word;
     }
@@ -32,7 +32,7 @@ enum PowerRequest {
         return "power-" + word;
     }
 
-    static Optional<PowerRequest> of(String line) {
+    static Optional<PowerRequest> parse(String line) {
         return Arrays.stream(values())
                 .filter(request -> request.line().equals(line))
                 .findFirst();

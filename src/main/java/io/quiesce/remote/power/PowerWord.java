@@ -29,7 +29,7 @@ enum PowerWord {
         return new Exited(0, Output.of(text + "\n"), Output.EMPTY);
     }
 
-    static Optional<PowerWord> in(Output out) {
+    static Optional<PowerWord> parse(Output out) {
         String answer = out.text().strip();
         return Arrays.stream(values()).filter(word -> word.text.equals(answer)).findFirst();
     }

@@ -22,13 +22,13 @@ public final class PoweredRunner implements CommandRunner {
 
     private final CommandRunner shells;
     private final Inventory inventory;
-    private final PowerControls controls;
+    private final PowerDrivers drivers;
 
     /** @param shells runs everything that is not for a BMC */
-    public PoweredRunner(CommandRunner shells, Inventory inventory, PowerControls controls) {
+    public PoweredRunner(CommandRunner shells, Inventory inventory, PowerDrivers drivers) {
         this.shells = shells;
         this.inventory = inventory;
-        this.controls = controls;
+        this.drivers = drivers;
     }
 
     /**
@@ -41,12 +41,12 @@ public final class PoweredRunner implements CommandRunner {
         if (command.kind() != Command.Kind.POWER) {
             return shells.run(target, command);
         }
-        PowerRequest request = PowerRequest.of(command.line()).orElseThrow(() -> unknownRequest(command));
+        PowerRequest request = PowerRequest.parse(command.line()).orElseThrow(() -> unknownRequest(command));
         Optional<Node> node = inventory.cluster(target.cluster()).flatMap(cluster -> cluster.node(target.node()));
         if (node.isEmpty()) {
             return NotStarted.noSuchNode(target);
         }
-        PowerDriver driver = controls.control(node.get());
+        PowerDriver driver = drivers.driverFor(node.get());
         if (Thread.currentThread().isInterrupted()) {
             String why = "cancelled before the BMC of " + target + " was asked";
             return new NotStarted(Reason.CANCELLED, why);

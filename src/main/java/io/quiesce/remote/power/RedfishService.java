@@ -3,7 +3,7 @@ package io.quiesce.remote.power;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quiesce.core.basics.Json;
-import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.Bmc.Redfish;
 import io.quiesce.inventory.RedfishLogin;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -42,7 +42,7 @@ final class RedfishService implements AutoCloseable {
     /** The timeout for the logout. If the logout fails, the session expires some minutes later. */
     private static final Duration LOGOUT = Duration.ofSeconds(3);
 
-    private final Redfish control;
+    private final Redfish settings;
     private final String root;
     private final Secret password;
     private final RedfishWire wire;
@@ -56,17 +56,17 @@ final class RedfishService implements AutoCloseable {
      * @param timeout the timeout for one query
      * @param limit the time for all requests together, counted from now
      */
-    RedfishService(Redfish control, Secret password, HttpClient client, Duration timeout, Duration limit) {
-        this.control = control;
-        this.root = control.url().toString().replaceFirst("/+$", "");
+    RedfishService(Redfish settings, Secret password, HttpClient client, Duration timeout, Duration limit) {
+        this.settings = settings;
+        this.root = settings.url().toString().replaceFirst("/+$", "");
         this.password = password;
-        this.wire = new RedfishWire(control.url(), client, limit);
+        this.wire = new RedfishWire(settings.url(), client, limit);
         this.timeout = timeout;
         wire.hide(password);
     }
 
     /** @param path encoded, beginning with a slash */
-    JsonNode get(String path) throws PowerRequestFailed {
+    JsonNode get(String path) throws PowerRequestException {
         URI uri = uri(root + path);
         HttpResponse<String> response = wire.send(authorized(uri).GET().build(), timeout);
         if (response.statusCode() / 100 == 3) {
@@ -81,7 +81,7 @@ final class RedfishService implements AutoCloseable {
      *
      * @param path encoded, beginning with a slash
      */
-    void act(String path, JsonNode body) throws PowerRequestFailed {
+    void postAction(String path, JsonNode body) throws PowerRequestException {
         HttpResponse<String> response =
                 wire.send(jsonPost(authorized(uri(root + path)), body.toString()), wire.timeLeft());
         int status = response.statusCode();
@@ -93,12 +93,12 @@ final class RedfishService implements AutoCloseable {
         }
         boolean certainlyNot = status / 100 == 4 || status == UNAVAILABLE || REDIRECTS.contains(status);
         String what = "%s answered %d to %s%s".formatted(this, status, path, errorDetail(response.body()));
-        throw certainlyNot ? PowerRequestFailed.refused(what) : PowerRequestFailed.unclear(what);
+        throw certainlyNot ? PowerRequestException.refused(what) : PowerRequestException.unclear(what);
     }
 
-    private HttpRequest.Builder authorized(URI uri) throws PowerRequestFailed {
-        if (control.login() == RedfishLogin.BASIC) {
-            Secret credentials = password.basicCredentials(control.user());
+    private HttpRequest.Builder authorized(URI uri) throws PowerRequestException {
+        if (settings.login() == RedfishLogin.BASIC) {
+            Secret credentials = password.basicCredentials(settings.user());
             wire.hide(credentials);
             return anonymous(uri).header("Authorization", "Basic " + credentials.revealed());
         }
@@ -118,10 +118,10 @@ final class RedfishService implements AutoCloseable {
                 .build();
     }
 
-    private Session logIn() throws PowerRequestFailed {
+    private Session logIn() throws PowerRequestException {
         String sessions = sessionsPath();
         URI uri = uri(root + sessions);
-        String body = password.sessionRequest(control.user());
+        String body = password.sessionRequest(settings.user());
         HttpResponse<String> response = wire.send(jsonPost(anonymous(uri), body), timeout);
         if (REDIRECTS.contains(response.statusCode())) {
             uri = redirectTarget(uri, response);
@@ -132,12 +132,12 @@ final class RedfishService implements AutoCloseable {
             throw loginRefused(response);
         }
         if (status / 100 != 2) {
-            throw PowerRequestFailed.refused("%s opened no session: it answered %d to %s%s"
+            throw PowerRequestException.refused("%s opened no session: it answered %d to %s%s"
                     .formatted(this, status, sessions, errorDetail(response.body())));
         }
         String token = response.headers().firstValue("X-Auth-Token").orElse("");
         if (token.isEmpty()) {
-            throw PowerRequestFailed.refused("%s opened a session and gave no token for it".formatted(this));
+            throw PowerRequestException.refused("%s opened a session and gave no token for it".formatted(this));
         }
         Session opened = new Session(Secret.token(token), logoutUri(uri, response));
         wire.hide(opened.token());
@@ -148,18 +148,18 @@ final class RedfishService implements AutoCloseable {
      * Reads the path for sessions from the service root, which needs no login (DSP0266, "Session login"). iDRAC 7 and 8
      * use a different path from other BMCs.
      */
-    private String sessionsPath() throws PowerRequestFailed {
+    private String sessionsPath() throws PowerRequestException {
         HttpResponse<String> response =
                 wire.send(anonymous(uri(root + SERVICE)).GET().build(), timeout);
         if (response.statusCode() != 200) {
             return SESSIONS;
         }
         String link = tree(response.body()).at("/Links/Sessions/@odata.id").asText("");
-        return isWithin(link) ? link.replaceFirst("/+$", "") : SESSIONS;
+        return isServiceLink(link) ? link.replaceFirst("/+$", "") : SESSIONS;
     }
 
     /** Whether a link leads to a resource of the same service. */
-    static boolean isWithin(String link) {
+    static boolean isServiceLink(String link) {
         return link.startsWith(SERVICE) && !link.contains("..");
     }
 
@@ -197,20 +197,20 @@ final class RedfishService implements AutoCloseable {
         }
     }
 
-    private URI uri(String text) throws PowerRequestFailed {
+    private URI uri(String text) throws PowerRequestException {
         try {
             return new URI(text);
         } catch (URISyntaxException e) {
-            throw PowerRequestFailed.refused("%s has no such address: '%s'".formatted(this, wire.excerpt(text)));
+            throw PowerRequestException.refused("%s has no such address: '%s'".formatted(this, wire.excerpt(text)));
         }
     }
 
     /** Allows a redirect within the BMC only, to protect the password. Some redirect to add a trailing slash. */
-    private URI redirectTarget(URI uri, HttpResponse<String> response) throws PowerRequestFailed {
+    private URI redirectTarget(URI uri, HttpResponse<String> response) throws PowerRequestException {
         String location = response.headers().firstValue("Location").orElse("");
         URI target = uri.resolve(uri(location));
         if (location.isEmpty() || !isSameOrigin(uri, target)) {
-            throw PowerRequestFailed.refused("%s answered %d and redirects to '%s', where no password is sent"
+            throw PowerRequestException.refused("%s answered %d and redirects to '%s', where no password is sent"
                     .formatted(this, response.statusCode(), wire.excerpt(location)));
         }
         return target;
@@ -226,30 +226,30 @@ final class RedfishService implements AutoCloseable {
         return wire.excerpt(text);
     }
 
-    private JsonNode read(String path, HttpResponse<String> response) throws PowerRequestFailed {
+    private JsonNode read(String path, HttpResponse<String> response) throws PowerRequestException {
         int status = response.statusCode();
         if (status == UNAUTHORIZED || status == FORBIDDEN) {
             throw loginRefused(response);
         }
         if (status != 200) {
-            throw PowerRequestFailed.refused(
+            throw PowerRequestException.refused(
                     "%s answered %d to %s%s".formatted(this, status, path, errorDetail(response.body())));
         }
         JsonNode resource = tree(response.body());
         if (resource.isObject()) {
             return resource;
         }
-        throw PowerRequestFailed.refused("%s answered %s with something other than a Redfish resource: '%s'"
+        throw PowerRequestException.refused("%s answered %s with something other than a Redfish resource: '%s'"
                 .formatted(this, path, wire.excerpt(response.body())));
     }
 
     /** Quotes the BMC's message: a valid login may still lack a privilege, a licence or a password change. */
-    private PowerRequestFailed loginRefused(HttpResponse<String> response) {
+    private PowerRequestException loginRefused(HttpResponse<String> response) {
         String what = response.statusCode() == FORBIDDEN
                 ? "%s forbids this to '%s' (%d)%s"
                 : "%s refused the login of '%s' (%d)%s";
-        return PowerRequestFailed.loginRefused(
-                what.formatted(this, control.user(), response.statusCode(), errorDetail(response.body())));
+        return PowerRequestException.loginRefused(
+                what.formatted(this, settings.user(), response.statusCode(), errorDetail(response.body())));
     }
 
     /** Extracts the error message from a Redfish error body or an HTML page. */

@@ -6,7 +6,7 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Sends;
-import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.Bmc.Redfish;
 import io.quiesce.remote.secrets.SecretFetcher;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -31,27 +31,32 @@ final class RedfishSystem implements PowerDriver {
 
     private static final String SYSTEMS = "/redfish/v1/Systems";
 
-    private final Redfish control;
+    private final Redfish settings;
     private final SecretFetcher secrets;
     private final HttpClient client;
     private final Duration timeout;
-    private final BooleanSupplier mayAct;
+    private final BooleanSupplier maySendChanges;
 
-    RedfishSystem(Redfish control, SecretFetcher secrets, HttpClient client, Duration timeout, BooleanSupplier mayAct) {
-        this.control = control;
+    RedfishSystem(
+            Redfish settings,
+            SecretFetcher secrets,
+            HttpClient client,
+            Duration timeout,
+            BooleanSupplier maySendChanges) {
+        this.settings = settings;
         this.secrets = secrets;
         this.client = client;
         this.timeout = timeout;
-        this.mayAct = mayAct;
+        this.maySendChanges = maySendChanges;
     }
 
     @Override
     public CommandResult ask(PowerRequest request, String id, Duration limit) {
         try {
-            Secret password = Secret.read(control.password(), secrets);
-            try (RedfishService service = new RedfishService(control, password, client, timeout, limit)) {
-                if (!request.isRead()) {
-                    return act(service, request);
+            Secret password = Secret.read(settings.password(), secrets);
+            try (RedfishService service = new RedfishService(settings, password, client, timeout, limit)) {
+                if (!request.isReadOnly()) {
+                    return switchPower(service, request);
                 }
                 JsonNode system = service.get(systemPath(service));
                 if (request == PowerRequest.STATE) {
@@ -60,18 +65,18 @@ final class RedfishSystem implements PowerDriver {
                 String uuid = service.excerpt(system.path("UUID").asText(""));
                 return new Exited(0, Output.of(uuid + "\n"), Output.EMPTY);
             }
-        } catch (PowerRequestFailed e) {
+        } catch (PowerRequestException e) {
             return e.result();
         }
     }
 
-    private CommandResult act(RedfishService service, PowerRequest request) throws PowerRequestFailed {
+    private CommandResult switchPower(RedfishService service, PowerRequest request) throws PowerRequestException {
         String type = resetType(request);
         String target = resetPath(service, type);
-        if (!mayAct.getAsBoolean()) {
-            throw PowerRequestFailed.overtaken();
+        if (!maySendChanges.getAsBoolean()) {
+            throw PowerRequestException.overtaken();
         }
-        service.act(target, Json.object().put("ResetType", type));
+        service.postAction(target, Json.object().put("ResetType", type));
         return PowerWord.ACCEPTED.answer();
     }
 
@@ -87,18 +92,18 @@ final class RedfishSystem implements PowerDriver {
      * Returns the path of the reset action, or throws if the system does not allow this type. Just trying the type
      * would prove nothing: the emulator of openstack/sushy-tools answers 204 to every type.
      */
-    private String resetPath(RedfishService service, String type) throws PowerRequestFailed {
+    private String resetPath(RedfishService service, String type) throws PowerRequestException {
         try {
             String path = systemPath(service);
             JsonNode reset = service.get(path).path("Actions").path("#ComputerSystem.Reset");
             List<String> allowed = allowedResetTypes(service, reset);
             if (!allowed.isEmpty() && !allowed.contains(type)) {
-                throw PowerRequestFailed.refused("%s does not support the reset '%s' for this system; it allows %s"
+                throw PowerRequestException.refused("%s does not support the reset '%s' for this system; it allows %s"
                         .formatted(service, type, service.excerpt(String.join(", ", allowed))));
             }
             return requireBelow(service, path, reset.path("target").asText(""));
-        } catch (PowerRequestFailed e) {
-            throw e.beforeTheAct();
+        } catch (PowerRequestException e) {
+            throw e.asNotSent();
         }
     }
 
@@ -106,10 +111,10 @@ final class RedfishSystem implements PowerDriver {
      * Returns the allowed reset types; empty if the BMC lists none. They are listed in the action itself or, on
      * OpenBMC, AMI, Cray and Supermicro, in a separate resource (DSP0266, "Action info annotation").
      */
-    private static List<String> allowedResetTypes(RedfishService service, JsonNode reset) throws PowerRequestFailed {
+    private static List<String> allowedResetTypes(RedfishService service, JsonNode reset) throws PowerRequestException {
         List<String> inAction = texts(reset.path("ResetType@Redfish.AllowableValues"));
         String info = reset.path("@Redfish.ActionInfo").asText("");
-        if (!inAction.isEmpty() || !RedfishService.isWithin(info)) {
+        if (!inAction.isEmpty() || !RedfishService.isServiceLink(info)) {
             return inAction;
         }
         for (JsonNode parameter : service.get(info).path("Parameters")) {
@@ -127,20 +132,21 @@ final class RedfishSystem implements PowerDriver {
     }
 
     /** Requires the action's path to lie below the system's path, so that no other system is reset. */
-    private static String requireBelow(RedfishService service, String system, String target) throws PowerRequestFailed {
+    private static String requireBelow(RedfishService service, String system, String target)
+            throws PowerRequestException {
         String expected = system.replaceFirst("/+$", "") + "/";
         if (target.startsWith(expected) && !target.contains("..")) {
             return target;
         }
-        throw PowerRequestFailed.refused(
+        throw PowerRequestException.refused(
                 target.isEmpty()
                         ? "%s offers no reset of this system".formatted(service)
                         : "%s says that the reset of this system is at '%s', expected a path below %s"
                                 .formatted(service, service.excerpt(target), expected));
     }
 
-    private String systemPath(RedfishService service) throws PowerRequestFailed {
-        Optional<String> system = control.system();
+    private String systemPath(RedfishService service) throws PowerRequestException {
+        Optional<String> system = settings.system();
         if (system.isPresent()) {
             return SYSTEMS + "/"
                     + URLEncoder.encode(system.get(), StandardCharsets.UTF_8).replace("+", "%20");
@@ -154,19 +160,19 @@ final class RedfishSystem implements PowerDriver {
             return requireInSystems(service, paths.get(0));
         }
         if (!members.isArray() || paths.isEmpty()) {
-            throw PowerRequestFailed.refused("%s names no system".formatted(service));
+            throw PowerRequestException.refused("%s names no system".formatted(service));
         }
         List<String> ids = paths.stream().map(RedfishSystem::id).toList();
-        throw PowerRequestFailed.refused("%s has several systems (%s%s); the inventory must say which one is meant"
+        throw PowerRequestException.refused("%s has several systems (%s%s); the inventory must say which one is meant"
                 .formatted(service, service.excerpt(String.join(", ", ids)), hasMore ? ", …" : ""));
     }
 
     /** Requires the link to lead to a system of this BMC, because the response from there is trusted. */
-    private static String requireInSystems(RedfishService service, String path) throws PowerRequestFailed {
+    private static String requireInSystems(RedfishService service, String path) throws PowerRequestException {
         if (path.startsWith(SYSTEMS + "/") && !path.contains("..")) {
             return path;
         }
-        throw PowerRequestFailed.refused("the only system is said to be at '%s', expected a path below %s"
+        throw PowerRequestException.refused("the only system is said to be at '%s', expected a path below %s"
                 .formatted(service.excerpt(path), SYSTEMS));
     }
 
@@ -176,7 +182,7 @@ final class RedfishSystem implements PowerDriver {
     }
 
     /** Maps the four on and off states of DSP0268. Any other value is an error that quotes the value. */
-    private static PowerWord state(RedfishService service, JsonNode system) throws PowerRequestFailed {
+    private static PowerWord state(RedfishService service, JsonNode system) throws PowerRequestException {
         JsonNode value = system.path("PowerState");
         return switch (value.asText("")) {
             case "On" -> PowerWord.ON;
@@ -184,7 +190,7 @@ final class RedfishSystem implements PowerDriver {
             case "PoweringOn" -> PowerWord.POWERING_ON;
             case "PoweringOff" -> PowerWord.POWERING_OFF;
             default ->
-                throw PowerRequestFailed.refused(
+                throw PowerRequestException.refused(
                         value.isMissingNode() || value.isNull()
                                 ? "%s does not report the power state of this system".formatted(service)
                                 : "%s says the power state is '%s', expected On, Off, PoweringOn or PoweringOff"

@@ -30,15 +30,15 @@ final class RedfishWire {
 
     private static final int MAX_BYTES = 1 << 20;
 
-    private final URI controller;
+    private final URI bmc;
     private final HttpClient client;
     private final long begin = System.nanoTime();
     private final Duration limit;
     private final List<Secret> secrets = new ArrayList<>();
 
     /** @param limit how long all requests may take together, counted from now */
-    RedfishWire(URI controller, HttpClient client, Duration limit) {
-        this.controller = controller;
+    RedfishWire(URI bmc, HttpClient client, Duration limit) {
+        this.bmc = bmc;
         this.client = client;
         this.limit = limit;
     }
@@ -54,7 +54,7 @@ final class RedfishWire {
         for (Secret secret : secrets) {
             plain = secret.hiddenIn(plain);
         }
-        return ControllerExcerpt.of(plain);
+        return BmcExcerpt.shorten(plain);
     }
 
     /** How much of the time for all requests is left; zero or less when it is over. */
@@ -62,15 +62,15 @@ final class RedfishWire {
         return limit.minusNanos(System.nanoTime() - begin);
     }
 
-    /** @param atMost how long it may take, from its connect to the last byte of the response */
-    HttpResponse<String> send(HttpRequest request, Duration atMost) throws PowerRequestFailed {
+    /** @param timeout how long it may take, from its connect to the last byte of the response */
+    HttpResponse<String> send(HttpRequest request, Duration timeout) throws PowerRequestException {
         if (Thread.currentThread().isInterrupted()) {
-            throw PowerRequestFailed.notSent(
+            throw PowerRequestException.notSent(
                     Reason.CANCELLED, "%s was not asked: the step was cancelled".formatted(this));
         }
-        Duration wait = timeLeft().compareTo(atMost) < 0 ? timeLeft() : atMost;
+        Duration wait = timeLeft().compareTo(timeout) < 0 ? timeLeft() : timeout;
         if (wait.isNegative() || wait.isZero()) {
-            throw PowerRequestFailed.notSent(
+            throw PowerRequestException.notSent(
                     Reason.UNREACHABLE,
                     "%s did not complete the request within %s".formatted(this, Durations.timeoutText(limit)));
         }
@@ -79,11 +79,11 @@ final class RedfishWire {
             // the HTTP client's own timeout would cover only the headers, not the body
             return response.get(wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw PowerRequestFailed.late(
+            throw PowerRequestException.timedOut(
                     wait, "%s did not answer within %s".formatted(this, Durations.timeoutText(wait)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw PowerRequestFailed.late(
+            throw PowerRequestException.timedOut(
                     wait, "%s did not complete the request: the step was cancelled".formatted(this));
         } catch (ExecutionException e) {
             throw failure(e.getCause() == null ? e : e.getCause(), wait);
@@ -96,10 +96,10 @@ final class RedfishWire {
      * Sends a final request, even if the thread was interrupted. Ignores the outcome, because it must not change the
      * result of the earlier requests.
      */
-    void sendLast(HttpRequest request, Duration atMost) {
+    void sendLast(HttpRequest request, Duration timeout) {
         boolean interrupted = Thread.interrupted();
         try {
-            client.sendAsync(request, head -> new CappedText(MAX_BYTES)).get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+            client.sendAsync(request, head -> new CappedText(MAX_BYTES)).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             interrupted = true;
         } catch (ExecutionException | TimeoutException e) {
@@ -111,33 +111,33 @@ final class RedfishWire {
         }
     }
 
-    private PowerRequestFailed failure(Throwable failure, Duration wait) {
+    private PowerRequestException failure(Throwable failure, Duration wait) {
         if (cause(failure, UnresolvedAddressException.class).isPresent()) {
-            return PowerRequestFailed.notSent(Reason.UNREACHABLE, "the name of %s does not resolve".formatted(this));
+            return PowerRequestException.notSent(Reason.UNREACHABLE, "the name of %s does not resolve".formatted(this));
         }
         if (failure instanceof HttpConnectTimeoutException) {
-            String within = Durations.timeoutText(client.connectTimeout().orElse(wait));
-            return PowerRequestFailed.notSent(
-                    Reason.UNREACHABLE, "there was no connection to %s within %s".formatted(this, within));
+            String timeoutText = Durations.timeoutText(client.connectTimeout().orElse(wait));
+            return PowerRequestException.notSent(
+                    Reason.UNREACHABLE, "there was no connection to %s within %s".formatted(this, timeoutText));
         }
         if (cause(failure, NoRouteToHostException.class).isPresent()) {
-            return PowerRequestFailed.notSent(Reason.UNREACHABLE, "there is no route to %s".formatted(this));
+            return PowerRequestException.notSent(Reason.UNREACHABLE, "there is no route to %s".formatted(this));
         }
         if (failure instanceof ConnectException) {
-            return PowerRequestFailed.notSent(Reason.REFUSED, "%s refuses connections".formatted(this));
+            return PowerRequestException.notSent(Reason.REFUSED, "%s refuses connections".formatted(this));
         }
         Optional<CertificateException> untrusted = cause(failure, CertificateException.class);
         if (untrusted.isPresent()) {
-            return PowerRequestFailed.refused(
+            return PowerRequestException.refused(
                     "the certificate of %s is not trusted: %s".formatted(this, message(untrusted.get())));
         }
         if (failure instanceof SSLException) {
             String why = "there is no secure connection to %s: %s".formatted(this, message(failure));
             return failure instanceof SSLHandshakeException
-                    ? PowerRequestFailed.refused(why)
-                    : PowerRequestFailed.unclear(why);
+                    ? PowerRequestException.refused(why)
+                    : PowerRequestException.unclear(why);
         }
-        return PowerRequestFailed.unclear("%s did not answer: %s".formatted(this, message(failure)));
+        return PowerRequestException.unclear("%s did not answer: %s".formatted(this, message(failure)));
     }
 
     private static <T extends Throwable> Optional<T> cause(Throwable failure, Class<T> type) {
@@ -157,6 +157,6 @@ final class RedfishWire {
     /** Names the BMC in messages for the operator. */
     @Override
     public String toString() {
-        return "the BMC at " + controller;
+        return "the BMC at " + bmc;
     }
 }

@@ -20,8 +20,8 @@ record RemoteIpmitool(ManagementHosts hosts, JumpHost host, SshAccess like) impl
 
     @Override
     public CommandResult run(String id, List<String> arguments, Secret password, Duration limit) {
-        String line = WITH_PASSWORD + CommandLine.of("ipmitool", arguments);
-        return hosts.run(host, like, Command.read(id, line, limit).withInput(password.revealed()));
+        String line = WITH_PASSWORD + CommandLine.build("ipmitool", arguments);
+        return hosts.run(host, like, Command.readOnly(id, line, limit).withInput(password.revealed()));
     }
 
     @Override

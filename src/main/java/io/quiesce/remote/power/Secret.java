@@ -4,7 +4,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.remote.secrets.SecretFetcher;
-import io.quiesce.remote.secrets.SecretUnavailable;
+import io.quiesce.remote.secrets.SecretUnavailableException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -18,12 +18,12 @@ final class Secret {
     }
 
     /** Treats a missing password as a refused login: no request is sent, and a retry would not help. */
-    static Secret read(SecretSource source, SecretFetcher secrets) throws PowerRequestFailed {
+    static Secret read(SecretSource source, SecretFetcher secrets) throws PowerRequestException {
         try {
-            return new Secret(secrets.firstLine(source, "password"));
-        } catch (SecretUnavailable e) {
-            boolean stopped = e.fault() == SecretUnavailable.Fault.INTERRUPTED;
-            throw PowerRequestFailed.notSent(stopped ? Reason.CANCELLED : Reason.LOGIN_REFUSED, e.why());
+            return new Secret(secrets.fetchFirstLine(source, "password"));
+        } catch (SecretUnavailableException e) {
+            boolean stopped = e.fault() == SecretUnavailableException.Fault.INTERRUPTED;
+            throw PowerRequestException.notSent(stopped ? Reason.CANCELLED : Reason.LOGIN_REFUSED, e.why());
         }
     }
 

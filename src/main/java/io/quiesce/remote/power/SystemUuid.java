@@ -56,7 +56,7 @@ public record SystemUuid(String text) {
     }
 
     /** The first UUID in a text; empty where there is none, or one that many machines share. */
-    public static Optional<SystemUuid> in(String text) {
+    public static Optional<SystemUuid> findIn(String text) {
         Matcher spelled = UUID.matcher(text);
         return spelled.find()
                 ? Optional.of(new SystemUuid(spelled.group().replace("-", "").toLowerCase(Locale.ROOT)))

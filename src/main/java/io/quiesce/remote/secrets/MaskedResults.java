@@ -13,12 +13,12 @@ public final class MaskedResults {
 
     private MaskedResults() {}
 
-    public static CommandResult whole(CommandResult result) {
+    public static CommandResult maskAll(CommandResult result) {
         return masked(result, true);
     }
 
     /** Masks everything but the standard output of a command that has exited, which a parser needs unchanged. */
-    static CommandResult exceptAnswer(CommandResult result) {
+    static CommandResult maskExceptStdout(CommandResult result) {
         return masked(result, false);
     }
 
@@ -44,7 +44,7 @@ public final class MaskedResults {
     /** If anything is masked, drops the original's digest, which could confirm a guessed secret. */
     private static Output masked(Output output, boolean brokeOff) {
         String text = brokeOff || output.truncated()
-                ? SecretMask.KNOWN.hideInCut(output.text())
+                ? SecretMask.KNOWN.hideInTruncated(output.text())
                 : SecretMask.KNOWN.hide(output.text());
         if (text.equals(output.text())) {
             return output;

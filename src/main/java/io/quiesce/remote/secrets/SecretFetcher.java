@@ -5,7 +5,7 @@ import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import io.quiesce.inventory.SecretSource.SecretFile;
 import io.quiesce.inventory.SecretSource.SecretVariable;
-import io.quiesce.remote.secrets.SecretUnavailable.Fault;
+import io.quiesce.remote.secrets.SecretUnavailableException.Fault;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -63,15 +63,15 @@ public final class SecretFetcher {
      *
      * @param noun what a message calls it, such as {@code password}
      */
-    public String firstLine(SecretSource source, String noun) throws SecretUnavailable {
+    public String fetchFirstLine(SecretSource source, String noun) throws SecretUnavailableException {
         return fetch(source, noun, false);
     }
 
     /** Fetches a value for commands. It may have several lines; the line ends at its end are dropped. */
-    public String whole(SecretSource source) throws SecretUnavailable {
+    public String fetchWhole(SecretSource source) throws SecretUnavailableException {
         String value = fetch(source, SECRET, true);
         if (!SecretMask.isLongEnough(value)) {
-            throw new SecretUnavailable(
+            throw new SecretUnavailableException(
                     Fault.TOO_SHORT,
                     "it is too short to be masked, expected %d characters besides blanks, quotes and backslashes"
                             .formatted(SecretMask.MIN_LENGTH));
@@ -79,18 +79,19 @@ public final class SecretFetcher {
         return value;
     }
 
-    /** Says why a command failed when {@link #whole} last ran it; empty if it did not. */
+    /** Says why a command failed when {@link #fetchWhole} last ran it; empty if it did not. */
     public Optional<String> outage(SecretSource source) {
         return Optional.ofNullable(commands.get(List.of(source, SECRET, true)))
                 .map(last -> last.failure)
-                .map(SecretUnavailable::why);
+                .map(SecretUnavailableException::why);
     }
 
     /** Looks up one of a cluster's secrets. */
-    public static SecretSource source(Map<String, SecretSource> secrets, String name) throws SecretUnavailable {
+    public static SecretSource source(Map<String, SecretSource> secrets, String name)
+            throws SecretUnavailableException {
         SecretSource source = secrets.get(name);
         if (source == null) {
-            throw new SecretUnavailable(
+            throw new SecretUnavailableException(
                     Fault.MISSING,
                     secrets.isEmpty()
                             ? "the inventory has no secrets for this cluster"
@@ -99,11 +100,11 @@ public final class SecretFetcher {
         return source;
     }
 
-    private String fetch(SecretSource source, String noun, boolean whole) throws SecretUnavailable {
+    private String fetch(SecretSource source, String noun, boolean whole) throws SecretUnavailableException {
         if (source instanceof SecretVariable variable) {
             String value = environment.getOrDefault(variable.name(), "");
             if (value.isEmpty()) {
-                throw new SecretUnavailable(
+                throw new SecretUnavailableException(
                         environment.containsKey(variable.name()) ? Fault.EMPTY : Fault.MISSING,
                         "the variable %s, which should hold the %s, is not set or is empty"
                                 .formatted(variable.name(), noun));
@@ -122,25 +123,25 @@ public final class SecretFetcher {
                 });
     }
 
-    private static byte[] read(Path file, String subject) throws SecretUnavailable {
+    private static byte[] read(Path file, String subject) throws SecretUnavailableException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             // opening a pipe would wait for ever
-            throw new SecretUnavailable(Fault.UNREADABLE, subject + " cannot be read (not a regular file)");
+            throw new SecretUnavailableException(Fault.UNREADABLE, subject + " cannot be read (not a regular file)");
         }
         try (InputStream input = Files.newInputStream(file)) {
             return input.readNBytes(MAX_BYTES + 1);
         } catch (NoSuchFileException e) {
-            throw new SecretUnavailable(Fault.MISSING, subject + " is not there");
+            throw new SecretUnavailableException(Fault.MISSING, subject + " is not there");
         } catch (IOException e) {
-            throw new SecretUnavailable(
+            throw new SecretUnavailableException(
                     Fault.UNREADABLE,
                     "%s cannot be read (%s)".formatted(subject, e.getClass().getSimpleName()));
         }
     }
 
-    private static String value(byte[] bytes, boolean whole, String subject) throws SecretUnavailable {
+    private static String value(byte[] bytes, boolean whole, String subject) throws SecretUnavailableException {
         if (bytes.length > MAX_BYTES) {
-            throw new SecretUnavailable(
+            throw new SecretUnavailableException(
                     Fault.TOO_LARGE, "%s is larger than %d KiB".formatted(subject, MAX_BYTES >> 10));
         }
         String text;
@@ -151,26 +152,26 @@ public final class SecretFetcher {
                     .toString()
                     .replaceFirst("^\uFEFF", "");
         } catch (CharacterCodingException e) {
-            throw new SecretUnavailable(Fault.NOT_TEXT, subject + " is not UTF-8 text");
+            throw new SecretUnavailableException(Fault.NOT_TEXT, subject + " is not UTF-8 text");
         }
         return whole
                 ? accepted(text.replaceFirst("(?<![\r\n])[\r\n]++\\z", ""), subject)
                 : accepted(text.lines().findFirst().orElse(""), "the first line of " + subject);
     }
 
-    private static String accepted(String value, String subject) throws SecretUnavailable {
+    private static String accepted(String value, String subject) throws SecretUnavailableException {
         if (value.isEmpty()) {
-            throw new SecretUnavailable(Fault.EMPTY, subject + " is empty");
+            throw new SecretUnavailableException(Fault.EMPTY, subject + " is empty");
         }
         if (value.indexOf('\0') >= 0) {
-            throw new SecretUnavailable(Fault.NOT_TEXT, subject + " holds a NUL character");
+            throw new SecretUnavailableException(Fault.NOT_TEXT, subject + " holds a NUL character");
         }
         SecretMask.KNOWN.add(value);
         return value;
     }
 
     private interface Fetch {
-        String run() throws SecretUnavailable;
+        String run() throws SecretUnavailableException;
     }
 
     /** The cached result of one secret command. Concurrent callers wait, so the command runs once for all of them. */
@@ -178,15 +179,15 @@ public final class SecretFetcher {
 
         private final ReentrantLock lock = new ReentrantLock();
         private @Nullable String value;
-        private volatile @Nullable SecretUnavailable failure;
+        private volatile @Nullable SecretUnavailableException failure;
         private long validUntil = nanoTime.getAsLong();
 
-        String get(String subject, Fetch fetch) throws SecretUnavailable {
+        String get(String subject, Fetch fetch) throws SecretUnavailableException {
             try {
                 lock.lockInterruptibly();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new SecretUnavailable(Fault.INTERRUPTED, subject + " was interrupted");
+                throw new SecretUnavailableException(Fault.INTERRUPTED, subject + " was interrupted");
             }
             try {
                 if (nanoTime.getAsLong() - validUntil >= 0) {
@@ -201,11 +202,11 @@ public final class SecretFetcher {
             }
         }
 
-        private void renew(Fetch fetch) throws SecretUnavailable {
+        private void renew(Fetch fetch) throws SecretUnavailableException {
             try {
                 value = fetch.run();
                 failure = null;
-            } catch (SecretUnavailable e) {
+            } catch (SecretUnavailableException e) {
                 if (e.fault() == Fault.INTERRUPTED) {
                     throw e;
                 }

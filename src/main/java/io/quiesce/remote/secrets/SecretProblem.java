@@ -1,9 +1,9 @@
 package io.quiesce.remote.secrets;
 
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param nodes the nodes whose BMCs have this password; empty for a secret of the cluster
  * @param name the name of a cluster's secret; empty for a BMC password
  */
-public record SecretProblem(String cluster, List<String> nodes, String name, SecretUnavailable cause) {
+public record SecretProblem(String cluster, List<String> nodes, String name, SecretUnavailableException cause) {
 
     private static final int MAX_NAMED = 5;
 
@@ -28,24 +28,24 @@ public record SecretProblem(String cluster, List<String> nodes, String name, Sec
      *
      * @param runCommands whether to try those that come from a command, which may take 20 seconds each
      */
-    public static List<SecretProblem> of(Inventory inventory, SecretFetcher fetcher, boolean runCommands) {
+    public static List<SecretProblem> findAll(Inventory inventory, SecretFetcher fetcher, boolean runCommands) {
         List<SecretProblem> problems = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
             passwords(cluster).forEach((source, nodes) -> {
                 try {
                     if (runCommands || !(source instanceof SecretCommand)) {
-                        fetcher.firstLine(source, "password");
+                        fetcher.fetchFirstLine(source, "password");
                     }
-                } catch (SecretUnavailable e) {
+                } catch (SecretUnavailableException e) {
                     problems.add(new SecretProblem(cluster.name(), List.copyOf(nodes), "", e));
                 }
             });
             new TreeMap<>(cluster.secrets()).forEach((name, source) -> {
                 try {
                     if (runCommands || !(source instanceof SecretCommand)) {
-                        fetcher.whole(source);
+                        fetcher.fetchWhole(source);
                     }
-                } catch (SecretUnavailable e) {
+                } catch (SecretUnavailableException e) {
                     problems.add(new SecretProblem(cluster.name(), List.of(), name, e));
                 }
             });
@@ -63,11 +63,11 @@ public record SecretProblem(String cluster, List<String> nodes, String name, Sec
         return nodes;
     }
 
-    private static Optional<SecretSource> password(PowerControl control) {
-        if (control instanceof PowerControl.Redfish redfish) {
+    private static Optional<SecretSource> password(Bmc power) {
+        if (power instanceof Bmc.Redfish redfish) {
             return Optional.of(redfish.password());
         }
-        return control instanceof PowerControl.Ipmi ipmi ? Optional.of(ipmi.password()) : Optional.empty();
+        return power instanceof Bmc.Ipmi ipmi ? Optional.of(ipmi.password()) : Optional.empty();
     }
 
     /** Says what is missing, why, and what follows. */

@@ -13,7 +13,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.SecretSource;
-import io.quiesce.remote.secrets.SecretUnavailable.Fault;
+import io.quiesce.remote.secrets.SecretUnavailableException.Fault;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -62,18 +62,18 @@ public final class SecretRunner implements CommandRunner {
     public CommandResult run(Target target, Command command) {
         Map<String, SecretSource> sources =
                 inventory.cluster(target.cluster()).map(Cluster::secrets).orElse(Map.of());
-        learn(sources.values());
+        fetchForMasking(sources.values());
         Map<String, String> values = new HashMap<>();
         Optional<String> missing = Optional.empty();
         for (String name : needed(command)) {
             try {
                 values.put(name, fetch(SecretFetcher.source(sources, name)));
-            } catch (SecretUnavailable e) {
+            } catch (SecretUnavailableException e) {
                 String why = "the secret %s is unavailable: %s".formatted(name, e.why());
                 if (e.fault() == Fault.INTERRUPTED) {
                     return new NotStarted(Reason.CANCELLED, why);
                 }
-                if (!command.kind().isAct()) {
+                if (!command.kind().isChange()) {
                     return new NotStarted(Reason.NO_SECRET, why);
                 }
                 missing = Optional.of(why);
@@ -82,13 +82,13 @@ public final class SecretRunner implements CommandRunner {
             }
         }
         List<String> maskable = sources.values().stream()
-                .filter(any -> command.kind().isAct())
+                .filter(any -> command.kind().isChange())
                 .flatMap(source -> seen.getOrDefault(source, Set.of()).stream())
                 .toList();
         CommandSecrets secrets =
                 new CommandSecrets(values, tags(command, values.values()), tags(command, maskable), missing);
         CommandResult result = shells.run(target, command.withSecrets(secrets));
-        return command.byUser() ? MaskedResults.whole(result) : MaskedResults.exceptAnswer(result);
+        return command.byUser() ? MaskedResults.maskAll(result) : MaskedResults.maskExceptStdout(result);
     }
 
     private static Set<String> needed(Command command) {
@@ -97,8 +97,8 @@ public final class SecretRunner implements CommandRunner {
                 : Set.of();
     }
 
-    private String fetch(SecretSource source) throws SecretUnavailable {
-        String value = fetcher.whole(source);
+    private String fetch(SecretSource source) throws SecretUnavailableException {
+        String value = fetcher.fetchWhole(source);
         seen.computeIfAbsent(source, any -> ConcurrentHashMap.newKeySet()).add(value);
         return value;
     }
@@ -107,10 +107,10 @@ public final class SecretRunner implements CommandRunner {
      * Fetches each secret once so that it can be masked. A host may print one that it got from an earlier run or
      * another engine.
      */
-    private void learn(Collection<SecretSource> sources) {
+    private void fetchForMasking(Collection<SecretSource> sources) {
         sources.stream()
                 .map(source -> firstFetches.computeIfAbsent(source, any -> CompletableFuture.supplyAsync(
-                                () -> isThere(source),
+                                () -> tryFetch(source),
                                 task -> LEARNERS.newThread(task).start())
                         .exceptionally(broken -> false)
                         .completeOnTimeout(false, FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS)))
@@ -118,18 +118,18 @@ public final class SecretRunner implements CommandRunner {
                 .forEach(CompletableFuture::join);
     }
 
-    private boolean isThere(SecretSource source) {
+    private boolean tryFetch(SecretSource source) {
         try {
             fetch(source);
             return true;
-        } catch (SecretUnavailable e) {
+        } catch (SecretUnavailableException e) {
             return false; // reported when a command needs it
         }
     }
 
     private static Set<String> tags(Command command, Collection<String> values) {
         return values.stream()
-                .map(value -> Sha256.of(command.id() + "\n" + value).substring(0, TAG_DIGITS))
+                .map(value -> Sha256.hex(command.id() + "\n" + value).substring(0, TAG_DIGITS))
                 .collect(Collectors.toSet());
     }
 

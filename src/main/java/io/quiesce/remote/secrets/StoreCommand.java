@@ -4,7 +4,7 @@ import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.basics.SecretMask;
 import io.quiesce.inventory.SecretSource.SecretCommand;
-import io.quiesce.remote.secrets.SecretUnavailable.Fault;
+import io.quiesce.remote.secrets.SecretUnavailableException.Fault;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +35,7 @@ final class StoreCommand {
      * @param subject names the command in a message
      */
     static byte[] run(SecretCommand command, Map<String, String> environment, Duration timeout, String subject)
-            throws SecretUnavailable {
+            throws SecretUnavailableException {
         long end = System.nanoTime() + timeout.toNanos();
         Process process = start(command, environment, subject);
         CompletableFuture<byte[]> out = readInBackground(process.getInputStream());
@@ -46,7 +46,7 @@ final class StoreCommand {
             }
             int code = process.exitValue();
             if (code != 0) {
-                throw new SecretUnavailable(
+                throw new SecretUnavailableException(
                         code == NOT_FOUND ? Fault.MISSING : Fault.FAILED,
                         "%s ended with exit code %d%s"
                                 .formatted(subject, code, code == NOT_FOUND ? " (program not found)" : ""),
@@ -55,19 +55,20 @@ final class StoreCommand {
             return out.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             kill(process);
-            throw new SecretUnavailable(
+            throw new SecretUnavailableException(
                     Fault.TIMED_OUT, "%s did not end within %s".formatted(subject, Durations.text(timeout)));
         } catch (InterruptedException e) {
             kill(process);
             Thread.currentThread().interrupt();
-            throw new SecretUnavailable(Fault.INTERRUPTED, subject + " was interrupted");
+            throw new SecretUnavailableException(Fault.INTERRUPTED, subject + " was interrupted");
         } catch (ExecutionException e) {
-            throw new SecretUnavailable(Fault.UNREADABLE, "the output of %s cannot be read".formatted(subject));
+            throw new SecretUnavailableException(
+                    Fault.UNREADABLE, "the output of %s cannot be read".formatted(subject));
         }
     }
 
     private static Process start(SecretCommand command, Map<String, String> environment, String subject)
-            throws SecretUnavailable {
+            throws SecretUnavailableException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command.line())
                 .directory(command.folder().toFile())
                 .redirectInput(new File("/dev/null"));
@@ -75,7 +76,7 @@ final class StoreCommand {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new SecretUnavailable(
+            throw new SecretUnavailableException(
                     Fault.UNREADABLE, "%s cannot be started in %s".formatted(subject, command.folder()));
         }
     }

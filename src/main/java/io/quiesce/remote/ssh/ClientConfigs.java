@@ -26,10 +26,10 @@ final class ClientConfigs {
 
     ClientConfigs() {
         // the first one loads the cryptography, which must not count against a connection's timeout
-        with(Map.of());
+        configFor(Map.of());
     }
 
-    Config with(Map<AlgorithmKind, String> limits) {
+    Config configFor(Map<AlgorithmKind, String> limits) {
         return byLimits.computeIfAbsent(limits, ClientConfigs::config);
     }
 

@@ -4,7 +4,7 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.inventory.SshOptions.AlgorithmKind;
 import io.quiesce.remote.ssh.auth.HostKeyCheck;
-import io.quiesce.remote.ssh.auth.LoginRefused;
+import io.quiesce.remote.ssh.auth.LoginRefusedException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -45,18 +45,19 @@ final class ConnectFailures {
 
     private ConnectFailures() {}
 
-    static NotConnected explain(Endpoint endpoint, SSHClient client, HostKeyCheck hostKey, boolean givenUp, Exception e)
+    static NotConnectedException explain(
+            Endpoint endpoint, SSHClient client, HostKeyCheck hostKey, boolean givenUp, Exception e)
             throws InterruptedException {
         NotStarted refusal = hostKey.refusal();
         if (refusal != null) {
             if (refusal.reason() == Reason.HOST_KEY_CHANGED) {
                 log.warn("{}", refusal.why());
             }
-            return new NotConnected(refusal, hostKey.unknown(endpoint.isJumpHost()), e);
+            return new NotConnectedException(refusal, hostKey.unknown(endpoint.isJumpHost()), e);
         }
-        if (e instanceof LoginRefused) {
+        if (e instanceof LoginRefusedException) {
             String why = "%s refused the login of '%s': %s".formatted(endpoint, endpoint.user(), message(e));
-            return new NotConnected(Reason.LOGIN_REFUSED, why, e);
+            return new NotConnectedException(Reason.LOGIN_REFUSED, why, e);
         }
         throwIfInterrupt(e);
         Matcher algorithms = NO_SETTLEMENT.matcher(message(e));
@@ -67,7 +68,7 @@ final class ConnectFailures {
                     ? "enable %s in its sshd_config".formatted(algorithms.group(2))
                     : "the inventory's ssh_config limits them to " + limit;
             String why = "%s and Quiesce have no %s in common; %s".formatted(endpoint, setting.keyword(), advice);
-            return new NotConnected(Reason.NO_ALGORITHM, why, e);
+            return new NotConnectedException(Reason.NO_ALGORITHM, why, e);
         }
         Reason reason = reason(client, givenUp, e);
         String what =
@@ -82,7 +83,7 @@ final class ConnectFailures {
                     case NO_WAY -> "%s cannot be contacted: its name does not resolve";
                     default -> "the connection to %s broke before the login was complete";
                 };
-        return new NotConnected(reason, what.formatted(endpoint) + " (" + message(e) + ")", e);
+        return new NotConnectedException(reason, what.formatted(endpoint) + " (" + message(e) + ")", e);
     }
 
     private static Reason reason(SSHClient client, boolean givenUp, Exception e) {
@@ -105,7 +106,7 @@ final class ConnectFailures {
             if (cause instanceof SocketTimeoutException) {
                 return isAccepted(client) ? Reason.SILENT : Reason.UNREACHABLE;
             }
-            if (cause instanceof ServerGreeting.Throttled) {
+            if (cause instanceof ServerGreeting.ThrottledException) {
                 return Reason.THROTTLED;
             }
             if (cause instanceof NoRouteToHostException) {

@@ -47,21 +47,21 @@ final class Connections implements AutoCloseable {
     /**
      * Sends a command line. Once this method returns, the command counts as sent.
      *
-     * @param patience how long to wait while all channels to this endpoint are in use
+     * @param timeout how long to wait while all channels to this endpoint are in use
      * @param maySend asked just before sending; opening the connection may have taken a long time
-     * @throws NotConnected if nothing was sent
+     * @throws NotConnectedException if nothing was sent
      * @throws InterruptedException if the thread was interrupted before anything was sent
      */
-    Exec send(Endpoint endpoint, ExecRequest request, Duration patience, BooleanSupplier maySend)
-            throws NotConnected, InterruptedException {
+    Exec send(Endpoint endpoint, ExecRequest request, Duration timeout, BooleanSupplier maySend)
+            throws NotConnectedException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
         EndpointPool pool = pool(endpoint);
-        Session session = pool.open(patience);
+        Session session = pool.open(timeout);
         if (!maySend.getAsBoolean()) {
             Exec.giveBack(pool, session, background);
-            throw new NotConnected(
+            throw new NotConnectedException(
                     Reason.BROKEN,
                     "%s: not sent, since another engine may have taken over: this one stalled or cannot reach the database"
                             .formatted(endpoint),
@@ -83,7 +83,7 @@ final class Connections implements AutoCloseable {
     }
 
     private void cutSilent() {
-        pools.values().forEach(pool -> pool.cutIfSilent(settings.untilMissed()));
+        pools.values().forEach(pool -> pool.cutIfSilent(settings.keepAliveTimeout()));
     }
 
     private void sweep() {

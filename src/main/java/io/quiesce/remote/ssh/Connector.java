@@ -7,7 +7,7 @@ import io.quiesce.remote.ssh.auth.HostKeyScan;
 import io.quiesce.remote.ssh.auth.KeyOffers;
 import io.quiesce.remote.ssh.auth.Keyring;
 import io.quiesce.remote.ssh.auth.KnownHostsFiles;
-import io.quiesce.remote.ssh.auth.LoginRefused;
+import io.quiesce.remote.ssh.auth.LoginRefusedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
@@ -59,7 +59,7 @@ final class Connector {
         return keyring;
     }
 
-    Connection connect(Endpoint endpoint) throws NotConnected, InterruptedException {
+    Connection connect(Endpoint endpoint) throws NotConnectedException, InterruptedException {
         // before the timeouts begin: a passphrase or an agent may be slow
         KeyOffers keys = keyring.offers(endpoint.options().keys());
         if (Thread.interrupted()) {
@@ -67,9 +67,9 @@ final class Connector {
         }
         try {
             keys.requireOne();
-        } catch (LoginRefused e) {
+        } catch (LoginRefusedException e) {
             String why = "there is no usable key for %s: %s".formatted(endpoint, e.getMessage());
-            throw new NotConnected(Reason.LOGIN_REFUSED, why, e);
+            throw new NotConnectedException(Reason.LOGIN_REFUSED, why, e);
         }
         String limit = endpoint.options().algorithms().get(AlgorithmKind.USER_KEY);
         return connect(
@@ -81,16 +81,17 @@ final class Connector {
         try {
             close(connect(endpoint, client -> {}));
             return new HostKeyScan.Trusted();
-        } catch (NotConnected e) {
+        } catch (NotConnectedException e) {
             return e.asScan();
         }
     }
 
     private interface AfterKeyExchange {
-        void on(SSHClient client) throws IOException;
+        void run(SSHClient client) throws IOException;
     }
 
-    private Connection connect(Endpoint endpoint, AfterKeyExchange login) throws NotConnected, InterruptedException {
+    private Connection connect(Endpoint endpoint, AfterKeyExchange login)
+            throws NotConnectedException, InterruptedException {
         HostKeyCheck hostKey = hostKeyCheck(endpoint);
         SSHClient client = client(endpoint, hostKey);
         boolean open = false;
@@ -111,14 +112,14 @@ final class Connector {
 
     /** Logs in while it holds a permit. A watchdog cuts an attempt that takes too long. */
     private void attempt(Endpoint endpoint, Connection connection, HostKeyCheck hostKey, AfterKeyExchange login)
-            throws NotConnected, InterruptedException {
+            throws NotConnectedException, InterruptedException {
         Permit permit = new Permit();
         AtomicBoolean givenUp = new AtomicBoolean();
         Future<?> watchdog = giveUpAfter(
                 settings.timeouts().untilLoggedIn(endpoint.options().connectTimeout()), connection, givenUp);
         try {
             exchangeKeys(connection.client(), endpoint, connection.tunnel());
-            login.on(connection.client());
+            login.run(connection.client());
         } catch (IOException | IllegalStateException e) {
             // sshj throws the second if the connection ends between two of its calls
             throw ConnectFailures.explain(endpoint, connection.client(), hostKey, givenUp.get(), e);
@@ -205,19 +206,19 @@ final class Connector {
         }
     }
 
-    private HostKeyCheck hostKeyCheck(Endpoint endpoint) throws NotConnected {
+    private HostKeyCheck hostKeyCheck(Endpoint endpoint) throws NotConnectedException {
         try {
             return new HostKeyCheck(
                     endpoint.toString(), endpoint.host(), endpoint.port(), endpoint.options(), knownHosts);
         } catch (IOException e) {
             String why = "the host key of %s cannot be checked, because %s; nothing was sent"
                     .formatted(endpoint, e.getMessage());
-            throw new NotConnected(Reason.HOST_KEY_UNKNOWN, why, e);
+            throw new NotConnectedException(Reason.HOST_KEY_UNKNOWN, why, e);
         }
     }
 
     private SSHClient client(Endpoint endpoint, HostKeyCheck hostKey) {
-        SSHClient client = new SSHClient(configs.with(endpoint.options().algorithms()));
+        SSHClient client = new SSHClient(configs.configFor(endpoint.options().algorithms()));
         client.addHostKeyVerifier(hostKey);
         client.setSocketFactory(sockets);
         client.setTimeout(millis(settings.timeouts().banner()));
@@ -230,7 +231,7 @@ final class Connector {
         return client;
     }
 
-    private Tunnel tunnel(Endpoint endpoint, Endpoint via) throws NotConnected, InterruptedException {
+    private Tunnel tunnel(Endpoint endpoint, Endpoint via) throws NotConnectedException, InterruptedException {
         EndpointPool jump = pools.apply(via);
         return new Tunnel(jump, jump.tunnel(endpoint.host(), endpoint.port()));
     }
@@ -252,12 +253,12 @@ final class Connector {
         client.getTransport().setTimeoutMs(millis(settings.timeouts().login()));
     }
 
-    private Future<?> giveUpAfter(Duration patience, Connection connection, AtomicBoolean givenUp) {
+    private Future<?> giveUpAfter(Duration timeout, Connection connection, AtomicBoolean givenUp) {
         Runnable giveUp = () -> {
             givenUp.set(true);
             cut(connection);
         };
-        return watch.schedule(giveUp, patience.toMillis(), TimeUnit.MILLISECONDS);
+        return watch.schedule(giveUp, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static int millis(Duration duration) {

@@ -41,7 +41,7 @@ final class EndpointPool {
     private volatile int channelsPerConnection = SshSettings.CHANNELS_PER_CONNECTION;
     private volatile long lastUsed = System.nanoTime();
     private final AtomicInteger failures = new AtomicInteger();
-    private @Nullable NotConnected lastFailure;
+    private @Nullable NotConnectedException lastFailure;
     private int tunnels;
 
     EndpointPool(Endpoint endpoint, Connector connector) {
@@ -56,12 +56,12 @@ final class EndpointPool {
     /**
      * Opens a channel. Replaces a broken connection once, which is safe because nothing has been sent yet.
      *
-     * @param patience how long to wait while all channels are in use
+     * @param timeout how long to wait while all channels are in use
      */
-    Session open(Duration patience) throws NotConnected, InterruptedException {
-        if (!channels.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+    Session open(Duration timeout) throws NotConnectedException, InterruptedException {
+        if (!channels.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             throw broken(
-                    "all %d channels stayed in use for %s".formatted(SshSettings.CHANNELS_PER_CONNECTION, patience),
+                    "all %d channels stayed in use for %s".formatted(SshSettings.CHANNELS_PER_CONNECTION, timeout),
                     null);
         }
         boolean opened = false;
@@ -77,7 +77,7 @@ final class EndpointPool {
         }
     }
 
-    private Session session() throws NotConnected, InterruptedException {
+    private Session session() throws NotConnectedException, InterruptedException {
         List<PooledConnection> before = List.copyOf(connections);
         List<PooledConnection> avoided = List.of();
         while (true) {
@@ -102,14 +102,14 @@ final class EndpointPool {
     }
 
     /** Reserves a channel on an open connection, or opens another connection if all are full. */
-    private PooledConnection take(List<PooledConnection> avoided) throws NotConnected, InterruptedException {
+    private PooledConnection take(List<PooledConnection> avoided) throws NotConnectedException, InterruptedException {
         return existingOrNew(() -> takeVacantConnection(avoided), pooled -> pooled.take(channelsPerConnection));
     }
 
     /** @param reserve gets a new connection before other threads can find it */
     private PooledConnection existingOrNew(
             Supplier<Optional<PooledConnection>> find, Consumer<PooledConnection> reserve)
-            throws NotConnected, InterruptedException {
+            throws NotConnectedException, InterruptedException {
         int failuresSeen = failures.get();
         Optional<PooledConnection> existing = find.get();
         if (existing.isPresent()) {
@@ -137,7 +137,7 @@ final class EndpointPool {
     }
 
     /** Lowers the limit of commands per connection. Drops a connection that is full although no channel is in use. */
-    private void learnFromRefusal(PooledConnection pooled, OpenFailException e) throws NotConnected {
+    private void learnFromRefusal(PooledConnection pooled, OpenFailException e) throws NotConnectedException {
         int others = pooled.giveBack();
         if (others > 0) {
             channelsPerConnection = Math.min(channelsPerConnection, others);
@@ -160,7 +160,7 @@ final class EndpointPool {
     }
 
     /** Opens a tunnel to a host behind this one; give it back by {@link #releaseTunnel}. */
-    DirectConnection tunnel(String host, int port) throws NotConnected, InterruptedException {
+    DirectConnection tunnel(String host, int port) throws NotConnectedException, InterruptedException {
         opening.lockInterruptibly();
         try {
             tunnels++;
@@ -174,7 +174,7 @@ final class EndpointPool {
             return tunnel;
         } catch (OpenFailException e) {
             String why = "%s cannot connect to %s:%d: %s".formatted(endpoint, host, port, e.getMessage());
-            throw new NotConnected(reasonOfTarget(e), why, e);
+            throw new NotConnectedException(reasonOfTarget(e), why, e);
         } catch (IOException e) {
             ConnectFailures.throwIfInterrupt(e);
             throw broken("the connection broke before the tunnel was open", e);
@@ -186,17 +186,17 @@ final class EndpointPool {
     }
 
     /** Connects to this jump host. Its own closed port or silence says nothing about the host behind it. */
-    private Connection jumpConnection(String host, int port) throws NotConnected, InterruptedException {
+    private Connection jumpConnection(String host, int port) throws NotConnectedException, InterruptedException {
         try {
             // reserves no channel, because servers do not count tunnels as sessions
             return existingOrNew(this::runningConnection, pooled -> {}).connection();
-        } catch (NotConnected e) {
+        } catch (NotConnectedException e) {
             if (e.reason() != Reason.REFUSED && e.reason() != Reason.UNREACHABLE && e.reason() != Reason.SILENT) {
                 throw e;
             }
             String why = "%s:%d cannot be contacted through the jump host %s: %s"
                     .formatted(host, port, endpoint, e.getMessage());
-            throw new NotConnected(Reason.NO_WAY, why, e);
+            throw new NotConnectedException(Reason.NO_WAY, why, e);
         }
     }
 
@@ -261,7 +261,7 @@ final class EndpointPool {
     }
 
     /** Opens a connection; the caller holds the lock. */
-    private PooledConnection newConnection(int failuresSeen) throws NotConnected, InterruptedException {
+    private PooledConnection newConnection(int failuresSeen) throws NotConnectedException, InterruptedException {
         if (lastFailure != null && failures.get() > failuresSeen) {
             // threads that waited for a failed attempt share its failure, instead of each trying and failing in turn
             throw lastFailure;
@@ -269,17 +269,17 @@ final class EndpointPool {
         connections.stream().filter(pooled -> !pooled.isRunning()).forEach(this::drop);
         try {
             return new PooledConnection(connectTwice());
-        } catch (NotConnected e) {
+        } catch (NotConnectedException e) {
             lastFailure = e;
             failures.incrementAndGet();
             throw e;
         }
     }
 
-    private Connection connectTwice() throws NotConnected, InterruptedException {
+    private Connection connectTwice() throws NotConnectedException, InterruptedException {
         try {
             return connector.connect(endpoint);
-        } catch (NotConnected e) {
+        } catch (NotConnectedException e) {
             if (!e.isReset()) {
                 throw e;
             }
@@ -295,8 +295,8 @@ final class EndpointPool {
         }
     }
 
-    private NotConnected broken(String why, @Nullable Exception cause) {
+    private NotConnectedException broken(String why, @Nullable Exception cause) {
         String detail = cause == null ? "" : " (" + ConnectFailures.message(cause) + ")";
-        return new NotConnected(Reason.BROKEN, "%s: %s%s".formatted(endpoint, why, detail), cause);
+        return new NotConnectedException(Reason.BROKEN, "%s: %s%s".formatted(endpoint, why, detail), cause);
     }
 }

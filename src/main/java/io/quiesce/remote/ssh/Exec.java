@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class Exec implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Exec.class);
-    private static final long LOOK_MILLIS = 20;
+    private static final long POLL_MILLIS = 20;
     // After the exit status, streams that stay open count as fully read once they have been silent for this long. At 64
     // KiB/s a single packet takes half a second.
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -125,7 +125,7 @@ final class Exec implements AutoCloseable {
             if (now >= deadline) {
                 return new ExecEnding.Running();
             }
-            pause(running, streamsEnded, Math.min(LOOK_MILLIS, 1 + TimeUnit.NANOSECONDS.toMillis(deadline - now)));
+            pause(running, streamsEnded, Math.min(POLL_MILLIS, 1 + TimeUnit.NANOSECONDS.toMillis(deadline - now)));
         }
     }
 

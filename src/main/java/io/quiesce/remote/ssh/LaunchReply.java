@@ -16,21 +16,21 @@ sealed interface LaunchReply {
      *
      * @param tags short hashes of the secrets with which it was started
      */
-    record ActExited(int code, Output out, Output err, List<String> tags) implements LaunchReply {
+    record JobExited(int code, Output out, Output err, List<String> tags) implements LaunchReply {
 
-        ActExited(int code, Output out, Output err) {
+        JobExited(int code, Output out, Output err) {
             this(code, out, err, List.of());
         }
     }
 
     /** The job does not exist, and was not started because one of its secrets is unavailable. */
-    record ActAbsent() implements LaunchReply {}
+    record JobAbsent() implements LaunchReply {}
 
     /** The job was started, by this call or an earlier one, and its end was not seen. */
-    record ActLaunched() implements LaunchReply {}
+    record JobLaunched() implements LaunchReply {}
 
     /** The job exited with 0 and removed its own directory. */
-    record ActRemovedItself() implements LaunchReply {}
+    record JobRemovedItself() implements LaunchReply {}
 
     /** The job was started earlier, but has left neither a process nor an exit code. */
     record Lost() implements LaunchReply {}
@@ -42,7 +42,7 @@ sealed interface LaunchReply {
     record Silent() implements LaunchReply {}
 
     /** The bytes reserved for the script's status lines and for any earlier output of the login shell. */
-    int ROOM = 16 * 1024;
+    int RESERVED_BYTES = 16 * 1024;
 
     Pattern STATUS_LINE =
             Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|absent|tags|exited)(?: (.*))?$");
@@ -62,7 +62,7 @@ sealed interface LaunchReply {
             } else if (!status.group(1).equals("started") && !status.group(1).equals("attached")) {
                 return ofLastStatus(status, out, err, tags);
             }
-            reply = new ActLaunched();
+            reply = new JobLaunched();
         }
         return reply;
     }
@@ -73,20 +73,20 @@ sealed interface LaunchReply {
             case "refused" ->
                 new LaunchRefused(new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
             case "lost" -> new Lost();
-            case "gone" -> new ActRemovedItself();
-            case "absent" -> new ActAbsent();
+            case "gone" -> new JobRemovedItself();
+            case "absent" -> new JobAbsent();
             case "exited" -> ended(rest, out, status.end() + 1, err, tags);
-            default -> new ActLaunched();
+            default -> new JobLaunched();
         };
     }
 
     private static LaunchReply ended(String words, byte[] out, int from, byte[] err, List<String> tags) {
         Matcher end = END.matcher(words);
         if (!end.matches()) {
-            return new ActLaunched();
+            return new JobLaunched();
         }
         int start = Math.min(from, out.length);
-        return new ActExited(
+        return new JobExited(
                 Integer.parseInt(end.group(1)),
                 output(out, start, Long.parseLong(end.group(2)), end.group(3)),
                 output(err, begin(err), Long.parseLong(end.group(4)), end.group(5)),
@@ -94,14 +94,14 @@ sealed interface LaunchReply {
     }
 
     private static int begin(byte[] err) {
-        int mark = new String(err, StandardCharsets.ISO_8859_1).indexOf(Scripts.BEGUN);
-        return mark < 0 ? 0 : mark + Scripts.BEGUN.length();
+        int mark = new String(err, StandardCharsets.ISO_8859_1).indexOf(Scripts.START_MARKER);
+        return mark < 0 ? 0 : mark + Scripts.START_MARKER.length();
     }
 
     private static Output output(byte[] bytes, int from, long length, String sha256) {
         byte[] kept = Arrays.copyOfRange(bytes, from, bytes.length);
         boolean cut = kept.length < length;
         String text = StreamTally.text(kept, cut);
-        return new Output(text, length, cut ? sha256.replace("-", "") : Sha256.of(kept), cut);
+        return new Output(text, length, cut ? sha256.replace("-", "") : Sha256.hex(kept), cut);
     }
 }

@@ -24,8 +24,8 @@ final class PooledConnection {
     }
 
     /** Reserves a channel if fewer than {@code max} are in use. Release it with {@link #giveBack}. */
-    synchronized boolean take(int most) {
-        if (retired || channels >= most) {
+    synchronized boolean take(int max) {
+        if (retired || channels >= max) {
             return false;
         }
         channels++;

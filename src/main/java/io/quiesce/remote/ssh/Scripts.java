@@ -31,7 +31,7 @@ import java.util.List;
 final class Scripts {
 
     /** The start marker. Separates a command's output from any earlier output of the login shell or sudo. */
-    static final String BEGUN = "quiesce begins\n";
+    static final String START_MARKER = "quiesce begins\n";
 
     private static final String BEGIN = "echo quiesce begins; echo quiesce begins >&2; ";
 
@@ -222,12 +222,12 @@ final class Scripts {
      * Builds a script that starts a job unless its id ran before, and replies when the job ends or after
      * {@code timeout}.
      */
-    static String launch(Command command, Duration patience, int cap, boolean sudo, Collection<String> forgotten) {
+    static String launch(Command command, Duration timeout, int cap, boolean sudo, Collection<String> forgotten) {
         List<String> arguments = new ArrayList<>(List.of(
                 command.id(),
                 String.valueOf(command.input().getBytes(StandardCharsets.UTF_8).length),
-                BigDecimal.valueOf(patience.toMillis(), 3).stripTrailingZeros().toPlainString(),
-                String.valueOf(polls(patience)),
+                BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString(),
+                String.valueOf(polls(timeout)),
                 String.valueOf(cap),
                 command.kind().name()));
         arguments.addAll(directories(forgotten));
@@ -273,9 +273,9 @@ final class Scripts {
         return (command.hostLocale() ? "" : "LC_ALL=C; export LC_ALL; ") + command.line();
     }
 
-    private static long polls(Duration patience) {
-        long quick = patience.toMillis() / 50;
-        return quick <= QUICK_POLLS ? quick : QUICK_POLLS + (patience.toMillis() - 1000) / 200;
+    private static long polls(Duration timeout) {
+        long quick = timeout.toMillis() / 50;
+        return quick <= QUICK_POLLS ? quick : QUICK_POLLS + (timeout.toMillis() - 1000) / 200;
     }
 
     private static String oneLine(String script) {

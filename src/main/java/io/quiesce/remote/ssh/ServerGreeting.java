@@ -16,10 +16,10 @@ final class ServerGreeting extends FilterInputStream {
 
     private static final int MAX_LENGTH = 32;
 
-    static final class Throttled extends IOException {
+    static final class ThrottledException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        Throttled(String line) {
+        ThrottledException(String line) {
             super(line);
         }
     }
@@ -35,7 +35,7 @@ final class ServerGreeting extends FilterInputStream {
         int next = super.read();
         if (beginning.length() < MAX_LENGTH
                 && REFUSALS.contains(beginning.append((char) next).toString())) {
-            throw new Throttled(beginning.toString().strip());
+            throw new ThrottledException(beginning.toString().strip());
         }
         return next;
     }

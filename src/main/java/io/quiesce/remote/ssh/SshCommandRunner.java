@@ -55,9 +55,9 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     private final Function<Target, Optional<Node>> nodes;
     private final SshSettings settings;
     private final Connections connections;
-    private final ForgottenActs forgotten = new ForgottenActs();
+    private final JobRemovalQueue forgotten = new JobRemovalQueue();
     private final Consumer<Set<String>> removed;
-    private final BooleanSupplier mayAct;
+    private final BooleanSupplier maySendChanges;
 
     /** @param nodes looks up a node; called for each command */
     public SshCommandRunner(Function<Target, Optional<Node>> nodes, SshSettings settings) {
@@ -70,28 +70,28 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
 
     /**
      * @param removed receives the ids of forgotten jobs once their directories have been removed from the nodes
-     * @param mayAct checked just before a change is sent, with the connection already open. An engine that stalled for
+     * @param maySendChanges checked just before a change is sent, with the connection already open. An engine that stalled for
      *     long is presumed dead, and another engine may have started or finished the same change
      */
     public SshCommandRunner(
-            Inventory inventory, SshSettings settings, Consumer<Set<String>> removed, BooleanSupplier mayAct) {
+            Inventory inventory, SshSettings settings, Consumer<Set<String>> removed, BooleanSupplier maySendChanges) {
         this(
                 target -> inventory.cluster(target.cluster()).flatMap(c -> c.node(target.node())),
                 settings,
                 removed,
-                mayAct);
+                maySendChanges);
     }
 
     SshCommandRunner(
             Function<Target, Optional<Node>> nodes,
             SshSettings settings,
             Consumer<Set<String>> removed,
-            BooleanSupplier mayAct) {
+            BooleanSupplier maySendChanges) {
         this.nodes = nodes;
         this.settings = settings;
         this.removed = removed;
-        this.mayAct = mayAct;
-        this.connections = new Connections(settings, this::removeForgotten, this::removeWhatIsDue);
+        this.maySendChanges = maySendChanges;
+        this.connections = new Connections(settings, this::removeForgotten, this::removeDueJobDirectories);
     }
 
     /**
@@ -112,7 +112,9 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         Endpoint endpoint = Endpoint.of(target, node.get());
         boolean sudo = node.get().ssh().sudo();
         Command plain = ScriptDelivery.plain(target, command);
-        return command.kind() == Command.Kind.READ ? read(endpoint, sudo, plain) : act(endpoint, sudo, plain);
+        return command.kind() == Command.Kind.READ
+                ? runAttached(endpoint, sudo, plain)
+                : runDetached(endpoint, sudo, plain);
     }
 
     /**
@@ -129,7 +131,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
             throw new IllegalArgumentException(
                     "%s is %s, expected a read on a host that is no node".formatted(command.id(), command.kind()));
         }
-        return read(Endpoint.ofManagementHost(host, like), false, command);
+        return runAttached(Endpoint.ofManagementHost(host, like), false, command);
     }
 
     /** Fetches the host keys on the way to a node. Logs in only at jump hosts whose keys are known. */
@@ -207,7 +209,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     private interface Sender {
-        Exec send() throws NotConnected, InterruptedException;
+        Exec send() throws NotConnectedException, InterruptedException;
     }
 
     /** Sends a request and waits for the reply. An interrupt ends the wait; its flag is restored after {@code meaning}. */
@@ -216,7 +218,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         ExecReply reply;
         try (Exec exec = sender.send()) {
             reply = ExecReply.await(endpoint, exec, wait);
-        } catch (NotConnected e) {
+        } catch (NotConnectedException e) {
             return e.result();
         } catch (InterruptedException e) {
             return cancelled(endpoint);
@@ -231,19 +233,19 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     /** Launches a job, or attaches to one launched earlier. A job that misses its deadline goes on. */
-    private CommandResult act(Endpoint endpoint, boolean sudo, Command command) {
-        ForgottenActs.Batch batch;
+    private CommandResult runDetached(Endpoint endpoint, boolean sudo, Command command) {
+        JobRemovalQueue.Batch batch;
         try {
             batch = forgotten.take(endpoint, command.id());
         } catch (InterruptedException e) {
             return cancelled(endpoint);
         }
-        ActLaunch launch = new ActLaunch(command, sudo);
+        JobLaunch launch = new JobLaunch(command, sudo);
         ExecRequest request = launch.request(settings.outputCapBytes(), batch.ids());
         Sender sender = () -> {
-            Exec exec = connections.send(endpoint, request, command.deadline(), mayAct);
+            Exec exec = connections.send(endpoint, request, command.deadline(), maySendChanges);
             // Never resend this removal, since the ids may be running again. Any leftovers are for stop().
-            forgotten.removed(batch);
+            forgotten.markSent(batch);
             return exec;
         };
         try {
@@ -253,9 +255,9 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    private CommandResult finishLaunch(ActLaunch launch, ForgottenActs.Batch batch, ExecReply reply) {
+    private CommandResult finishLaunch(JobLaunch launch, JobRemovalQueue.Batch batch, ExecReply reply) {
         if (reply.interrupted()) {
-            return ActLaunch.stillRunning(reply);
+            return JobLaunch.stillRunning(reply);
         }
         LaunchReply status = reply.launchReply();
         // the script removes the batch before it prints any status
@@ -268,12 +270,12 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     /** Runs a read-only command, and kills it if it misses its deadline. */
-    private CommandResult read(Endpoint endpoint, boolean sudo, Command command) {
+    private CommandResult runAttached(Endpoint endpoint, boolean sudo, Command command) {
         ExecRequest request = new ExecRequest(
                 Scripts.read(command, sudo),
                 command.secrets().inputLine() + command.input(),
                 settings.outputCapBytes(),
-                Scripts.BEGUN);
+                Scripts.START_MARKER);
         Duration deadline = command.deadline();
         return sendAndWait(endpoint, () -> connections.send(endpoint, request, deadline, ALWAYS), deadline, reply -> {
             if (!reply.isRunning()) {
@@ -333,7 +335,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
      * Begins to remove the directories of forgotten jobs, and does not wait for the nodes. The runner also does this by
      * itself, at least every ten seconds.
      */
-    public void removeWhatIsDue() {
+    public void removeDueJobDirectories() {
         try {
             forgotten.due(System.nanoTime()).forEach(this::beginRemoval);
         } catch (RejectedExecutionException closed) {
@@ -349,9 +351,9 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     private void removeForgotten(Endpoint endpoint) {
-        ForgottenActs.Batch batch = forgotten.take(endpoint);
+        JobRemovalQueue.Batch batch = forgotten.take(endpoint);
         if (batch.ids().isEmpty()) {
-            forgotten.removed(batch);
+            forgotten.markSent(batch);
             return;
         }
         try {
@@ -361,7 +363,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
                 reportRemoved(batch.ids());
             }
             if (!(result instanceof NotStarted)) {
-                forgotten.removed(batch);
+                forgotten.markSent(batch);
             }
         } finally {
             forgotten.putBack(batch, System.nanoTime());

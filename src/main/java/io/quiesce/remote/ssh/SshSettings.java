@@ -27,7 +27,7 @@ public record SshSettings(
         int keepAliveCount) {
 
     /** The maximum number of bytes kept of each stream of a job. */
-    static final int ACT_OUTPUT_CAP_BYTES = 1 << 20;
+    static final int JOB_OUTPUT_CAP_BYTES = 1 << 20;
 
     /** How many commands share one connection. A server's own limit is 10 by default. */
     static final int CHANNELS_PER_CONNECTION = 8;
@@ -74,9 +74,9 @@ public record SshSettings(
     }
 
     public SshSettings {
-        requireWithin("output cap in bytes", outputCapBytes, 1 << 10, 64 << 20);
-        requireWithin("connects at once", connectsAtOnce, 1, 1000);
-        requireWithin("keep-alive count", keepAliveCount, 1, 100);
+        requireInRange("output cap in bytes", outputCapBytes, 1 << 10, 64 << 20);
+        requireInRange("connects at once", connectsAtOnce, 1, 1000);
+        requireInRange("keep-alive count", keepAliveCount, 1, 100);
         requirePositive("idle close", idleClose);
         requirePositive("banner time-out", timeouts.banner());
         requirePositive("key exchange time-out", timeouts.keyExchange());
@@ -86,17 +86,17 @@ public record SshSettings(
             throw new IllegalArgumentException(
                     "keep-alive interval is %s, expected at least a second".formatted(keepAliveInterval));
         }
-        requireNoticedInTime("on an open connection", untilMissed(keepAliveInterval, keepAliveCount));
+        requireNoticedInTime("on an open connection", keepAliveTimeout(keepAliveInterval, keepAliveCount));
         requireNoticedInTime("before the command", timeouts.longestSilence());
     }
 
     /** Returns the longest silence before an open connection is dropped. */
-    Duration untilMissed() {
-        return untilMissed(keepAliveInterval, keepAliveCount);
+    Duration keepAliveTimeout() {
+        return keepAliveTimeout(keepAliveInterval, keepAliveCount);
     }
 
     /** Adds one interval, because the peer may fall silent just after it has answered a keep-alive request. */
-    private static Duration untilMissed(Duration interval, int count) {
+    private static Duration keepAliveTimeout(Duration interval, int count) {
         return interval.multipliedBy(count + 1L);
     }
 
@@ -108,9 +108,9 @@ public record SshSettings(
         }
     }
 
-    private static void requireWithin(String what, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException("%s is %d, expected %d to %d".formatted(what, value, least, most));
+    private static void requireInRange(String what, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException("%s is %d, expected %d to %d".formatted(what, value, min, max));
         }
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamTally implements Runnable {
 
     /** The bytes that each stream may keep without drawing on the shared {@link OutputBudget}. */
-    static final int OWN_BYTES = SshSettings.ACT_OUTPUT_CAP_BYTES + LaunchReply.ROOM;
+    static final int OWN_BYTES = SshSettings.JOB_OUTPUT_CAP_BYTES + LaunchReply.RESERVED_BYTES;
 
     private final InputStream stream;
     private final OutputBudget budget;

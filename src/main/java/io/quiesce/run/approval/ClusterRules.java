@@ -3,8 +3,8 @@ package io.quiesce.run.approval;
 import io.quiesce.inventory.ApprovalKeys;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -18,32 +18,32 @@ public final class ClusterRules {
 
     private final ApprovalKeys defaults;
     private final Inventory inventory;
-    private final Leases leases;
+    private final ClusterLocks locks;
 
-    ClusterRules(ApprovalSettings settings, Inventory inventory, Leases leases) {
+    ClusterRules(ApprovalSettings settings, Inventory inventory, ClusterLocks locks) {
         this.defaults = settings.keys();
         this.inventory = inventory;
-        this.leases = leases;
+        this.locks = locks;
     }
 
     /** A site has the rules of all its clusters, and adds its own. An unknown name has the defaults. */
-    public ApprovalRules of(String clusterOrSite) {
+    public ApprovalRules find(String clusterOrSite) {
         Inventory.Entries now = inventory.entries();
         return new Inventory(now)
                 .site(clusterOrSite)
-                .map(site -> ofSite(site, now))
-                .orElseGet(() -> ofCluster(clusterOrSite, now));
+                .map(site -> siteRules(site, now))
+                .orElseGet(() -> clusterRules(clusterOrSite, now));
     }
 
     /** A run that has no cluster, or has ended and released it, has the defaults. */
-    public ApprovalRules ofRun(String runId) {
-        return of(leases.ofAnyRun(runId).map(Lease::cluster).orElse("this run"));
+    public ApprovalRules findByRun(String runId) {
+        return find(locks.findByRun(runId).map(ClusterLock::cluster).orElse("this run"));
     }
 
     /** Returns the rules of all clusters and sites together. */
-    public ApprovalRules ofAll() {
+    public ApprovalRules findCombined() {
         return ApprovalRules.allOf(inventory.clustersAndSites().stream()
-                .map(cluster -> of(cluster.name()))
+                .map(cluster -> find(cluster.name()))
                 .toList());
     }
 
@@ -73,14 +73,14 @@ public final class ClusterRules {
         return Stream.concat(secondPerson, groups).collect(Collectors.joining(", "));
     }
 
-    private ApprovalRules ofCluster(String name, Inventory.Entries now) {
-        return ApprovalRules.of(name, written(name, now).over(defaults));
+    private ApprovalRules clusterRules(String name, Inventory.Entries now) {
+        return ApprovalRules.of(name, written(name, now).withDefaults(defaults));
     }
 
-    private ApprovalRules ofSite(Site site, Inventory.Entries now) {
+    private ApprovalRules siteRules(Site site, Inventory.Entries now) {
         List<ApprovalRules> parts = new ArrayList<>();
         parts.add(ApprovalRules.of(site.name(), written(site.name(), now)));
-        site.clusters().forEach(cluster -> parts.add(ofCluster(cluster, now)));
+        site.clusters().forEach(cluster -> parts.add(clusterRules(cluster, now)));
         return ApprovalRules.allOf(parts);
     }
 

@@ -37,7 +37,7 @@ public final class Holds {
     }
 
     /** Returns the holds by the names of their clusters. */
-    public SortedMap<String, Hold> all() {
+    public SortedMap<String, Hold> findAll() {
         return new TreeMap<>(database.sql(SELECT).toMap(String.class, Hold.class));
     }
 

@@ -34,7 +34,7 @@ public final class StepCatalogue {
      * @param packageName may hold {@code **} for any number of packages in between
      * @throws IllegalArgumentException if a description contradicts itself
      */
-    public static StepCatalogue in(String packageName) {
+    public static StepCatalogue scan(String packageName) {
         ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(Described.class));
         SortedMap<String, StepDescription> steps = new TreeMap<>();
@@ -54,7 +54,7 @@ public final class StepCatalogue {
 
     /** The steps of all stacks, and the shared ones. */
     public static StepCatalogue ofProduct() {
-        return in("io.quiesce.**.steps");
+        return scan("io.quiesce.**.steps");
     }
 
     public StepVariables variables() {
@@ -72,7 +72,7 @@ public final class StepCatalogue {
     }
 
     /** Returns the inputs that the call of the step's phase may supply; none for an unknown step. */
-    public Set<String> ofCall(String bean) {
+    public Set<String> callInputs(String bean) {
         return inputNames(bean, StepInput::ofCall);
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param plan whether the step needs an approved plan
  * @param force the choice that one person must make and another confirm first
  * @param needs the required predecessors; one step of each set is enough
- * @param owes one of these steps must follow before the run ends; empty if none has to
+ * @param followedBy one of these steps must follow before the run ends; empty if none has to
  * @param undoes the steps that must be repeated if this step follows them
  * @param inOrder the input whose choices must be gone through in their declared order
  * @param doneWhen the variable that signals completion, see {@link Described#doneWhen}
@@ -23,7 +23,7 @@ public record StepOrder(
         boolean plan,
         Optional<String> force,
         List<Set<String>> needs,
-        Set<String> owes,
+        Set<String> followedBy,
         Set<String> undoes,
         Optional<String> inOrder,
         Optional<String> doneWhen,
@@ -34,7 +34,7 @@ public record StepOrder(
 
     public StepOrder {
         needs = needs.stream().map(Set::copyOf).toList();
-        owes = Set.copyOf(owes);
+        followedBy = Set.copyOf(followedBy);
         undoes = Set.copyOf(undoes);
     }
 

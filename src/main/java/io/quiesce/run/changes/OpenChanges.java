@@ -74,7 +74,7 @@ public final class OpenChanges implements NeededRuns {
 
     /** Call it before the change is sent. Safe to repeat. */
     public void open(StepContext context, OpenChange change) {
-        open(context.runId(), context.lease().cluster(), change);
+        open(context.runId(), context.lock().cluster(), change);
     }
 
     public void open(String runId, String cluster, OpenChange change) {
@@ -117,8 +117,8 @@ public final class OpenChanges implements NeededRuns {
      * the old entry.
      */
     public void replace(StepContext context, String kind, String name, OpenChange left) {
-        String cluster = context.lease().cluster();
-        last(cluster, left.node(), kind, name)
+        String cluster = context.lock().cluster();
+        findLatest(cluster, left.node(), kind, name)
                 .ifPresent(entry -> transcript.write(() -> {
                     if (closeRows(context, left.node(), kind, name) > 0) {
                         insert(cluster, new Entry(left, entry.runId(), entry.since()));
@@ -129,7 +129,7 @@ public final class OpenChanges implements NeededRuns {
     private int closeRows(StepContext context, String node, String kind, String name) {
         return database.sql(CLOSE)
                 .param("now", clock.instant())
-                .param("cluster", context.lease().cluster())
+                .param("cluster", context.lock().cluster())
                 .param("node", node)
                 .param("kind", kind)
                 .param("name", key(name))
@@ -139,7 +139,7 @@ public final class OpenChanges implements NeededRuns {
     }
 
     /** Returns the newest entry of this change, even if it is closed. */
-    public Optional<Entry> last(String cluster, String node, String kind, String name) {
+    public Optional<Entry> findLatest(String cluster, String node, String kind, String name) {
         String sql =
                 SELECT + "where cluster = ? and node = ? and kind = ? and name = ? order by opened_at desc limit 1";
         return database.sql(sql, cluster, node, kind, key(name)).optional(OpenChanges::read);
@@ -147,32 +147,32 @@ public final class OpenChanges implements NeededRuns {
 
     /** Closes each open change of the step's cluster that the step has seen undone. */
     public void closeIf(StepContext context, Predicate<OpenChange> isUndone) {
-        of(context.lease().cluster()).stream()
+        findByCluster(context.lock().cluster()).stream()
                 .filter(isUndone)
                 .forEach(change -> close(context, change.node(), change.kind(), change.name()));
     }
 
     /** Returns the open changes of a cluster, the newest first. */
-    public List<OpenChange> of(String cluster) {
+    public List<OpenChange> findByCluster(String cluster) {
         return entries(cluster).stream().map(Entry::change).toList();
     }
 
     /** Returns the open changes of these nodes, without those of the whole cluster. */
-    public List<OpenChange> on(String cluster, Collection<String> nodes) {
-        return of(cluster).stream()
+    public List<OpenChange> findOnNodes(String cluster, Collection<String> nodes) {
+        return findByCluster(cluster).stream()
                 .filter(change -> nodes.contains(change.node()))
                 .toList();
     }
 
     /**
-     * Like {@link #of}, with their runs. A change that several runs have made is listed once. One whose node or application is not in the inventory is hidden but kept, because the inventory may be wrong only for a moment.
+     * Like {@link #findByCluster}, with their runs. A change that several runs have made is listed once. One whose node or application is not in the inventory is hidden but kept, because the inventory may be wrong only for a moment.
      */
     public List<Entry> entries(String cluster) {
         return entries(cluster, true);
     }
 
     /** Returns the open changes that {@link #entries} hides. */
-    public List<OpenChange> hidden(String cluster) {
+    public List<OpenChange> findHidden(String cluster) {
         return entries(cluster, false).stream().map(Entry::change).toList();
     }
 
@@ -217,7 +217,7 @@ public final class OpenChanges implements NeededRuns {
     }
 
     /** Returns the changes that are open, or have been at any moment since this time. */
-    public List<OpenChange> openSince(String cluster, Instant time) {
+    public List<OpenChange> findOpenSince(String cluster, Instant time) {
         String sql = SELECT + "where cluster = ? and (closed_at is null or closed_at >= ?)";
         return database.sql(sql, cluster, time.truncatedTo(ChronoUnit.MILLIS))
                 .list((row, index) -> read(row, index).change());
@@ -225,14 +225,14 @@ public final class OpenChanges implements NeededRuns {
 
     /** A run with an open change is never removed. */
     @Override
-    public Set<String> now() {
+    public Set<String> neededRunIds() {
         return Set.copyOf(database.sql("select root_id from open_change where closed_at is null")
                 .list(String.class));
     }
 
     /** A name may come from a host, and be of any length. */
     private static String key(String name) {
-        return name.length() <= MAX_NAME ? storable(name) : Sha256.of(name);
+        return name.length() <= MAX_NAME ? storable(name) : Sha256.hex(name);
     }
 
     /** PostgreSQL keeps no zero byte in a text. */

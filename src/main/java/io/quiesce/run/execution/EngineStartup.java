@@ -55,7 +55,7 @@ final class EngineStartup {
     void begin() {
         workers.acceptWork();
         scheduledTasks.repeat(Chore.HEARTBEAT, Duration.ZERO, settings.heartbeat(), this::beat);
-        scheduledTasks.repeat(Chore.NAME_GUARD, settings.heartbeat(), settings.heartbeat(), presence::keepName);
+        scheduledTasks.repeat(Chore.NAME_GUARD, settings.heartbeat(), settings.heartbeat(), presence::restoreNameLock);
         scheduledTasks.repeat(Chore.POLL, Duration.ZERO, WorkPoll.PAUSE, poll::run);
         // no minimum age at startup: a live engine may remove the same files, but that does no harm
         scheduledTasks.runOnce(Chore.POLL, () -> leftovers.removeFilesOlderThan(Duration.ZERO));

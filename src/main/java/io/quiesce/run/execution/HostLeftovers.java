@@ -40,26 +40,26 @@ final class HostLeftovers {
 
     /** At the first step of a run in this JVM, removes the files of the steps that another JVM finished. */
     void removeInheritedFiles(String runId) {
-        if (runs.meet(runId)) {
-            forget(transcript.forgettableActs(runId));
-            runs.forgetWhatIsOver(rows::goingOn);
+        if (runs.register(runId)) {
+            forget(transcript.findRemovableJobs(runId));
+            runs.removeEnded(rows::findActiveRuns);
         }
     }
 
     /** Removes from hosts the files of steps that ended at least this long ago. Killed engines leave them behind. */
     void removeFilesOlderThan(Duration age) {
-        forget(transcript.forgettableActs(Instant.now(clock).minus(age)));
+        forget(transcript.findRemovableJobs(Instant.now(clock).minus(age)));
     }
 
-    private void forget(List<Transcript.ActOnNode> acts) {
-        acts.forEach(act -> wire.forget(act.target(), act.id()));
+    private void forget(List<Transcript.JobOnNode> jobs) {
+        jobs.forEach(job -> wire.forget(job.target(), job.id()));
     }
 
     /**
      * Stops the jobs that a cancelled step, such as a drain's last poll, left running. They could disturb this step.
      */
-    void endOvertaken(WorkItem item, TranscribingRunner runner) {
-        for (Target node : runner.endOvertaken(runs.stopsTried(item.runId()), everywhere)) {
+    void stopOrphanedJobs(WorkItem item, TranscribingRunner runner) {
+        for (Target node : runner.stopCancelledJobs(runs.stopsTried(item.runId()), everywhere)) {
             transcript.note(
                     item.runId(),
                     "%s: a command of an interrupted step may still be running; it could not be stopped before %s."

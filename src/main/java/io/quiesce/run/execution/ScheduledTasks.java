@@ -82,7 +82,7 @@ final class ScheduledTasks {
                 }
             } catch (RuntimeException | Error e) {
                 // a scheduled task that throws is never run again
-                Optional<String> trouble = DatabaseTrouble.of(e);
+                Optional<String> trouble = DatabaseTrouble.explain(e);
                 if (trouble.isPresent()) {
                     noteOutage(chore, trouble.get());
                 } else if (!e.toString().equals(lastLogged.getAndSet(e.toString()))) {

@@ -14,7 +14,7 @@ public record SentChange(CommandResult result, boolean isOwn, Duration waited) {
 
     /** Also true while the node cannot be asked. */
     public boolean mayStillRun() {
-        return !HeldActs.hasEnded(result);
+        return !HeldJobs.hasEnded(result);
     }
 
     /** Whether it ended without an exit code, because it was killed or its node rebooted. */

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Follows changes to their end, for steps that decide by a probe. A probe may look right while the change still works:
- * a service counts as stopped once its stop has begun. So such a step asks {@link #latest} before it trusts its probe.
+ * a service counts as stopped once its stop has begun. So such a step asks {@link #pollLatest} before it trusts its probe.
  * Thread-safe.
  */
 @Component
@@ -41,11 +41,11 @@ public final class SentChanges {
             where not own or outcome is null or outcome <> 'not started'
             order by no""";
 
-    private final HeldActs held;
+    private final HeldJobs held;
     private final SqlClient database;
     private final Clock clock;
 
-    public SentChanges(HeldActs held, JdbcClient jdbc, Clock clock) {
+    public SentChanges(HeldJobs held, JdbcClient jdbc, Clock clock) {
         this.held = held;
         this.database = new SqlClient(jdbc);
         this.clock = clock;
@@ -66,7 +66,7 @@ public final class SentChanges {
     }
 
     /** Polls the copy that this try has sent, or else the one whose end an earlier try did not see. Empty if neither exists. */
-    public Optional<SentChange> latest(StepContext context, Target target, Command change) {
+    public Optional<SentChange> pollLatest(StepContext context, Target target, Command change) {
         List<Recorded> recorded = recorded(context, target, change);
         List<Recorded> own = recorded.stream().filter(Recorded::isOwn).toList();
         if (!own.isEmpty()) {
@@ -81,18 +81,18 @@ public final class SentChanges {
     }
 
     /**
-     * Like {@link #latest}, but never starts the change. If this try's launch was lost on its way, the result is empty,
+     * Like {@link #pollLatest}, but never starts the change. If this try's launch was lost on its way, the result is empty,
      * so that the step repeats its checks before it sends again.
      */
-    public Optional<SentChange> latestDelivered(StepContext context, Target target, Command change) {
+    public Optional<SentChange> pollLatestDelivered(StepContext context, Target target, Command change) {
         List<Recorded> own = own(context, target, change);
         if (own.isEmpty() || own.get(own.size() - 1).wasAnswered()) {
-            return latest(context, target, change);
+            return pollLatest(context, target, change);
         }
         Command arrival = change.withId(own.get(0).commandId()).arrivalProbe();
         CommandResult result = context.runner().run(target, arrival);
         if (result instanceof Exited answer && answer.code() <= 1) {
-            return answer.ok() ? latest(context, target, change) : Optional.empty();
+            return answer.ok() ? pollLatest(context, target, change) : Optional.empty();
         }
         CommandResult unknown = new ConnectionLost(Reading.endingText(result), Output.EMPTY, Output.EMPTY);
         return Optional.of(new SentChange(unknown, true, since(own.get(0).sentAt())));
@@ -131,7 +131,7 @@ public final class SentChanges {
                 .toList();
     }
 
-    /** Starts the change, once for this try. Call it only if {@link #latest} shows no earlier copy that may still run. */
+    /** Starts the change, once for this try. Call it only if {@link #pollLatest} shows no earlier copy that may still run. */
     public CommandResult send(StepContext context, Target target, Command change) {
         return held.run(context, target, change.id(), change);
     }
@@ -139,8 +139,8 @@ public final class SentChanges {
     /** Returns a runner that sends a change only if no earlier copy of it may still run, and polls that otherwise. */
     public CommandRunner runner(StepContext context) {
         return context.runner()
-                .sendingThrough((target, command) -> command.kind().isAct()
-                        ? latest(context, target, command)
+                .sendingThrough((target, command) -> command.kind().isChange()
+                        ? pollLatest(context, target, command)
                                 .filter(sent -> sent.isOwn() || sent.mayStillRun())
                                 .map(SentChange::result)
                                 .orElseGet(() -> send(context, target, command))

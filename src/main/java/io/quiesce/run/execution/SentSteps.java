@@ -32,7 +32,7 @@ public final class SentSteps {
 
     private record SentCommand(String instanceId, String step, String kind) {}
 
-    public SentPaths of(String runId) {
+    public SentPaths findByRun(String runId) {
         String sql =
                 """
                 select distinct w.instance_id, w.step, c.kind from command c join work w on w.id = c.work_id

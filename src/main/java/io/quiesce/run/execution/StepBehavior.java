@@ -47,7 +47,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
 
     /** Whether a signal carries the outcome of a step. */
     public static boolean isOutcome(@Nullable Object signalData) {
-        return signalData instanceof KeptOutcome;
+        return signalData instanceof StoredOutcome;
     }
 
     @Override
@@ -57,7 +57,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
 
     @Override
     public void signal(ActivityExecution execution, String signalName, @Nullable Object signalData) throws Exception {
-        if (!(signalData instanceof KeptOutcome outcome)) {
+        if (!(signalData instanceof StoredOutcome outcome)) {
             throw new IllegalStateException("the step %s waits for its own outcome and cannot be signalled from outside"
                     .formatted(execution.getCurrentActivityName()));
         }
@@ -67,7 +67,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
         });
     }
 
-    private void leaveWith(ActivityExecution execution, KeptOutcome outcome) throws Exception {
+    private void leaveWith(ActivityExecution execution, StoredOutcome outcome) throws Exception {
         outcome.variables().forEach(execution::setVariable);
         outcome.shown().forEach((name, value) -> execution.setVariable(name, spin(value)));
         Failure failure = outcome.failure();
@@ -109,7 +109,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
                 name -> ofTask.contains(name) && !inputs.getOrDefault(name, "").isBlank());
         if (!fromCall.isEmpty()) {
             inputs.keySet().removeAll(fromCall);
-            inputs.putAll(GivenByCall.to(execution, fromCall));
+            inputs.putAll(CallActivityInputs.read(execution, fromCall));
         }
         ChangeProperties.putInto(inputs, execution, fromCall.contains("command"));
         return inputs;

@@ -37,28 +37,28 @@ final class StepEndings {
 
     Optional<Duration> settle(WorkItem item, Outcome outcome, TranscribingRunner runner) {
         if (outcome instanceof Outcome.Again again) {
-            return putOff(item, again.after(), 0);
+            return postpone(item, again.after(), 0);
         }
         if (outcome instanceof Outcome.Failed failed && failed.mayPass() && hasTriesLeft(item)) {
             return backOff(item);
         }
-        KeptOutcome kept = outcome instanceof Outcome.Failed failed
-                ? KeptOutcome.of(failed.learned(), failed.failure().masked())
-                : KeptOutcome.of((Outcome.Done) outcome, null);
+        StoredOutcome kept = outcome instanceof Outcome.Failed failed
+                ? StoredOutcome.of(failed.learned(), failed.failure().masked())
+                : StoredOutcome.of((Outcome.Done) outcome, null);
         if (rows.end(item.id(), Json.write(kept))) {
             tokens.move(item.id());
-            runner.forgetActs();
+            runner.forgetJobs();
         }
         return Optional.empty();
     }
 
     Optional<Duration> settleThrown(WorkItem item, Throwable problem) {
-        boolean outage = DatabaseTrouble.of(problem).isPresent();
+        boolean outage = DatabaseTrouble.explain(problem).isPresent();
         if (outage || (TransientErrors.isTransient(problem) && hasTriesLeft(item))) {
             String why = DatabaseTrouble.describe(problem);
             log.warn("step {} of run {} will be retried: {}", item.step(), item.runId(), why);
             // an outage is not the step's fault: it uses up no try, so no person is asked
-            return outage ? putOff(item, settings.heartbeat(), item.tries()) : backOff(item);
+            return outage ? postpone(item, settings.heartbeat(), item.tries()) : backOff(item);
         }
         markBroken(item, problem);
         return Optional.empty();
@@ -80,10 +80,10 @@ final class StepEndings {
     }
 
     private Optional<Duration> backOff(WorkItem item) {
-        return putOff(item, settings.backOff().get(item.tries()), item.tries() + 1);
+        return postpone(item, settings.backOff().get(item.tries()), item.tries() + 1);
     }
 
-    private Optional<Duration> putOff(WorkItem item, Duration pause, int tries) {
-        return rows.putOff(item.id(), pause, tries) ? Optional.of(pause) : Optional.empty();
+    private Optional<Duration> postpone(WorkItem item, Duration pause, int tries) {
+        return rows.postpone(item.id(), pause, tries) ? Optional.of(pause) : Optional.empty();
     }
 }

@@ -40,9 +40,9 @@ public final class StepFailures {
      *
      * @param shown the variable {@code failure}
      */
-    public Optional<DecisionScope> scopeOf(String runId, JsonNode shown) {
+    public Optional<DecisionScope> findScope(String runId, JsonNode shown) {
         for (FailedWork work : database.sql(UNRESOLVED, runId).list(FailedWork.class)) {
-            Failure failure = KeptOutcome.read(work.outcome()).failure();
+            Failure failure = StoredOutcome.read(work.outcome()).failure();
             if (failure != null && isShown(failure, shown)) {
                 return Optional.of(
                         new DecisionScope(work.bean(), Set.copyOf(failure.objects()), Set.copyOf(failure.unclear())));
@@ -55,10 +55,10 @@ public final class StepFailures {
     public record FailedStep(String runId, Instant since, Instant until, Failure failure) {}
 
     /** Returns the run's latest failure, unless its step has run again since. */
-    public Optional<FailedStep> latest(String runId) {
+    public Optional<FailedStep> findLatest(String runId) {
         return database.sql(UNRESOLVED, runId).list(FailedWork.class).stream()
                 .flatMap(work -> Stream.ofNullable(
-                                KeptOutcome.read(work.outcome()).failure())
+                                StoredOutcome.read(work.outcome()).failure())
                         .map(failure -> new FailedStep(runId, work.createdAt(), work.endedAt(), failure)))
                 .findFirst();
     }

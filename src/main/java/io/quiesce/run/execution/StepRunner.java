@@ -1,15 +1,15 @@
 package io.quiesce.run.execution;
 
-import io.quiesce.record.transcript.Superseded;
+import io.quiesce.record.transcript.SupersededException;
 import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.AfterSurvey;
 import io.quiesce.run.step.BeforeStep;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightListener;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.run.step.StepServices;
 import java.time.Duration;
 import java.util.List;
@@ -60,17 +60,17 @@ final class StepRunner {
      * @param abandoned whether to store nothing, because the work is cancelled or a stopping engine will requeue it
      * @return the pause after which the work is due again, if it was postponed
      */
-    Optional<Duration> run(Flight flight, WorkItem item, BooleanSupplier abandoned) {
+    Optional<Duration> run(ActiveWorkItem activeWorkItem, WorkItem item, BooleanSupplier abandoned) {
         preparations.forEach(BeforeStep::catchUp);
         leftovers.removeInheritedFiles(item.runId());
         TranscribingRunner runner = chain.recorded(item.origin(), () -> rows.isRunningHere(item.id()));
-        flight.begun(item.runId(), runner);
+        activeWorkItem.begun(item.runId(), runner);
         Outcome outcome;
         try {
             outcome = runFenced(item, runner);
-        } catch (StepRefused refused) {
+        } catch (StepRefusedException refused) {
             outcome = Outcome.failed(refused.failure());
-        } catch (Superseded superseded) {
+        } catch (SupersededException superseded) {
             log.warn("step {} of run {}: {}", item.step(), item.runId(), superseded.getMessage());
             return Optional.empty();
         } catch (RuntimeException | Error e) {
@@ -81,15 +81,15 @@ final class StepRunner {
 
     private Outcome runFenced(WorkItem item, TranscribingRunner runner) {
         Step step = beans.getBean(item.bean(), Step.class);
-        return transcript.within(() -> rows.isOurs(item.id()), () -> {
-            if (item.movesToken() && !step.endsOvertaken()) {
-                leftovers.endOvertaken(item, runner);
+        return transcript.runFenced(() -> rows.isOurs(item.id()), () -> {
+            if (item.movesToken() && !step.handlesOrphanedJobs()) {
+                leftovers.stopOrphanedJobs(item, runner);
             }
             StepContext recorded = item.context(runner, services);
             StepContext context = recorded.with(chain.gated(recorded, step));
             Outcome outcome = step.run(context);
-            if (step instanceof PlanSurvey survey && outcome instanceof Outcome.Done) {
-                beans.getBean(AfterSurvey.class).surveyed(context, survey);
+            if (step instanceof PreflightStep preflight && outcome instanceof Outcome.Done) {
+                beans.getBean(PreflightListener.class).afterPreflight(context, preflight);
             }
             return outcome;
         });

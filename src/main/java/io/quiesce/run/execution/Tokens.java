@@ -57,7 +57,7 @@ final class Tokens {
         } catch (RuntimeException e) {
             if (TransientErrors.isTransient(e)) {
                 // the outcome is stored, and the next poll tries again
-                String why = DatabaseTrouble.of(e).orElse(String.valueOf(e.getMessage()));
+                String why = DatabaseTrouble.explain(e).orElse(String.valueOf(e.getMessage()));
                 log.warn("the token of work {} could not be moved yet: {}", id, why);
                 return;
             }
@@ -100,7 +100,7 @@ final class Tokens {
         if (outcome == null) {
             throw new IllegalStateException("work " + item.id() + " ended without an outcome");
         }
-        runtime.getObject().signal(execution.get(), null, KeptOutcome.read(outcome), null);
+        runtime.getObject().signal(execution.get(), null, StoredOutcome.read(outcome), null);
     }
 
     /** Marks the work as stuck, with an incident. Returns false if it has left that state or another engine runs it. */

@@ -18,7 +18,7 @@ final class VisitedRuns {
     private final Map<String, Set<String>> tried = new ConcurrentHashMap<>();
 
     /** Registers a run. Returns true if it is new. */
-    boolean meet(String runId) {
+    boolean register(String runId) {
         return tried.putIfAbsent(runId, ConcurrentHashMap.newKeySet()) == null;
     }
 
@@ -32,7 +32,7 @@ final class VisitedRuns {
     }
 
     /** Forgets the runs that have ended. {@code goingOn} filters a set of run ids down to the active runs. */
-    void forgetWhatIsOver(UnaryOperator<Set<String>> goingOn) {
+    void removeEnded(UnaryOperator<Set<String>> goingOn) {
         Set<String> known = runIds();
         Set<String> active = goingOn.apply(known);
         known.stream().filter(runId -> !active.contains(runId)).forEach(tried::remove);

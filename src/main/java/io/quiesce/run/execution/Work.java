@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
  *
  * <p>{@link #begin} inserts a row in Camunda's transaction. After the commit, one of the {@link Workers} claims the
  * row. {@link StepRunner} runs the step, {@link StepEndings} stores the outcome, and {@link Tokens} moves the token.
- * {@link Flights} takes over a dead engine's work after {@code WorkSettings.takeOver}, and resumes this engine's own
+ * {@link ActiveWork} takes over a dead engine's work after {@code WorkSettings.takeOver}, and resumes this engine's own
  * work at once after a restart.
  */
 @Component
@@ -59,7 +59,7 @@ public final class Work {
 
     /** Returns the Camunda behaviour for a service task whose delegate is the named step. */
     public StepBehavior behavior(String bean) {
-        return new StepBehavior(bean, catalogue.literals(bean), catalogue.ofCall(bean), this);
+        return new StepBehavior(bean, catalogue.literals(bean), catalogue.callInputs(bean), this);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class Work {
      * @param bean the step to run
      */
     public void beginBeside(String runId, String runbook, String bean, String person) {
-        if (rows.openForRun(runId, bean)) {
+        if (rows.hasOpenForRun(runId, bean)) {
             return;
         }
         WorkItem item = WorkItem.beside(runId, runbook, bean, person, Instant.now(clock));
@@ -118,11 +118,11 @@ public final class Work {
 
     /** Cancels the work that ran alongside a user task. Its thread is interrupted after the commit. */
     public void endBeside(ExecutionEntity question, String bean) {
-        rows.openBeside(question.getProcessInstanceId(), question.getActivityId(), bean)
-                .forEach(this::callOff);
+        rows.findOpenBeside(question.getProcessInstanceId(), question.getActivityId(), bean)
+                .forEach(this::cancel);
     }
 
-    private void callOff(String id) {
+    private void cancel(String id) {
         rows.cancel(id);
         afterCommit(() -> workers.cancel(id));
     }
@@ -133,18 +133,18 @@ public final class Work {
     }
 
     /** Whether a step of the run is overdue because all worker threads of this engine are busy. */
-    public boolean waitsForTurn(String runId) {
+    public boolean waitsForThread(String runId) {
         return workers.areOverloaded() && rows.isDueFor(runId, UNNOTICED);
     }
 
     /** Whether the run has unfinished work for this bean outside its diagram. */
     public boolean isOpenBeside(String runId, String bean) {
-        return rows.openForRun(runId, bean);
+        return rows.hasOpenForRun(runId, bean);
     }
 
     /** Cancels the unfinished work of a task that the token is leaving. Its thread is interrupted after the commit. */
     public void cancelAt(String activityInstanceId) {
-        rows.openOf(activityInstanceId).ifPresent(this::callOff);
+        rows.findOpen(activityInstanceId).ifPresent(this::cancel);
     }
 
     /**
@@ -170,12 +170,12 @@ public final class Work {
 
     /** Whether broken work of the run waits for a person: a step, or the clean-up after a deletion. */
     public boolean isStuck(String runId) {
-        return !rows.stuckOf(runId).isEmpty();
+        return !rows.findStuck(runId).isEmpty();
     }
 
     /** {@link #retry Retries} all that is stuck in a run. */
     public void retryAll(String runId) {
-        rows.stuckOf(runId).forEach(this::retry);
+        rows.findStuck(runId).forEach(this::retry);
     }
 
     /** Cancels a run's stuck work outside the diagram, once a person has done it by hand. False if there is none. */

@@ -42,8 +42,14 @@ final class WorkPoll {
     private final Runnable wakeJobs;
 
     @Autowired
-    WorkPoll(JdbcClient jdbc, Clock clock, WorkSettings settings, Workers workers, Flights flights, JobLocks jobLocks) {
-        this(jdbc, clock, settings.engine(), flights::exist, workers::poll, jobLocks::wakeExecutor);
+    WorkPoll(
+            JdbcClient jdbc,
+            Clock clock,
+            WorkSettings settings,
+            Workers workers,
+            ActiveWork activeWork,
+            JobLocks jobLocks) {
+        this(jdbc, clock, settings.engine(), activeWork::exist, workers::poll, jobLocks::wakeExecutor);
     }
 
     WorkPoll(

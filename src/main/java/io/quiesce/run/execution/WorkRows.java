@@ -109,7 +109,7 @@ final class WorkRows {
      *
      * @param tries the number of consecutive transient failures so far
      */
-    boolean putOff(String id, Duration after, int tries) {
+    boolean postpone(String id, Duration after, int tries) {
         String sql =
                 """
                 update work set state = 'QUEUED', owner = null, due_at = ?, round = round + 1, tries = ?
@@ -148,7 +148,7 @@ final class WorkRows {
         return database.update(sql, now(), id) == 1;
     }
 
-    List<String> stuckOf(String runId) {
+    List<String> findStuck(String runId) {
         return ids("select id from work where root_id = ? and state = 'STUCK' order by created_at", runId);
     }
 
@@ -167,13 +167,13 @@ final class WorkRows {
     }
 
     /** The unfinished work of a waiting step. */
-    Optional<String> openOf(String activityInstanceId) {
+    Optional<String> findOpen(String activityInstanceId) {
         String sql = "select id from work where activity_instance_id = ? and state in " + OPEN;
         return database.sql(sql, activityInstanceId).optional(String.class);
     }
 
     /** Returns this bean's unfinished work that runs alongside a user task. */
-    List<String> openBeside(String instanceId, String question, String bean) {
+    List<String> findOpenBeside(String instanceId, String question, String bean) {
         String sql =
                 """
                 select id from work
@@ -189,7 +189,7 @@ final class WorkRows {
     }
 
     /** Whether the run has unfinished work for this bean outside its diagram. Stuck work counts as unfinished. */
-    boolean openForRun(String runId, String bean) {
+    boolean hasOpenForRun(String runId, String bean) {
         String sql =
                 """
                 select count(*) from work
@@ -199,7 +199,7 @@ final class WorkRows {
     }
 
     /** Returns the runs that are active in Camunda or have unfinished work, such as the clean-up after a deletion. */
-    Set<String> goingOn(Set<String> runIds) {
+    Set<String> findActiveRuns(Set<String> runIds) {
         String sql =
                 """
                 select run from %s r where run in (:roots)
@@ -208,7 +208,7 @@ final class WorkRows {
         return database.sql(sql).param("roots", runIds).set(String.class);
     }
 
-    List<String> due(int limit) {
+    List<String> findDue(int limit) {
         return ids("select id from work where state = 'QUEUED' and due_at <= ? order by due_at limit " + limit, now());
     }
 
@@ -235,7 +235,7 @@ final class WorkRows {
     }
 
     /** Returns the ids that this engine has lost: cancelled, requeued or claimed by another engine. */
-    List<String> lost(Collection<String> ids) {
+    List<String> findLost(Collection<String> ids) {
         if (ids.isEmpty()) {
             return List.of();
         }
@@ -249,7 +249,7 @@ final class WorkRows {
     }
 
     /** Requeues work that this engine has stopped running. Returns false if the row has changed meanwhile. */
-    boolean takeBack(WorkRound running) {
+    boolean requeue(WorkRound running) {
         String sql =
                 """
                 update work set state = 'QUEUED', owner = null, due_at = ?
@@ -268,7 +268,7 @@ final class WorkRows {
     }
 
     /**
-     * Whether another live engine still holds cancelled work of the run. That engine calls {@link #leave} once it
+     * Whether another live engine still holds cancelled work of the run. That engine calls {@link #releaseCancelled} once it
      * notices. For an item outside the diagram, running work counts too.
      */
     boolean isBlockedElsewhere(WorkItem item, Duration silence) {
@@ -281,13 +281,13 @@ final class WorkRows {
         return countsAny(database.sql(sql, item.runId(), item.id(), owner));
     }
 
-    /** Returns the cancelled work that this engine has not yet released with {@link #leave}. */
+    /** Returns the cancelled work that this engine has not yet released with {@link #releaseCancelled}. */
     List<String> cancelledHere() {
         return ids("select id from work where owner = ? and state = 'CANCELLED'", owner);
     }
 
     /** Records that this engine has stopped running this cancelled work. */
-    void leave(String id) {
+    void releaseCancelled(String id) {
         database.update("update work set owner = null where id = ? and owner = ? and state = 'CANCELLED'", id, owner);
     }
 

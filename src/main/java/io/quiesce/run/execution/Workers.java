@@ -25,10 +25,10 @@ final class Workers implements SmartLifecycle {
     private static final int DUE_AT_ONCE = 200;
 
     /** How long a stopping engine waits for its interrupted threads. */
-    private static final Duration FAREWELL = Duration.ofSeconds(3);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
 
     private final WorkRows rows;
-    private final Flights flights;
+    private final ActiveWork activeWork;
     private final StepRunner runner;
     private final Tokens tokens;
     private final ScheduledTasks scheduledTasks;
@@ -44,13 +44,13 @@ final class Workers implements SmartLifecycle {
 
     Workers(
             WorkRows rows,
-            Flights flights,
+            ActiveWork activeWork,
             StepRunner runner,
             Tokens tokens,
             ScheduledTasks scheduledTasks,
             WorkSettings settings) {
         this.rows = rows;
-        this.flights = flights;
+        this.activeWork = activeWork;
         this.runner = runner;
         this.tokens = tokens;
         this.scheduledTasks = scheduledTasks;
@@ -67,37 +67,37 @@ final class Workers implements SmartLifecycle {
         if (!ready || stopping) {
             return;
         }
-        Flight flight = new Flight(id, this::work);
-        if (flights.add(flight)) {
+        ActiveWorkItem activeWorkItem = new ActiveWorkItem(id, this::work);
+        if (activeWork.add(activeWorkItem)) {
             try {
-                threads.execute(flight);
+                threads.execute(activeWorkItem);
             } catch (RejectedExecutionException closing) {
-                flights.remove(id);
+                activeWork.remove(id);
                 log.debug("work {} is left for the next start", id);
             }
         }
     }
 
-    private void work(Flight flight) {
-        String id = flight.id();
+    private void work(ActiveWorkItem activeWorkItem) {
+        String id = activeWorkItem.id();
         try {
-            if (flights.claim(id)) {
-                rows.find(id).ifPresent(item -> run(flight, item));
+            if (activeWork.claim(id)) {
+                rows.find(id).ifPresent(item -> run(activeWorkItem, item));
             }
         } catch (RuntimeException e) {
             // the row is unchanged, and the next poll finds it again
             log.warn(
                     "work {} was interrupted by the database and will be retried: {}", id, DatabaseTrouble.describe(e));
         } finally {
-            flights.remove(id);
-            if (flight.isCancelled()) {
+            activeWork.remove(id);
+            if (activeWorkItem.isCancelled()) {
                 pollAtOnce();
             }
         }
     }
 
-    private void run(Flight flight, WorkItem item) {
-        Optional<Duration> pause = runner.run(flight, item, () -> stopping || flight.isCancelled());
+    private void run(ActiveWorkItem activeWorkItem, WorkItem item) {
+        Optional<Duration> pause = runner.run(activeWorkItem, item, () -> stopping || activeWorkItem.isCancelled());
         try {
             pause.ifPresent(delay -> submitAfter(delay, item.id()));
         } catch (RejectedExecutionException closing) {
@@ -117,8 +117,8 @@ final class Workers implements SmartLifecycle {
 
     /** Runs only when {@link WorkPoll} finds something, so a new query here needs its counterpart there. */
     void poll() {
-        flights.reconcile();
-        rows.due(DUE_AT_ONCE).forEach(this::submit);
+        activeWork.reconcile();
+        rows.findDue(DUE_AT_ONCE).forEach(this::submit);
         tokens.moveOverdue();
     }
 
@@ -132,17 +132,17 @@ final class Workers implements SmartLifecycle {
     }
 
     void cancel(String id) {
-        flights.cancel(id);
+        activeWork.cancel(id);
     }
 
     /** Cancels all work in flight, and accepts no more. */
     void giveUp() {
         stopping = true;
-        flights.cancelAll();
+        activeWork.cancelAll();
     }
 
     boolean areOverloaded() {
-        return flights.outnumberThreads();
+        return activeWork.outnumberThreads();
     }
 
     @Override
@@ -160,11 +160,11 @@ final class Workers implements SmartLifecycle {
         scheduledTasks.stop();
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 log.warn(
                         "some steps were still running at shutdown; another engine takes them over when the heartbeat expires");
             }
-            flights.giveBack();
+            activeWork.giveBack();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {

@@ -3,8 +3,8 @@ package io.quiesce.run.finalcheck;
 import io.quiesce.core.basics.Json;
 import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.RunMemos;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.RunPurpose;
@@ -26,14 +26,14 @@ public final class FinalChecks {
     private static final int MAX_EARLIER_RUNS = 200;
 
     private final RunMemos memos;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final ReadOnlyRuns readOnly;
     private final Plans plans;
     private final PlanTypes types;
 
-    FinalChecks(RunMemos memos, Leases leases, ReadOnlyRuns readOnly, Plans plans, PlanTypes types) {
+    FinalChecks(RunMemos memos, ClusterLocks locks, ReadOnlyRuns readOnly, Plans plans, PlanTypes types) {
         this.memos = memos;
-        this.leases = leases;
+        this.locks = locks;
         this.readOnly = readOnly;
         this.plans = plans;
         this.types = types;
@@ -42,26 +42,26 @@ public final class FinalChecks {
     /** Whether an active run must make its final check before it ends as done. */
     public boolean isDue(String runId) {
         return !readOnly.contains(runId)
-                && leases.ofRunIfAny(runId).isPresent()
-                && plans.of(runId)
+                && locks.findHeldByRun(runId).isPresent()
+                && plans.find(runId)
                         .filter(plan -> plan.approvedBy() != null)
-                        .flatMap(types::surveyOf)
-                        .map(survey -> survey.purpose(runId))
+                        .flatMap(types::findPreflightStep)
+                        .map(preflight -> preflight.purpose(runId))
                         .filter(purpose -> purpose != RunPurpose.SHUT_DOWN && purpose != RunPurpose.OTHER)
                         .isPresent();
     }
 
     /** Returns a record without a snapshot if the run has stored nothing. */
     public FinalCheckRecord find(String runId) {
-        return memos.of(MemoKind.FINAL_CHECK, runId)
+        return memos.find(MemoKind.FINAL_CHECK, runId)
                 .map(FinalChecks::read)
                 .orElseGet(() -> new FinalCheckRecord(runId, RunPurpose.OTHER, List.of(), null, List.of(), null));
     }
 
     /** Returns the run that a restart, a start or a rejoin undoes. */
     public Optional<FinalCheckRecord> findUndoneBy(FinalCheckRecord run, String cluster) {
-        List<RunMemos.DatedMemo> latest = memos.latest(MemoKind.FINAL_CHECK, cluster, MAX_EARLIER_RUNS);
-        Set<String> approved = plans.approvers(
+        List<RunMemos.DatedMemo> latest = memos.findLatest(MemoKind.FINAL_CHECK, cluster, MAX_EARLIER_RUNS);
+        Set<String> approved = plans.findApprovers(
                         latest.stream().map(RunMemos.DatedMemo::runId).toList())
                 .keySet();
         return run.undoneAmong(latest.stream()
@@ -75,7 +75,7 @@ public final class FinalChecks {
         memos.change(
                 MemoKind.FINAL_CHECK,
                 record.runId(),
-                leases.ofRun(record.runId()).cluster(),
+                locks.requireByRun(record.runId()).cluster(),
                 body,
                 earlier -> body);
     }

@@ -5,8 +5,8 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.remote.power.Power;
-import io.quiesce.run.lease.ReadOnlyRuns;
-import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.lock.ReadOnlyRuns;
+import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
@@ -75,7 +75,7 @@ public final class CommandGate {
     }
 
     /**
-     * Wraps the context's runner in the gate, for one round of a step. The result throws {@link StepRefused} instead of
+     * Wraps the context's runner in the gate, for one round of a step. The result throws {@link StepRefusedException} instead of
      * sending a command that fails one of the first four checks.
      */
     public CommandRunner guard(StepContext context, Step step) {
@@ -99,7 +99,7 @@ public final class CommandGate {
     }
 
     static boolean isChange(Command command) {
-        return command.kind().isAct() || Power.isChange(command);
+        return command.kind().isChange() || Power.isChange(command);
     }
 
     private record Use(String cluster, boolean isChange) {}
@@ -136,11 +136,11 @@ public final class CommandGate {
                 requireApproval();
             }
             requireRelease(cluster, isChange);
-            return isChange ? planCheck.passForChanges(context, bean) : planCheck.passForReads(context, bean);
+            return isChange ? planCheck.passForChanges(context, bean) : planCheck.passForReadOnly(context, bean);
         }
 
         private void refuseIfReadOnlyRun() {
-            readOnlyRuns.of(context.runId()).ifPresent(run -> {
+            readOnlyRuns.find(context.runId()).ifPresent(run -> {
                 String why = "The step %s would change a host, but this run is read-only. The change was not sent."
                         .formatted(context.step());
                 readOnlyStop.stop(run, why);
@@ -150,17 +150,17 @@ public final class CommandGate {
 
         private void requireApproval() {
             String runId = context.runId();
-            if (waitingRuns.of(runId).isPresent()) {
+            if (waitingRuns.find(runId).isPresent()) {
                 throw GateRefusal.PLAN_NOT_APPROVED.because(
                         "This step would change a host, but the run is approved for a later time. The change was not sent. Move the step after Recheck plan if old.");
             }
-            if (plans.approvers(List.of(runId)).containsKey(runId) || !runbooks.hasApproval(runId)) {
+            if (plans.findApprovers(List.of(runId)).containsKey(runId) || !runbooks.hasApproval(runId)) {
                 return;
             }
             // a diagram may ask for approval without making a plan; that one answer then admits all later changes
             if (runbooks.hasPlan(runId)
                     || decisions
-                            .latest(runId, decision -> decision.is("approve"))
+                            .findLatest(runId, decision -> decision.is("approve"))
                             .isEmpty()) {
                 throw GateRefusal.PLAN_NOT_APPROVED.because(
                         "This step would change a host, but the runbook has an approval and nobody has given it yet."

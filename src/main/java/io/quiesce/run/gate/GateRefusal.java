@@ -2,7 +2,7 @@ package io.quiesce.run.gate;
 
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 
 /** Why the gate refuses a command. No answer of a person lets the command pass: Skip only leaves the step out. */
 public enum GateRefusal implements FailureReason {
@@ -24,15 +24,15 @@ public enum GateRefusal implements FailureReason {
         return "step";
     }
 
-    public StepRefused because(String why) {
+    public StepRefusedException because(String why) {
         return because("Check the plan", why);
     }
 
     /** @param title the name under which people see the failure */
-    public StepRefused because(String title, String why) {
-        return new StepRefused(
+    public StepRefusedException because(String title, String why) {
+        return new StepRefusedException(
                 Failure.of(this, title, why)
-                        .skippedBy(
+                        .withSkipMeaning(
                                 "This step sends nothing. Each later step is checked in the same way, and may be refused too."));
     }
 }

@@ -3,9 +3,9 @@ package io.quiesce.run.gate;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.database.EngineViews;
-import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.PlanDocument.Format;
@@ -15,7 +15,7 @@ import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.ApprovedPlans;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import java.util.List;
 import java.util.Optional;
 import org.camunda.bpm.engine.RuntimeService;
@@ -43,7 +43,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class PlanCheck implements ApprovedPlans {
 
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
     private final PlanTypes types;
     private final ObjectProvider<RuntimeService> runtime;
@@ -52,14 +52,14 @@ public final class PlanCheck implements ApprovedPlans {
     private final JdbcClient jdbc;
 
     public PlanCheck(
-            Leases leases,
+            ClusterLocks locks,
             Plans plans,
             PlanTypes types,
             ObjectProvider<RuntimeService> runtime,
             EarlierComparison earlier,
             Transcript transcript,
             JdbcClient jdbc) {
-        this.leases = leases;
+        this.locks = locks;
         this.plans = plans;
         this.types = types;
         this.runtime = runtime;
@@ -74,38 +74,38 @@ public final class PlanCheck implements ApprovedPlans {
 
         Pass ANYTHING = (target, command) -> {};
 
-        /** @throws StepRefused if the plan does not have this command for this node */
+        /** @throws StepRefusedException if the plan does not have this command for this node */
         void require(Target target, Command command);
     }
 
-    /** @throws StepRefused if nobody has approved the run's plan, or if it is not the one that was approved */
-    public Surveyed requireApproved(String runId) {
-        return requireApproved(plans.of(runId).orElseThrow(PlanCheck::noPlan));
+    /** @throws StepRefusedException if nobody has approved the run's plan, or if it is not the one that was approved */
+    public PreflightResult requireApproved(String runId) {
+        return requireApproved(plans.find(runId).orElseThrow(PlanCheck::noPlan));
     }
 
     @Override
-    public <T extends Surveyed> T requireApproved(String runId, Class<T> type) {
-        return requireApproved(plans.of(runId).orElseThrow(PlanCheck::notApproved), type);
+    public <T extends PreflightResult> T requireApproved(String runId, Class<T> type) {
+        return requireApproved(plans.find(runId).orElseThrow(PlanCheck::notApproved), type);
     }
 
     /** Like {@link #requireApproved(String)}, for a step that also gets the oldest plans, which do not name their type. */
-    public Surveyed requireApprovedOfAnyType(String runId, Class<? extends Surveyed> ifUnnamed) {
-        StoredPlan plan = plans.of(runId).orElseThrow(PlanCheck::noPlan);
+    public PreflightResult requireApprovedOfAnyType(String runId, Class<? extends PreflightResult> ifUnnamed) {
+        StoredPlan plan = plans.find(runId).orElseThrow(PlanCheck::noPlan);
         return plan.survey() == null ? requireApproved(plan, ifUnnamed) : requireApproved(plan);
     }
 
     /**
      * Lets a drawn step fail early, before it writes to the run's records. The gate still checks each command.
      *
-     * @throws StepRefused if the plan is not approved, or does not have the step with its present inputs
+     * @throws StepRefusedException if the plan is not approved, or does not have the step with its present inputs
      */
     public void requirePlanned(StepContext context, String bean) {
         Pass unused = passForChanges(context, bean);
     }
 
-    Pass passForReads(StepContext context, String bean) {
+    Pass passForReadOnly(StepContext context, String bean) {
         if (SharedSteps.isDrawnStep(bean)) {
-            plans.of(context.runId())
+            plans.find(context.runId())
                     .filter(plan -> plan.approvedBy() != null
                             && plan.document().format().compareTo(Format.EVERY_COMMAND) >= 0)
                     .ifPresent(plan -> passOfDrawnStep(plan, context, bean));
@@ -114,7 +114,7 @@ public final class PlanCheck implements ApprovedPlans {
     }
 
     Pass passForChanges(StepContext context, String bean) {
-        return plans.of(context.runId())
+        return plans.find(context.runId())
                 .filter(plan -> plan.document().format() != Format.NO_ROWS)
                 .map(plan -> SharedSteps.isDrawnStep(bean)
                         ? passOfDrawnStep(plan, context, bean)
@@ -163,7 +163,7 @@ public final class PlanCheck implements ApprovedPlans {
     }
 
     private void requireClusterOfRun(StepContext context, Target target) {
-        if (!target.cluster().equals(leases.ofRun(context.runId()).cluster())) {
+        if (!target.cluster().equals(locks.requireByRun(context.runId()).cluster())) {
             throw notInPlan("a change in the cluster " + target.cluster());
         }
     }
@@ -173,12 +173,12 @@ public final class PlanCheck implements ApprovedPlans {
         return transcript.hasSent(context.runId(), target, command);
     }
 
-    private Surveyed requireApproved(StoredPlan plan) {
+    private PreflightResult requireApproved(StoredPlan plan) {
         return requireApproved(plan, types.typeOf(plan).orElseThrow(PlanCheck::noPlan));
     }
 
-    private <T extends Surveyed> T requireApproved(StoredPlan plan, Class<T> type) {
-        String cluster = leases.ofRun(plan.runId()).cluster();
+    private <T extends PreflightResult> T requireApproved(StoredPlan plan, Class<T> type) {
+        String cluster = locks.requireByRun(plan.runId()).cluster();
         if (plan.approvedBy() == null) {
             throw notApproved();
         }
@@ -213,15 +213,15 @@ public final class PlanCheck implements ApprovedPlans {
                         .findFirst());
     }
 
-    private static StepRefused noPlan() {
+    private static StepRefusedException noPlan() {
         return GateRefusal.PLAN_NOT_APPROVED.because("This run has no plan to approve.");
     }
 
-    private static StepRefused notApproved() {
+    private static StepRefusedException notApproved() {
         return GateRefusal.PLAN_NOT_APPROVED.because("Nobody has approved a plan of this run.");
     }
 
-    private static StepRefused notInPlan(String what) {
+    private static StepRefusedException notInPlan(String what) {
         return GateRefusal.NOT_IN_PLAN.because(
                 "The approved plan does not include this action: %s. It was not sent.".formatted(what));
     }

@@ -1,6 +1,6 @@
 package io.quiesce.run.gate;
 
-import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRun;
 
 /** Ends a read-only run that has tried to change a host. */
 @FunctionalInterface

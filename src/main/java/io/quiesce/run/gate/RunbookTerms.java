@@ -1,6 +1,6 @@
 package io.quiesce.run.gate;
 
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import java.util.Optional;
 
 /** What the gate needs to know of the version of a runbook that a run was started with. */
@@ -13,5 +13,5 @@ public interface RunbookTerms {
     boolean hasPlan(String runId);
 
     /** Returns why a cluster that needs a second person may not get this command from the run; empty if it may. */
-    Optional<StepRefused> secondPersonRefusal(String runId, String cluster, boolean isChange);
+    Optional<StepRefusedException> secondPersonRefusal(String runId, String cluster, boolean isChange);
 }

@@ -78,8 +78,8 @@ public record CommandSpec(
     }
 
     /** An expression may evaluate to "yes". The calls of earlier releases do not say, and always make a change. */
-    private static StepKind kindOfCommand(String bean, String acts) {
-        boolean isRead = acts.equals("no") || (acts.isEmpty() && bean.equals(SharedSteps.RUN_COMMAND));
+    private static StepKind kindOfCommand(String bean, String actions) {
+        boolean isRead = actions.equals("no") || (actions.isEmpty() && bean.equals(SharedSteps.RUN_COMMAND));
         return isRead ? StepKind.read : StepKind.change;
     }
 

@@ -19,10 +19,10 @@ final class Fingerprints {
     private Fingerprints() {}
 
     /**
-     * @param work the result of {@link #ofWork}
+     * @param work the result of {@link #hashWork}
      * @param values further parts of the plan that hold no wording
      */
-    static String ofPlan(String work, List<JsonNode> values, List<Finding> findings, List<RecordedCheck> checks) {
+    static String hashPlan(String work, List<JsonNode> values, List<Finding> findings, List<RecordedCheck> checks) {
         Canonical text = new Canonical("quiesce plan 2").add(work);
         values.forEach(value -> text.add(value.toString()));
         // sort again, because the given order depends on the wording
@@ -46,7 +46,7 @@ final class Fingerprints {
     }
 
     /** The fingerprint of what a run will do. Equals that of the stack if the diagram sends no command itself. */
-    static String ofWork(String ofStack, List<DrawnRow> rows) {
+    static String hashWork(String ofStack, List<DrawnRow> rows) {
         if (rows.isEmpty()) {
             return ofStack;
         }
@@ -54,7 +54,7 @@ final class Fingerprints {
         for (DrawnRow row : rows) {
             text.add(row.element()).list(row.atOnce(), row.nodes());
             if (row.permit() == null) {
-                addReleasedRow(row, text);
+                addLegacyRow(row, text);
             } else {
                 text.list(row.details().part().name(), row.details().path())
                         .add(Json.write(row.permit()))
@@ -67,7 +67,7 @@ final class Fingerprints {
         return text.sha256();
     }
 
-    private static void addReleasedRow(DrawnRow row, Canonical text) {
+    private static void addLegacyRow(DrawnRow row, Canonical text) {
         text.add(row.what()).add(row.when()).add(String.valueOf(row.forceful()));
         DrawnRow.Details details = row.details();
         if (!details.equals(DrawnRow.Details.NONE)) {
@@ -85,7 +85,7 @@ final class Fingerprints {
     }
 
     /** @param viewDigest empty in the plans of the first two releases */
-    static String ofReleasedPlan(String work, String viewDigest, JsonNode checks) {
+    static String hashLegacyPlan(String work, String viewDigest, JsonNode checks) {
         String shown = viewDigest.isEmpty()
                 ? work
                 : new Canonical(work).add(viewDigest).sha256();

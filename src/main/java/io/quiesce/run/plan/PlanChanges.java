@@ -3,9 +3,9 @@ package io.quiesce.run.plan;
 import io.quiesce.core.facts.CheckCode;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.core.facts.Surveyed;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class PlanChanges {
     public static List<PlanChange> between(WholePlan agreed, WholePlan now) {
         List<PlanChange> changes = new ArrayList<>(newFindings(agreed, now));
         if (!agreed.hash().equals(now.inTermsOf(agreed).hash())) {
-            changes.addAll(acts(agreed, now));
+            changes.addAll(actionChanges(agreed, now));
         }
         return changes;
     }
@@ -37,9 +37,10 @@ public final class PlanChanges {
      * may be a safeguard.
      */
     public static List<PlanChange> beyond(WholePlan agreed, WholePlan now) {
-        boolean dropsActs = !without(agreed.plan().acts(), now.plan().acts()).isEmpty()
-                && without(now.plan().acts(), agreed.plan().acts()).isEmpty();
-        boolean isCovered = (dropsActs || now.plan().onlyRestoresMoreThan(agreed.plan()))
+        boolean dropsActions = !without(agreed.plan().actions(), now.plan().actions())
+                        .isEmpty()
+                && without(now.plan().actions(), agreed.plan().actions()).isEmpty();
+        boolean isCovered = (dropsActions || now.plan().onlyRestoresMoreThan(agreed.plan()))
                 && new WholePlan(agreed.plan(), now.drawn())
                         .inTermsOf(agreed)
                         .hash()
@@ -71,7 +72,7 @@ public final class PlanChanges {
                 && Objects.equals(one.values().get("check"), other.values().get("check"));
     }
 
-    private static List<PlanChange> newFindings(Surveyed agreed, Surveyed now) {
+    private static List<PlanChange> newFindings(PreflightResult agreed, PreflightResult now) {
         return now.findings().stream()
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
                 .filter(finding -> !CheckCode.includes(finding.code()))
@@ -84,7 +85,7 @@ public final class PlanChanges {
      * Returns the check results that need a new approval. They are compared separately, because accepting a result
      * covers its objects and not its message.
      */
-    public static List<PlanChange> ofChecks(List<RecordedCheck> agreed, List<RecordedCheck> now) {
+    public static List<PlanChange> betweenChecks(List<RecordedCheck> agreed, List<RecordedCheck> now) {
         return now.stream()
                 .flatMap(check -> check.obstacles(agreed).stream().flatMap(result -> check.finding(result).stream()))
                 .map(PlanChanges::changeOf)
@@ -95,12 +96,13 @@ public final class PlanChanges {
         return new PlanChange("new finding", finding.subject(), finding.text());
     }
 
-    private static List<PlanChange> acts(Surveyed agreed, Surveyed now) {
+    private static List<PlanChange> actionChanges(PreflightResult agreed, PreflightResult now) {
         List<PlanChange> changes = new ArrayList<>();
-        without(now.acts(), agreed.acts())
-                .forEach(act -> changes.add(new PlanChange("will be done too", act.where(), act.what())));
-        without(agreed.acts(), now.acts())
-                .forEach(act -> changes.add(new PlanChange("will not be done any more", act.where(), act.what())));
+        without(now.actions(), agreed.actions())
+                .forEach(action -> changes.add(new PlanChange("will be done too", action.where(), action.what())));
+        without(agreed.actions(), now.actions())
+                .forEach(action ->
+                        changes.add(new PlanChange("will not be done any more", action.where(), action.what())));
         if (changes.isEmpty()) {
             String what = "The steps are the same, but details differ, such as the id of a virtual machine.";
             changes.add(new PlanChange("differs", now.cluster(), what));
@@ -108,8 +110,8 @@ public final class PlanChanges {
         return changes;
     }
 
-    private static Set<PlannedAct> without(List<PlannedAct> acts, List<PlannedAct> others) {
-        Set<PlannedAct> left = new LinkedHashSet<>(acts);
+    private static Set<PlannedAction> without(List<PlannedAction> actions, List<PlannedAction> others) {
+        Set<PlannedAction> left = new LinkedHashSet<>(actions);
         left.removeAll(new LinkedHashSet<>(others));
         return left;
     }

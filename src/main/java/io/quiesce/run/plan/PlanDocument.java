@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.CheckCode;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.core.facts.Surveyed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public final class PlanDocument {
     private final List<Finding> findings;
     private final List<DrawnRow> rows;
     private final List<RecordedCheck> checks;
-    private final Map<Class<?>, Surveyed> stackPlans = new ConcurrentHashMap<>();
+    private final Map<Class<?>, PreflightResult> stackPlans = new ConcurrentHashMap<>();
 
     private PlanDocument(ObjectNode json) {
         this.json = json;
@@ -71,7 +71,7 @@ public final class PlanDocument {
     }
 
     /** Joins the plan of a stack and that of the diagram. The view does not have the fingerprint yet. */
-    public static PlanDocument of(Surveyed plan, DrawnPlan drawn, StoredView view) {
+    public static PlanDocument of(PreflightResult plan, DrawnPlan drawn, StoredView view) {
         ObjectNode json = (ObjectNode) Json.treeOf(plan);
         drawn.findings().forEach(finding -> json.withArray(FINDINGS).add(Json.treeOf(finding)));
         json.set(ROWS, Json.treeOf(drawn.rows()));
@@ -120,21 +120,21 @@ public final class PlanDocument {
         return json.get(VIEW) instanceof ObjectNode view ? Optional.of(new StoredView(view)) : Optional.empty();
     }
 
-    public <T extends Surveyed> T stackPlan(Class<T> type) {
+    public <T extends PreflightResult> T stackPlan(Class<T> type) {
         return type.cast(
                 stackPlans.computeIfAbsent(type, any -> Json.read(SUBJECT, copy().remove(SHARED_FIELDS), type)));
     }
 
     /** Returns what the run will do, to compare it with another plan. */
-    public WholePlan work(Class<? extends Surveyed> type) {
+    public WholePlan work(Class<? extends PreflightResult> type) {
         return new WholePlan(stackPlan(type), rows);
     }
 
     /** Returns the fingerprint that an approval refers to. The plan of an earlier release keeps the one that it had. */
-    public String fingerprint(Class<? extends Surveyed> type) {
+    public String fingerprint(Class<? extends PreflightResult> type) {
         String work = work(type).hash();
         if (format() != Format.PERMITS) {
-            return Fingerprints.ofReleasedPlan(
+            return Fingerprints.hashLegacyPlan(
                     work, json.path(RELEASED_VIEW_DIGEST).asText(), json.path(CHECKS));
         }
         List<JsonNode> values = List.of(
@@ -142,7 +142,7 @@ public final class PlanDocument {
                 json.path(JAVA_STEPS),
                 json.path(VIEW).path("vms"),
                 json.path(VIEW).path("volumes"));
-        return Fingerprints.ofPlan(work, values, findings, checks);
+        return Fingerprints.hashPlan(work, values, findings, checks);
     }
 
     /** Replaces the checks and the findings that repeat them, in the view too. */
@@ -156,7 +156,7 @@ public final class PlanDocument {
     }
 
     /** Writes the fingerprint into the view, which forms show. */
-    public PlanDocument signed(Class<? extends Surveyed> type) {
+    public PlanDocument withFingerprint(Class<? extends PreflightResult> type) {
         return withView(view -> view.withHash(fingerprint(type)));
     }
 

@@ -1,7 +1,7 @@
 package io.quiesce.run.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.StepKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,18 +46,18 @@ public record PlanRow(
     }
 
     /** Returns one row for each action, numbered from 1. */
-    public static List<PlanRow> numbered(List<PlannedAct> acts) {
+    public static List<PlanRow> numbered(List<PlannedAction> actions) {
         List<PlanRow> rows = new ArrayList<>();
-        acts.forEach(act -> rows.add(new PlanRow(
+        actions.forEach(action -> rows.add(new PlanRow(
                 rows.size() + 1,
-                act.where(),
+                action.where(),
                 null,
-                act.what(),
-                act.kind(),
+                action.what(),
+                action.kind(),
                 null,
-                act.command(),
-                act.step(),
-                act.irreversible())));
+                action.command(),
+                action.step(),
+                action.irreversible())));
         return List.copyOf(rows);
     }
 }

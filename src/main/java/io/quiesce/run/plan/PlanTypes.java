@@ -1,8 +1,8 @@
 package io.quiesce.run.plan;
 
-import io.quiesce.core.facts.PlannedAct;
-import io.quiesce.core.facts.Surveyed;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.run.step.PreflightStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,28 +17,28 @@ import org.springframework.util.function.SingletonSupplier;
 public final class PlanTypes {
 
     /** Looked up at the first use, because these steps need this bean themselves. */
-    private final Supplier<Map<String, PlanSurvey>> surveys;
+    private final Supplier<Map<String, PreflightStep>> preflightSteps;
 
     @Autowired
     PlanTypes(ListableBeanFactory beans) {
-        this.surveys = SingletonSupplier.of(() -> beans.getBeansOfType(PlanSurvey.class));
+        this.preflightSteps = SingletonSupplier.of(() -> beans.getBeansOfType(PreflightStep.class));
     }
 
-    public PlanTypes(Map<String, PlanSurvey> surveys) {
-        this.surveys = () -> surveys;
+    public PlanTypes(Map<String, PreflightStep> preflightSteps) {
+        this.preflightSteps = () -> preflightSteps;
     }
 
     /** Returns empty for a plan of format 1, which does not name its step. */
-    public Optional<PlanSurvey> surveyOf(StoredPlan plan) {
-        return Optional.ofNullable(plan.survey()).map(surveys.get()::get);
+    public Optional<PreflightStep> findPreflightStep(StoredPlan plan) {
+        return Optional.ofNullable(plan.survey()).map(preflightSteps.get()::get);
     }
 
-    public Optional<Class<? extends Surveyed>> typeOf(StoredPlan plan) {
-        return surveyOf(plan).map(PlanSurvey::plan);
+    public Optional<Class<? extends PreflightResult>> typeOf(StoredPlan plan) {
+        return findPreflightStep(plan).map(PreflightStep::planType);
     }
 
     /** Returns the actions in order; none if the type is unknown. */
-    public List<PlannedAct> actsOf(StoredPlan plan) {
-        return typeOf(plan).map(type -> plan.document().work(type).acts()).orElse(List.of());
+    public List<PlannedAction> actionsOf(StoredPlan plan) {
+        return typeOf(plan).map(type -> plan.document().work(type).actions()).orElse(List.of());
     }
 }

@@ -3,7 +3,7 @@ package io.quiesce.run.plan;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,10 +44,10 @@ public record PlanView(
         volumes = volumes == null ? null : List.copyOf(volumes);
     }
 
-    public static PlanView of(Lease lease, String title, List<PlanRow> steps, List<Finding> findings) {
-        String limit = Durations.text(Duration.parse(lease.setting("drainLimit")));
+    public static PlanView of(ClusterLock lock, String title, List<PlanRow> steps, List<Finding> findings) {
+        String limit = Durations.text(Duration.parse(lock.setting("drainLimit")));
         List<ShownFinding> shown = findings.stream().map(ShownFinding::of).toList();
-        return new PlanView(title, lease.reason(), lease.person(), limit, null, null, steps, shown, null, null);
+        return new PlanView(title, lock.reason(), lock.person(), limit, null, null, steps, shown, null, null);
     }
 
     public PlanView withOthers(String text) {

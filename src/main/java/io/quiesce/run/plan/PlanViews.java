@@ -1,7 +1,7 @@
 package io.quiesce.run.plan;
 
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -11,26 +11,26 @@ import org.springframework.stereotype.Component;
 public final class PlanViews {
 
     private final Plans plans;
-    private final Leases leases;
-    private final PlanTypes acts;
+    private final ClusterLocks locks;
+    private final PlanTypes planTypes;
 
-    PlanViews(Plans plans, Leases leases, PlanTypes acts) {
+    PlanViews(Plans plans, ClusterLocks locks, PlanTypes planTypes) {
         this.plans = plans;
-        this.leases = leases;
-        this.acts = acts;
+        this.locks = locks;
+        this.planTypes = planTypes;
     }
 
     /** Returns the view that was stored with the plan; empty without a plan, or if an earlier release stored it. */
-    public Optional<StoredView> stored(String runId) {
-        return plans.of(runId).flatMap(plan -> plan.document().view());
+    public Optional<StoredView> findStored(String runId) {
+        return plans.find(runId).flatMap(plan -> plan.document().view());
     }
 
     /**
-     * Like {@link #stored}, but rebuilds the view of an earlier release's plan from its actions and findings. The first
+     * Like {@link #findStored}, but rebuilds the view of an earlier release's plan from its actions and findings. The first
      * release did not record a plan's type, so its plans have no view.
      */
-    public Optional<StoredView> of(String runId) {
-        return plans.of(runId).flatMap(plan -> plan.document().view().or(() -> rebuilt(plan)));
+    public Optional<StoredView> findOrRebuild(String runId) {
+        return plans.find(runId).flatMap(plan -> plan.document().view().or(() -> rebuilt(plan)));
     }
 
     private Optional<StoredView> rebuilt(StoredPlan plan) {
@@ -38,12 +38,12 @@ public final class PlanViews {
             return Optional.empty();
         }
 
-        List<PlanRow> steps = PlanRow.numbered(acts.actsOf(plan));
-        Optional<Lease> lease = leases.ofRunIfAny(plan.runId());
+        List<PlanRow> steps = PlanRow.numbered(planTypes.actionsOf(plan));
+        Optional<ClusterLock> lock = locks.findHeldByRun(plan.runId());
         PlanView view = new PlanView(
-                lease.map(held -> held.runbook() + ", " + held.cluster()).orElse("run " + plan.runId()),
-                lease.map(Lease::reason).orElse(""),
-                lease.map(Lease::person).orElse(""),
+                lock.map(held -> held.runbook() + ", " + held.cluster()).orElse("run " + plan.runId()),
+                lock.map(ClusterLock::reason).orElse(""),
+                lock.map(ClusterLock::person).orElse(""),
                 "",
                 "An earlier release made this plan. It omits the diagram's waits and read-only commands, and may list"
                         + " its changes out of order.",

@@ -34,13 +34,13 @@ public final class Plans {
      * Stores the plan of a run, replacing any earlier one. An earlier approval does not carry over. The approved plan
      * is remembered, so that a person can be shown the changes.
      *
-     * @param survey the bean name of the step that made the plan
+     * @param preflight the bean name of the step that made the plan
      */
-    public void keep(String runId, String cluster, String hash, String body, String survey) {
-        transcript.write(() -> replace(runId, cluster, hash, body, survey));
+    public void save(String runId, String cluster, String hash, String body, String preflight) {
+        transcript.write(() -> replace(runId, cluster, hash, body, preflight));
     }
 
-    private void replace(String runId, String cluster, String hash, String body, String survey) {
+    private void replace(String runId, String cluster, String hash, String body, String preflight) {
         Instant now = Instant.now(clock);
         // one statement, since an engine can be killed between two
         int replaced = database.update(
@@ -55,7 +55,7 @@ public final class Plans {
                 hash,
                 body,
                 now,
-                survey,
+                preflight,
                 runId);
         if (replaced == 0) {
             database.update(
@@ -65,7 +65,7 @@ public final class Plans {
                     hash,
                     body,
                     now,
-                    survey);
+                    preflight);
         }
     }
 
@@ -75,19 +75,19 @@ public final class Plans {
                 "update plan set hash = ?, body = ? where root_id = ? and approved_by is null", hash, body, runId));
     }
 
-    public Optional<StoredPlan> of(String runId) {
+    public Optional<StoredPlan> find(String runId) {
         return database.sql(SELECT + "where root_id = ?", runId).optional(Plans::read);
     }
 
     /** Returns the plan that was approved last for a cluster or site, other than that of the given run. */
-    public Optional<StoredPlan> lastApproved(String cluster, String otherThan) {
+    public Optional<StoredPlan> findLastApproved(String cluster, String otherThan) {
         String sql = SELECT + "where cluster = ? and root_id <> ? and approved_at is not null"
                 + " order by approved_at desc fetch first 1 rows only";
         return database.sql(sql, cluster, otherThan).optional(Plans::read);
     }
 
     /** Returns the approver of each run's current plan, by run id. Runs without an approval are omitted. */
-    public Map<String, String> approvers(Collection<String> runIds) {
+    public Map<String, String> findApprovers(Collection<String> runIds) {
         if (runIds.isEmpty()) {
             return Map.of();
         }

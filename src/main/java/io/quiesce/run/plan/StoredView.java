@@ -25,7 +25,7 @@ public final class StoredView {
     private static final String SUBJECT = "the plan of a run";
 
     /** For each list, the column in which a form's table says that it was cut. */
-    private static final Map<String, String> NOTICE_COLUMNS = Map.of(
+    private static final Map<String, String> TRUNCATION_COLUMNS = Map.of(
             "steps",
             "what",
             "findings",
@@ -103,7 +103,7 @@ public final class StoredView {
     /** Returns the first rows of each list. The field {@code cut} has the full length of each list that was cut. */
     public ObjectNode shortened() {
         ObjectNode view = whole();
-        for (String list : NOTICE_COLUMNS.keySet()) {
+        for (String list : TRUNCATION_COLUMNS.keySet()) {
             if (view.get(list) instanceof ArrayNode rows && rows.size() > MAX_ROWS) {
                 view.withObjectProperty("cut").put(list, rows.size());
                 view.putArray(list).addAll(rows.valueStream().limit(MAX_ROWS).toList());
@@ -125,9 +125,10 @@ public final class StoredView {
         view.remove(SCRIPTS);
         view.path("steps").forEach(step -> ((ObjectNode) step).remove("drawn"));
         view.path("cut").forEachEntry((list, length) -> {
-            String notice = "Not shown here, but covered by the approval: %s. The whole plan is at /runs/%s/plan"
-                    .formatted(Naming.counted(length.asInt() - MAX_ROWS, "more row"), runId);
-            view.withArrayProperty(list).addObject().put(NOTICE_COLUMNS.get(list), notice);
+            String truncationNote =
+                    "Not shown here, but covered by the approval: %s. The whole plan is at /runs/%s/plan"
+                            .formatted(Naming.counted(length.asInt() - MAX_ROWS, "more row"), runId);
+            view.withArrayProperty(list).addObject().put(TRUNCATION_COLUMNS.get(list), truncationNote);
         });
         return view;
     }

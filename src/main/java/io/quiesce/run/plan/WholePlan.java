@@ -1,9 +1,9 @@
 package io.quiesce.run.plan;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PlannedPower;
-import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.PreflightResult;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param drawn the commands in the diagram; empty if an earlier release made the plan
  */
-public record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed.WithPlan {
+public record WholePlan(PreflightResult plan, List<DrawnRow> drawn) implements PreflightResult.WithPlan {
 
     public WholePlan {
         drawn = List.copyOf(drawn);
@@ -20,7 +20,7 @@ public record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed
 
     @Override
     public String hash() {
-        return Fingerprints.ofWork(plan.hash(), drawn);
+        return Fingerprints.hashWork(plan.hash(), drawn);
     }
 
     /** Makes this plan comparable with an approved one, by dropping the permits if that plan predates them. */
@@ -32,16 +32,16 @@ public record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed
     }
 
     @Override
-    public List<PlannedAct> acts() {
-        return Stream.concat(plan.acts().stream(), drawn.stream().flatMap(WholePlan::actsOf))
+    public List<PlannedAction> actions() {
+        return Stream.concat(plan.actions().stream(), drawn.stream().flatMap(WholePlan::actionsOf))
                 .toList();
     }
 
     /** A power change has one action for each node, like those of the stacks. */
-    private static Stream<PlannedAct> actsOf(DrawnRow row) {
+    private static Stream<PlannedAction> actionsOf(DrawnRow row) {
         PlannedPower power = row.willRun() ? row.details().power() : null;
         Stream<String> places = power == null ? Stream.of(row.where()) : row.nodes().stream();
-        return places.map(where -> new PlannedAct(where, row.description(), power, row.kind()));
+        return places.map(where -> new PlannedAction(where, row.description(), power, row.kind()));
     }
 
     @Override

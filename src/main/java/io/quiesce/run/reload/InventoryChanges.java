@@ -5,8 +5,8 @@ import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
-import io.quiesce.inventory.yaml.FaultInInventory;
-import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
+import io.quiesce.inventory.yaml.InventoryFault;
 import io.quiesce.inventory.yaml.InventoryVersion;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.record.audit.AuditEvent;
@@ -27,7 +27,7 @@ final class InventoryChanges {
     private final AuditLog audit;
     private InventoryVersion recorded;
     private boolean isStartRecorded;
-    private List<FaultInInventory> recordedFaults = List.of();
+    private List<InventoryFault> recordedFaults = List.of();
 
     InventoryChanges(WatchedInventory file, AuditLog audit) {
         this.file = file;
@@ -55,8 +55,8 @@ final class InventoryChanges {
             recorded = now;
         }
 
-        List<FaultInInventory> faults =
-                file.refusal().map(InventoryFaults::faults).orElse(List.of());
+        List<InventoryFault> faults =
+                file.refusal().map(InvalidInventoryException::faults).orElse(List.of());
         if (!faults.isEmpty() && !faults.equals(recordedFaults)) {
             audit.record(refused(faults));
         }
@@ -65,19 +65,19 @@ final class InventoryChanges {
 
     /** This engine before a restart, or another engine, may have recorded the same text. */
     private boolean isLatestInLog(InventoryVersion version) {
-        return audit.latest(AuditKind.INVENTORY_CHANGED)
-                .filter(latest -> latest.detail("sha256").equals(Sha256.of(version.text())))
+        return audit.findLatest(AuditKind.INVENTORY_CHANGED)
+                .filter(latest -> latest.detail("sha256").equals(Sha256.hex(version.text())))
                 .isPresent();
     }
 
     private AuditEvent accepted(InventoryVersion version, String text) {
         return AuditEvent.of(AuditKind.INVENTORY_CHANGED, Starter.QUIESCE, text)
                 .with("file", file.file())
-                .with("sha256", Sha256.of(version.text()));
+                .with("sha256", Sha256.hex(version.text()));
     }
 
     /** Records only line numbers, because a faulty value could be a misplaced secret. */
-    private AuditEvent refused(List<FaultInInventory> faults) {
+    private AuditEvent refused(List<InventoryFault> faults) {
         String places = faults.stream()
                 .map(fault -> fault.line().isPresent() ? "line " + fault.line().getAsInt() : "the file")
                 .distinct()

@@ -1,12 +1,12 @@
 package io.quiesce.run.reload;
 
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.inventory.yaml.InventoryVersion;
 import io.quiesce.inventory.yaml.WatchedInventory;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.RunInventories;
-import io.quiesce.run.lease.RunInventories.InventoryCopy;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.RunInventories;
+import io.quiesce.run.lock.RunInventories.InventoryCopy;
 import io.quiesce.run.step.BeforeStep;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,13 +49,13 @@ public final class InventoryInForce implements BeforeStep {
         this.stored = stored;
         InventoryVersion first = file.lastGood();
         this.state = new AtomicReference<>(new State(0, first, Map.of(), new MergedInventory(first, Map.of())));
-        stored.keepWhereMissing(copyOf(first));
+        stored.saveWhereMissing(copyOf(first));
         catchUp();
     }
 
     /** Returns an inventory that always answers with the entries in force. */
     public Inventory inventory() {
-        return new Inventory(() -> now().merged().inventory().entries(), listeners::add);
+        return new Inventory(() -> currentState().merged().inventory().entries(), listeners::add);
     }
 
     List<Runnable> listeners() {
@@ -69,14 +69,15 @@ public final class InventoryInForce implements BeforeStep {
     @Override
     public void catchUp() {
         long query = queries.incrementAndGet();
-        State before = now();
+        State before = currentState();
         InventoryVersion lastGood = file.lastGood();
         Map<String, InventoryVersion> known = new HashMap<>();
         before.locked().values().forEach(version -> known.put(version.id(), version));
         known.put(before.file().id(), before.file());
         known.put(lastGood.id(), lastGood);
         Map<String, InventoryVersion> locked = new HashMap<>();
-        stored.versions().forEach((name, id) -> locked.put(name, known.computeIfAbsent(id, any -> load(id, lastGood))));
+        stored.findVersions()
+                .forEach((name, id) -> locked.put(name, known.computeIfAbsent(id, any -> load(id, lastGood))));
         MergedInventory merged = lastGood.equals(before.file()) && locked.equals(before.locked())
                 ? before.merged()
                 : new MergedInventory(lastGood, locked);
@@ -85,7 +86,7 @@ public final class InventoryInForce implements BeforeStep {
     }
 
     private InventoryVersion load(String id, InventoryVersion lastGood) {
-        InventoryCopy copy = stored.copy(id).orElseGet(() -> copyOf(lastGood));
+        InventoryCopy copy = stored.findCopy(id).orElseGet(() -> copyOf(lastGood));
         return new InventoryVersion(id, copy.text(), NodeLogins.restored(copy.logins(), parsed(copy, lastGood)));
     }
 
@@ -95,7 +96,7 @@ public final class InventoryInForce implements BeforeStep {
     private Inventory parsed(InventoryCopy copy, InventoryVersion lastGood) {
         try {
             return copy.text().equals(lastGood.text()) ? lastGood.inventory() : file.parse(copy.text());
-        } catch (InventoryFaults faulty) {
+        } catch (InvalidInventoryException faulty) {
             if (unreadableVersions.add(copy.version())) {
                 log.warn("A run's copy of the inventory is unusable, so it takes the file. {}", faulty.getMessage());
             }
@@ -104,38 +105,38 @@ public final class InventoryInForce implements BeforeStep {
     }
 
     /** Stores the inventory of a run, in the transaction that has taken its lock. */
-    public void keepFor(Lease lease) {
-        stored.keep(lease.runId(), copyOf(now().merged().sourceOf(lease.cluster())));
+    public void saveForRun(ClusterLock lock) {
+        stored.save(lock.runId(), copyOf(currentState().merged().sourceOf(lock.cluster())));
     }
 
     private static InventoryCopy copyOf(InventoryVersion version) {
-        return new InventoryCopy(version.id(), version.text(), NodeLogins.of(version.inventory()));
+        return new InventoryCopy(version.id(), version.text(), NodeLogins.toJson(version.inventory()));
     }
 
     /** Returns why these clusters cannot be locked: one shares a host with a cluster whose change is pending. */
     public Optional<String> overlap(Collection<String> clusters) {
-        return now().merged().overlap(clusters);
+        return currentState().merged().overlap(clusters);
     }
 
     /** Returns why the file is refused; empty if it is good. */
-    public Optional<InventoryFaults> refusal() {
+    public Optional<InvalidInventoryException> refusal() {
         return file.refusal();
     }
 
     public List<PendingChange> pending() {
-        return now().merged().pending();
+        return currentState().merged().pending();
     }
 
     /** Returns the locked clusters and sites that come from the file, because the copy of their run is unusable. */
     public List<String> withoutTheirCopy() {
-        return now().locked().entrySet().stream()
+        return currentState().locked().entrySet().stream()
                 .filter(each -> unreadableVersions.contains(each.getValue().id()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
     }
 
-    private State now() {
+    private State currentState() {
         return Objects.requireNonNull(state.get());
     }
 }

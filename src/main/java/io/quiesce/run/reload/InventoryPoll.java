@@ -59,14 +59,14 @@ public final class InventoryPoll {
 
     /** A change of the file takes two polls. Never throws, since a scheduled task that throws is not run again. */
     public synchronized void poll() {
-        boolean worked = attempt(this::look) && attempt(changes::record);
+        boolean worked = attempt(this::reload) && attempt(changes::record);
         dueListeners.removeIf(this::attempt);
         if (worked && dueListeners.isEmpty()) {
             loggedFailure = "";
         }
     }
 
-    private void look() {
+    private void reload() {
         file.poll();
         String refusal = file.refusal().map(Throwable::getMessage).orElse("");
         if (!refusal.isEmpty() && !refusal.equals(loggedRefusal)) {
@@ -97,7 +97,7 @@ public final class InventoryPoll {
         } catch (RuntimeException failed) {
             // the work package already logs a database outage once
             if (!timer.isShutdown()
-                    && DatabaseTrouble.of(failed).isEmpty()
+                    && DatabaseTrouble.explain(failed).isEmpty()
                     && !failed.toString().equals(loggedFailure)) {
                 loggedFailure = failed.toString();
                 log.warn("reloading the inventory failed and will be retried", failed);

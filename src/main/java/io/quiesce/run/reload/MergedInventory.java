@@ -117,7 +117,7 @@ final class MergedInventory {
 
     private static Stream<String> places(Node node) {
         String host = Address.canonical(node.address()).orElse(node.address());
-        return Stream.of(host + " port " + node.port(), node.controller().toLowerCase(Locale.ROOT))
+        return Stream.of(host + " port " + node.port(), node.bmcAddress().toLowerCase(Locale.ROOT))
                 .filter(place -> !place.isEmpty());
     }
 }

@@ -20,7 +20,7 @@ final class NodeLogins {
     private NodeLogins() {}
 
     /** Returns the logins as JSON. */
-    static String of(Inventory inventory) {
+    static String toJson(Inventory inventory) {
         return Json.write(inventory.clusters().stream()
                 .flatMap(cluster -> cluster.nodes().stream()
                         .map(node -> new Login(
@@ -32,7 +32,7 @@ final class NodeLogins {
                 .toList());
     }
 
-    /** Returns the inventory with the logins that {@link #of} has written. */
+    /** Returns the inventory with the logins that {@link #toJson} has written. */
     static Inventory restored(String json, Inventory inventory) {
         Map<List<String>, Login> logins = new HashMap<>();
         for (Login login : Json.read("the logins of a run", json, Login[].class)) {

@@ -60,7 +60,7 @@ public final class RunRows {
     private record Ended(String id, StateCandidates.Kind kind, boolean mayDecide, boolean hasPlan) {}
 
     /** Returns the rows by id. A run that does not exist has no entry. */
-    public Map<String, RunRow> of(Collection<String> ids) {
+    public Map<String, RunRow> findByIds(Collection<String> ids) {
         pendingWrite().ifPresent(pending -> write(pending.ids));
         return ids.isEmpty()
                 ? Map.of()
@@ -100,7 +100,7 @@ public final class RunRows {
     }
 
     /** Brings the row up to date just before the commit. Only then has the engine written its history. */
-    public void changed(String runId) {
+    public void markChanged(String runId) {
         pendingWrite().orElseGet(this::registerWrite).ids.add(runId);
     }
 
@@ -154,7 +154,7 @@ public final class RunRows {
                     == 0) {
                 insert(columns);
             }
-            admit(columns);
+            addCandidate(columns);
         }
         gone.forEach(this::remove);
     }
@@ -170,7 +170,7 @@ public final class RunRows {
      * Adds an ended run to those that can determine its cluster's state. A newer run can only displace candidates, so
      * runs that are no longer candidates need not be read.
      */
-    private void admit(Map<String, @Nullable Object> run) {
+    private void addCandidate(Map<String, @Nullable Object> run) {
         String sql = "update run set may_decide = true where id = ? and kind = 'MAINTENANCE' and not is_turn";
         if (run.get("ended_at") != null && jdbc.sql(sql).param(run.get("id")).update() > 0) {
             markCandidates(ended(MAY_DECIDE, Optional.of(RunRow.clusterOf(Objects.toString(run.get("place"), "")))));

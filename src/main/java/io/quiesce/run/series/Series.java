@@ -73,7 +73,7 @@ public record Series(
     }
 
     /** Whether the turns are the clusters of a site. */
-    public boolean ofSite() {
+    public boolean coversSite() {
         return turns.stream().anyMatch(turn -> turn.turn().tier() != null);
     }
 

@@ -2,8 +2,8 @@ package io.quiesce.run.series;
 
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ClusterLocks;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -25,21 +25,22 @@ public final class SeriesControl {
     private static final int NAMED = 20;
 
     private final SeriesStore store;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Transcript transcript;
     private final TransactionTemplate transaction;
 
-    public SeriesControl(SeriesStore store, Leases leases, Transcript transcript, TransactionTemplate transaction) {
+    public SeriesControl(
+            SeriesStore store, ClusterLocks locks, Transcript transcript, TransactionTemplate transaction) {
         this.store = store;
-        this.leases = leases;
+        this.locks = locks;
         this.transcript = transcript;
         this.transaction = transaction;
     }
 
     /** Has the series pause before its next turn. */
     public Optional<String> pause(String runId, String person) {
-        return atWork(runId, series -> {
-            if (series.ofSite()) {
+        return ifActive(runId, series -> {
+            if (series.coversSite()) {
                 return Optional.of("The run of a site does not pause. Skip a cluster, or abort the run.");
             }
             if (series.first(TurnState.WAITING).isEmpty()) {
@@ -53,7 +54,7 @@ public final class SeriesControl {
 
     /** Withdraws the request for a pause that has not begun yet. */
     public Optional<String> resume(String runId, String person) {
-        return atWork(
+        return ifActive(
                 runId,
                 series -> store.requestPause(runId, null)
                         ? record(runId, "", person, "resume", "", "withdrew the request for a pause.")
@@ -89,7 +90,7 @@ public final class SeriesControl {
 
     /** Requeues the turn of a child run that has just failed, without asking a person. */
     public void repeat(ChildRun child) {
-        store.of(child.parentId()).stream()
+        store.find(child.parentId()).stream()
                 .flatMap(series -> series.turns(TurnState.FAILED).stream())
                 .filter(turn -> turn.childKey().equals(child.turn()))
                 .forEach(turn -> store.requeue(child.parentId(), turn));
@@ -101,11 +102,11 @@ public final class SeriesControl {
     }
 
     private Optional<TurnProgress> failed(String runId) {
-        return store.of(runId).flatMap(series -> series.first(TurnState.FAILED));
+        return store.find(runId).flatMap(series -> series.first(TurnState.FAILED));
     }
 
     private Optional<String> change(String runId, String name, TurnState expected, Predicate<TurnProgress> change) {
-        return atWork(runId, series -> {
+        return ifActive(runId, series -> {
             Optional<TurnProgress> turn = series.turns().stream()
                     .filter(each -> each.name().equals(name))
                     .findFirst();
@@ -121,8 +122,8 @@ public final class SeriesControl {
         });
     }
 
-    private Optional<String> atWork(String runId, Function<Series, Optional<String>> request) {
-        Optional<Series> series = store.of(runId).filter(its -> its.begunAt() != null && leases.runExists(runId));
+    private Optional<String> ifActive(String runId, Function<Series, Optional<String>> request) {
+        Optional<Series> series = store.find(runId).filter(its -> its.begunAt() != null && locks.runExists(runId));
         if (series.isEmpty()) {
             return Optional.of("The run is not an active series.");
         }
@@ -132,7 +133,7 @@ public final class SeriesControl {
     /** @param turn the node, or the cluster of a site; empty if the request is about the whole series */
     private Optional<String> record(
             String runId, String turn, String person, String choice, String comment, String note) {
-        boolean ofSite = store.of(runId).filter(Series::ofSite).isPresent();
+        boolean ofSite = store.find(runId).filter(Series::coversSite).isPresent();
         transcript.recordSteering(
                 runId,
                 WHERE,

@@ -6,9 +6,9 @@ import io.quiesce.core.database.SqlTimes;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.record.transcript.NeededRuns;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -54,7 +54,7 @@ public final class SeriesStore implements NeededRuns {
     }
 
     /** Returns empty if the run is no series, or has not listed its turns yet. Sends at most three queries. */
-    public Optional<Series> of(String runId) {
+    public Optional<Series> find(String runId) {
         return withoutTurns(runId).map(this::withAllTurns);
     }
 
@@ -63,13 +63,13 @@ public final class SeriesStore implements NeededRuns {
     }
 
     /** Returns the series with only its first waiting turns that are not {@link #markPlanned marked as planned}. */
-    public Optional<Series> withTurnsToPlan(String runId, int atMost) {
+    public Optional<Series> withTurnsToPlan(String runId, int limit) {
         String sql = SELECT_TURNS
                 + """
             where root_id = ? and is_planned = false and state = 'WAITING'
             order by root_id, is_planned, place fetch first %d rows only""";
         return withoutTurns(runId)
-                .map(series -> withTurns(series, sql.formatted(atMost), key -> children.of(runId, key)
+                .map(series -> withTurns(series, sql.formatted(limit), key -> children.findByTurn(runId, key)
                         .orElse(null)));
     }
 
@@ -78,19 +78,19 @@ public final class SeriesStore implements NeededRuns {
     }
 
     /** Returns the latest other series that began to run this runbook on the cluster. */
-    public Optional<Series> before(String runId, String cluster, String runbook) {
+    public Optional<Series> findPrevious(String runId, String cluster, String runbook) {
         String sql =
                 """
                 select root_id from series where cluster = ? and runbook = ? and root_id <> ? and begun_at is not null
                 order by begun_at desc fetch first 1 rows only""";
-        return database.sql(sql, cluster, runbook, runId).optional(String.class).flatMap(this::of);
+        return database.sql(sql, cluster, runbook, runId).optional(String.class).flatMap(this::find);
     }
 
     /**
      * Keeps the latest series of each cluster and runbook, because a later one may continue with its remaining nodes.
      */
     @Override
-    public Set<String> now() {
+    public Set<String> neededRunIds() {
         String sql =
                 """
                 select root_id from series s where begun_at =
@@ -99,14 +99,14 @@ public final class SeriesStore implements NeededRuns {
     }
 
     /** Stores the turns of a run, replacing any earlier ones. */
-    public void list(Lease lease, String planning, Listing listing, Pace pace) {
-        String runId = lease.runId();
+    public void saveTurns(ClusterLock lock, String planning, Listing listing, Pace pace) {
+        String runId = lock.runId();
         transcript.write(() -> {
             database.update("delete from series where root_id = ?", runId);
             database.update(
                     "insert into series (root_id, cluster, runbook, planning, pace, findings) values (?, ?, ?, ?, ?, ?)",
                     runId,
-                    lease.cluster(),
+                    lock.cluster(),
                     listing.runbook(),
                     planning,
                     Json.write(pace),
@@ -134,7 +134,7 @@ public final class SeriesStore implements NeededRuns {
     }
 
     /** Records that the series is at work: it has begun, and is not paused. */
-    public void goOn(String runId) {
+    public void markRunning(String runId) {
         update(
                 "update series set begun_at = coalesce(begun_at, ?), paused_at = null, paused_in = null where root_id = ?",
                 clock.instant(),
@@ -169,7 +169,7 @@ public final class SeriesStore implements NeededRuns {
     }
 
     /** Records why a run of the turn could not be started. */
-    public void refused(String runId, String turn, String why) {
+    public void saveRefusal(String runId, String turn, String why) {
         update("update series_turn set refusal = ? where root_id = ? and name = ?", Finding.abridged(why), runId, turn);
     }
 
@@ -229,7 +229,7 @@ public final class SeriesStore implements NeededRuns {
 
     private Series withAllTurns(Series series) {
         Map<String, ChildRun> runs = new HashMap<>();
-        children.ofParent(series.runId()).forEach(child -> runs.put(child.turn(), child));
+        children.findByParent(series.runId()).forEach(child -> runs.put(child.turn(), child));
         return withTurns(series, SELECT_TURNS + "where root_id = ? order by place", runs::get);
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.run.series;
 
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lock.ChildRun;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

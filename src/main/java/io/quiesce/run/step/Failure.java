@@ -68,7 +68,7 @@ public record Failure(
     }
 
     public Failure withObjects(List<String> names) {
-        return about(step, names);
+        return withStepAndObjects(step, names);
     }
 
     public Failure withUnclear(List<String> names) {
@@ -87,17 +87,17 @@ public record Failure(
     }
 
     /** Returns a copy with another step name and other objects. Skipping the failure skips these objects. */
-    public Failure about(String name, List<String> things) {
+    public Failure withStepAndObjects(String name, List<String> things) {
         return new Failure(name, node, command, output, text, whatSkipMeans, things, unclear, silent, notDown, code);
     }
 
     /** Returns a copy with another {@link #whatSkipMeans}. */
-    public Failure skippedBy(String meaning) {
+    public Failure withSkipMeaning(String meaning) {
         return new Failure(step, node, command, output, text, meaning, objects, unclear, silent, notDown, code);
     }
 
     /** Returns a copy with a sentence appended to the text. */
-    public Failure adding(String sentence) {
+    public Failure withSentence(String sentence) {
         return new Failure(
                 step,
                 node,

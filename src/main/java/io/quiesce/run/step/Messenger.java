@@ -8,5 +8,5 @@ public interface Messenger {
      * Queues a message. Delivery is retried while a server is unavailable, and a second message with the same id is
      * ignored. A note in the run names the groups that have no address.
      */
-    void take(RunbookMessage message);
+    void enqueue(RunbookMessage message);
 }

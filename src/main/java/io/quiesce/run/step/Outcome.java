@@ -69,7 +69,7 @@ public sealed interface Outcome {
     }
 
     /** A failure that may be transient, such as a lost connection. */
-    static Outcome disturbed(Failure failure) {
+    static Outcome transientFailure(Failure failure) {
         return new Failed(failure, true, new Done(Map.of(), Map.of()));
     }
 

@@ -40,7 +40,7 @@ public interface Step {
      * Whether this step itself deals with the jobs that cancelled steps left running on hosts. If false,
      * {@code StepRunner} stops them before it runs the step.
      */
-    default boolean endsOvertaken() {
+    default boolean handlesOrphanedJobs() {
         return false;
     }
 }

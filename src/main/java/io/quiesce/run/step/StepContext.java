@@ -2,10 +2,10 @@ package io.quiesce.run.step;
 
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.FanOut;
-import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Origin;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param step the id of the service task
  * @param person who started the run
  * @param inputs the task's variables at the time it was reached, as text. Any user who completes a task can write them,
- *     so destructive steps rely on {@link #lease} and {@link #approvedPlan} instead
+ *     so destructive steps rely on {@link #lock} and {@link #approvedPlan} instead
  * @param round how often this work item has been postponed; 0 at first
  * @param since when this work item was created
  * @param runner sends commands and records each in the transcript
@@ -74,27 +74,27 @@ public record StepContext(
      *
      * @throws IllegalStateException if the run holds none
      */
-    public Lease lease() {
-        return services.leases.ofRun(runId);
+    public ClusterLock lock() {
+        return services.locks.requireByRun(runId);
     }
 
     /** The cluster that the run has locked. Throws if the run holds no lock, or the inventory has lost the cluster. */
     public Cluster cluster() {
-        return services.inventory.require(lease().cluster());
+        return services.inventory.require(lock().cluster());
     }
 
     /** Like {@link #cluster}, for a step that must go on after the cluster was removed from the inventory. */
     public Optional<Cluster> findCluster() {
-        return services.inventory.cluster(lease().cluster());
+        return services.inventory.cluster(lock().cluster());
     }
 
     /**
      * The plan that a person has approved.
      *
      * @param type the kind of plan that the run has
-     * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
+     * @throws StepRefusedException if the plan is unapproved, has changed since, or is not for the run's cluster
      */
-    public <T extends Surveyed> T approvedPlan(Class<T> type) {
+    public <T extends PreflightResult> T approvedPlan(Class<T> type) {
         return services.plans.requireApproved(runId, type);
     }
 

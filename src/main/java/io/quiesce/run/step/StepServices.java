@@ -3,7 +3,7 @@ package io.quiesce.run.step;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import java.time.Clock;
 import org.springframework.stereotype.Component;
 
@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class StepServices {
 
-    final Leases leases;
+    final ClusterLocks locks;
     final Inventory inventory;
     final ApprovedPlans plans;
     final Transcript transcript;
@@ -19,13 +19,13 @@ public final class StepServices {
     final Clock clock;
 
     public StepServices(
-            Leases leases,
+            ClusterLocks locks,
             Inventory inventory,
             ApprovedPlans plans,
             Transcript transcript,
             FanOut fanOut,
             Clock clock) {
-        this.leases = leases;
+        this.locks = locks;
         this.inventory = inventory;
         this.plans = plans;
         this.transcript = transcript;

@@ -58,15 +58,15 @@ public final class DeletedHistory {
     }
 
     /** Returns the deleted parts of a run, the run itself included. */
-    public List<DeletedInstance> of(String runId) {
+    public List<DeletedInstance> findByRun(String runId) {
         return database.sql(SELECT + "where root_id = ? order by deleted_at, process_key", runId)
                 .list(DeletedInstance.class);
     }
 
     /** Returns a sentence for each phase of a run whose history was deleted. */
-    public List<String> phasesOf(String runId) {
-        Map<String, String> sentences =
-                of(runId).stream().collect(Collectors.toMap(DeletedInstance::instanceId, DeletedInstance::sentence));
+    public List<String> describeDeletedPhases(String runId) {
+        Map<String, String> sentences = findByRun(runId).stream()
+                .collect(Collectors.toMap(DeletedInstance::instanceId, DeletedInstance::sentence));
         // earlier releases did not record a deletion
         String sql =
                 """

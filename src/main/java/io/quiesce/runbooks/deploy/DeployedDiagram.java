@@ -7,7 +7,7 @@ import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.folder.ScriptStack;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,8 +42,8 @@ public final class DeployedDiagram {
     public record Drawn(String name, DrawnRunbook runbook) {
 
         /** Its steps that change hosts or send them commands, in the order in which a run reaches them. */
-        public List<DrawnAct> acts() {
-            return runbook.outline().acts();
+        public List<DrawnAction> actions() {
+            return runbook.outline().actions();
         }
     }
 
@@ -52,11 +52,11 @@ public final class DeployedDiagram {
      *
      * @throws IllegalStateException if there is no such run
      */
-    public Drawn of(String runId) {
-        return ofVersion(versionOf(runId));
+    public Drawn readForRun(String runId) {
+        return readVersion(versionOf(runId));
     }
 
-    public Drawn ofVersion(String definitionId) {
+    public Drawn readVersion(String definitionId) {
         return read.computeIfAbsent(definitionId, this::read);
     }
 

@@ -18,27 +18,27 @@ final class DeployedRunbooks {
     }
 
     /** Returns the digests of the last deployment, and locks their row until the transaction ends. */
-    Optional<Digests> locked(Door door, String runbook) {
+    Optional<Digests> findForUpdate(DeploymentSource deploymentSource, String runbook) {
         String sql = "select files, content from deployed_runbook where runbook = ? and door = ? for update";
-        return database.sql(sql, runbook, door).optional(Digests.class);
+        return database.sql(sql, runbook, deploymentSource).optional(Digests.class);
     }
 
     /**
-     * Inserts the digests after {@link #locked} has found none.
+     * Inserts the digests after {@link #findForUpdate} has found none.
      *
      * @throws org.springframework.dao.DuplicateKeyException if another engine has inserted them meanwhile
      */
-    void keepFirst(Door door, String runbook, Digests digests) {
+    void insert(DeploymentSource deploymentSource, String runbook, Digests digests) {
         String sql = "insert into deployed_runbook (runbook, door, files, content) values (?, ?, ?, ?)";
-        database.update(sql, runbook, door, digests.files(), digests.content());
+        database.update(sql, runbook, deploymentSource, digests.files(), digests.content());
     }
 
     /** Updates or inserts the digests. */
-    void keep(Door door, String runbook, Digests digests) {
+    void save(DeploymentSource deploymentSource, String runbook, Digests digests) {
         String sql = "update deployed_runbook set files = ?, content = ? where runbook = ? and door = ?";
-        int known = database.update(sql, digests.files(), digests.content(), runbook, door);
+        int known = database.update(sql, digests.files(), digests.content(), runbook, deploymentSource);
         if (known == 0) {
-            keepFirst(door, runbook, digests);
+            insert(deploymentSource, runbook, digests);
         }
     }
 
@@ -69,7 +69,7 @@ final class DeployedRunbooks {
         return database.sql(sql.formatted(EngineViews.DEFINITIONS)).list(String.class);
     }
 
-    void forget(Door door, String runbook) {
-        database.update("delete from deployed_runbook where runbook = ? and door = ?", runbook, door);
+    void forget(DeploymentSource deploymentSource, String runbook) {
+        database.update("delete from deployed_runbook where runbook = ? and door = ?", runbook, deploymentSource);
     }
 }

@@ -28,7 +28,7 @@ public final class DeployedStart {
         this.steps = steps;
     }
 
-    public StartConditions of(ProcessDefinition runbook) {
+    public StartConditions conditionsFor(ProcessDefinition runbook) {
         return read.computeIfAbsent(
                 runbook.getId(), any -> StartConditions.of(runbook.getKey(), files(runbook.getDeploymentId()), steps));
     }
@@ -38,7 +38,7 @@ public final class DeployedStart {
         return withPlan.computeIfAbsent(runbook.getId(), any -> {
             Outline outline = DrawnRunbook.of(runbook.getKey(), files(runbook.getDeploymentId()), Map.of(), steps)
                     .outline();
-            return outline.hasSurvey() && outline.hasApproval();
+            return outline.hasPreflight() && outline.hasApproval();
         });
     }
 

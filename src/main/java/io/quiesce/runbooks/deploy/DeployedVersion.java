@@ -19,12 +19,12 @@ public record DeployedVersion(
         String person) {
 
     /** Also requires that no person deployed it, because a client can claim any source. */
-    boolean cameThrough(Door door) {
-        return person.isEmpty() && source.equals(door.source());
+    boolean cameFrom(DeploymentSource deploymentSource) {
+        return person.isEmpty() && source.equals(deploymentSource.sourceName());
     }
 
     boolean isUpload() {
-        return !cameThrough(Door.SHIPPED) && !cameThrough(Door.WATCHED);
+        return !cameFrom(DeploymentSource.SHIPPED) && !cameFrom(DeploymentSource.WATCHED);
     }
 
     /** Names the person, or else where the files came from. */
@@ -32,6 +32,6 @@ public record DeployedVersion(
         if (!person.isEmpty()) {
             return person;
         }
-        return cameThrough(Door.WATCHED) ? "the watched folder" : "Quiesce";
+        return cameFrom(DeploymentSource.WATCHED) ? "the watched folder" : "Quiesce";
     }
 }

@@ -3,7 +3,7 @@ package io.quiesce.runbooks.deploy;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
-import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.LimitExceededException;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FileSet;
@@ -12,7 +12,7 @@ import io.quiesce.runbooks.folder.RunbookFile;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.folder.ScriptStack;
 import io.quiesce.runbooks.folder.ShippedFiles;
-import io.quiesce.runbooks.refusals.DeploymentRefused;
+import io.quiesce.runbooks.refusals.DeploymentRefusedException;
 import io.quiesce.runbooks.rules.DeploymentRules;
 import io.quiesce.runbooks.rules.checks.LimitRules;
 import io.quiesce.runbooks.rules.model.Rule;
@@ -59,7 +59,7 @@ public final class DeploymentCheck implements Deployer {
         this.shipped = shipped;
     }
 
-    /** Throws {@link DeploymentRefused} if a new deployment breaks a rule. */
+    /** Throws {@link DeploymentRefusedException} if a new deployment breaks a rule. */
     @Override
     public void deploy(DeploymentEntity deployment) {
         // the engine also calls this method when it reloads an old deployment
@@ -99,7 +99,7 @@ public final class DeploymentCheck implements Deployer {
 
     private static void refuse(List<Violation> violations) {
         if (!violations.isEmpty()) {
-            throw new DeploymentRefused(violations);
+            throw new DeploymentRefusedException(violations);
         }
     }
 
@@ -110,7 +110,7 @@ public final class DeploymentCheck implements Deployer {
         runbook.resources().forEach((name, text) -> deployment.addResource(resource(name, text)));
         try {
             return violations(deployment, withinLimits(deployment));
-        } catch (DeploymentRefused tooLarge) {
+        } catch (DeploymentRefusedException tooLarge) {
             return tooLarge.violations();
         }
     }
@@ -127,7 +127,7 @@ public final class DeploymentCheck implements Deployer {
         if (!beyondLimits.isEmpty()) {
             return beyondLimits;
         }
-        violations.addAll(EngineFaults.in(deployment, files, violations));
+        violations.addAll(EngineFaults.find(deployment, files, violations));
         return violations;
     }
 
@@ -164,8 +164,8 @@ public final class DeploymentCheck implements Deployer {
                     (name, resource) -> size.addSize(name, FileKind.byName(name), resource.getBytes().length));
             resources.forEach((name, resource) -> files.put(name, FileText.of(resource.getBytes())));
             files.forEach((name, file) -> size.addContent(name, file.text()));
-        } catch (LimitExceeded excess) {
-            throw new DeploymentRefused(List.of(LimitRules.violation(excess)));
+        } catch (LimitExceededException excess) {
+            throw new DeploymentRefusedException(List.of(LimitRules.violation(excess)));
         }
         return files;
     }

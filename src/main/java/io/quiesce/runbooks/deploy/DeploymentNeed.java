@@ -19,9 +19,9 @@ enum DeploymentNeed {
     }
 
     /** @param before the digests of the last deployment from this source; empty if none are stored */
-    static DeploymentNeed of(Door door, Digests now, Optional<Digests> before, Active active) {
+    static DeploymentNeed of(DeploymentSource source, Digests now, Optional<Digests> before, Active active) {
         if (before.isEmpty()) {
-            return door == Door.SHIPPED ? DEPLOY_UNLESS_SAME : DEPLOY;
+            return source == DeploymentSource.SHIPPED ? DEPLOY_UNLESS_SAME : DEPLOY;
         }
         if (active == Active.NONE || !before.get().files().equals(now.files())) {
             return DEPLOY;

@@ -8,5 +8,5 @@ import java.util.List;
 public interface DiagramFindings {
 
     /** Returns the findings for an active run. */
-    List<Finding> of(String runId);
+    List<Finding> findByRun(String runId);
 }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 record Digests(String files, String content) {
 
     /** The digest of some files, by their names and contents. */
-    static String of(Map<String, String> files) {
+    static String digestFiles(Map<String, String> files) {
         Canonical all = new Canonical(String.valueOf(files.size()));
         new TreeMap<>(files).forEach((name, text) -> all.add(name).add(text));
         return all.sha256();

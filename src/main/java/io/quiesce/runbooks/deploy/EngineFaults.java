@@ -61,7 +61,7 @@ public final class EngineFaults {
     }
 
     /** Returns the parser's errors, except at places where a rule has already found a violation. */
-    static List<Violation> in(DeploymentEntity deployment, Map<String, FileText> files, List<Violation> found) {
+    static List<Violation> find(DeploymentEntity deployment, Map<String, FileText> files, List<Violation> found) {
         @Nullable ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
         if (engine == null) {
             return List.of();

@@ -74,7 +74,8 @@ final class EngineOperations {
      * @param entries the engine's log of one operation, with an entry for each property; not empty
      * @param deploymentName finds the name of a deployment by its id
      */
-    static Optional<AuditEvent> of(List<UserOperationLogEntry> entries, UnaryOperator<String> deploymentName) {
+    static Optional<AuditEvent> toAuditEvent(
+            List<UserOperationLogEntry> entries, UnaryOperator<String> deploymentName) {
         UserOperationLogEntry first = entries.get(0);
         if (OTHER_ENTITIES.contains(text(first.getEntityType()))
                 || OTHER_OPERATIONS.contains(what(first))

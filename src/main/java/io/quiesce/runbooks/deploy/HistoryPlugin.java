@@ -128,7 +128,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
                     .map(UserOperationLogEntry.class::cast)
                     .toList();
             if (!operation.isEmpty()) {
-                EngineOperations.of(operation, this::deploymentName)
+                EngineOperations.toAuditEvent(operation, this::deploymentName)
                         .ifPresent(event -> audit.getObject().record(event));
             }
         }
@@ -137,7 +137,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
         private void noteRun(HistoryEvent event) {
             if (event instanceof HistoricProcessInstanceEventEntity instance
                     && instance.getProcessInstanceId().equals(instance.getRootProcessInstanceId())) {
-                runs.getObject().changed(instance.getProcessInstanceId());
+                runs.getObject().markChanged(instance.getProcessInstanceId());
             }
         }
 
@@ -163,7 +163,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
                     String person =
                             Objects.requireNonNullElse(getCommandContext().getAuthenticatedUserId(), "");
                     instanceIds.forEach(id -> deleted.getObject().record(id, person));
-                    instanceIds.forEach(runs.getObject()::changed);
+                    instanceIds.forEach(runs.getObject()::markChanged);
                     super.deleteHistoricProcessInstanceByIds(instanceIds);
                 }
             };

@@ -33,8 +33,8 @@ final class ProvenRunbooks {
     static String digest(Map<String, FileText> files) {
         Map<String, String> texts = new HashMap<>();
         files.forEach((name, file) -> texts.put(
-                name, FileKind.byName(name) == FileKind.FORM ? FormLists.with(file.text(), List.of()) : file.text()));
-        return Digests.of(texts);
+                name, FileKind.byName(name) == FileKind.FORM ? FormLists.fillIn(file.text(), List.of()) : file.text()));
+        return Digests.digestFiles(texts);
     }
 
     private static Set<String> read() {

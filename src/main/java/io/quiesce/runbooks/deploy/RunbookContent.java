@@ -89,6 +89,6 @@ public record RunbookContent(Map<String, FileText> files) {
 
     /** Normalizes the JSON of every form, because filling in lists changes its formatting. */
     private static String withoutLists(String form) {
-        return Json.parse(FormLists.with(form, List.of())).map(Json::write).orElse(form);
+        return Json.parse(FormLists.fillIn(form, List.of())).map(Json::write).orElse(form);
     }
 }

@@ -31,7 +31,7 @@ public final class RunbookDeployer implements SmartLifecycle {
     private final ShippedFiles shipped;
     private final WatchedFolder watched;
     private final RunbookDeployments deployments;
-    private final NotDeployed notDeployed;
+    private final FolderRefusals folderRefusals;
     private final Inventory inventory;
     private final ShippedStacks stacks;
     private volatile boolean started;
@@ -45,13 +45,13 @@ public final class RunbookDeployer implements SmartLifecycle {
             ShippedFiles shipped,
             WatchedFolder watched,
             RunbookDeployments deployments,
-            NotDeployed notDeployed,
+            FolderRefusals folderRefusals,
             Inventory inventory,
             ShippedStacks stacks) {
         this.shipped = shipped;
         this.watched = watched;
         this.deployments = deployments;
-        this.notDeployed = notDeployed;
+        this.folderRefusals = folderRefusals;
         this.inventory = inventory;
         this.stacks = stacks;
     }
@@ -122,13 +122,13 @@ public final class RunbookDeployer implements SmartLifecycle {
         // shipped runbooks go first, because those in the watched folder may call them
         runbooks.stream()
                 .filter(runbook -> !inWatchedFolder.contains(runbook.id()))
-                .forEach(runbook ->
-                        settle(runbook, deployments.deploy(Door.SHIPPED, runbook, runbook.resources()), refused));
+                .forEach(runbook -> settle(
+                        runbook, deployments.deploy(DeploymentSource.SHIPPED, runbook, runbook.resources()), refused));
         watchedFolder.run();
         runbooks.stream()
                 .filter(runbook -> inWatchedFolder.contains(runbook.id()))
-                .forEach(runbook -> settle(runbook, deployments.standBack(runbook), refused));
-        notDeployed.replace(Door.SHIPPED, refused);
+                .forEach(runbook -> settle(runbook, deployments.deployUnlessOverridden(runbook), refused));
+        folderRefusals.replace(DeploymentSource.SHIPPED, refused);
         StacksWithoutRunbook.sentences(inventory, deployments.startableIds(), shippedStacks())
                 .forEach(sentence -> log.warn("{}", sentence));
     }

@@ -8,7 +8,7 @@ import io.quiesce.runbooks.deploy.DeploymentOutcome.UpToDate;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.folder.Runbook;
-import io.quiesce.runbooks.refusals.DeploymentRefused;
+import io.quiesce.runbooks.refusals.DeploymentRefusedException;
 import io.quiesce.runbooks.rules.model.DeploymentFault;
 import java.sql.SQLException;
 import java.util.List;
@@ -65,20 +65,20 @@ final class RunbookDeployments {
      *
      * @param files those of the runbook's files that are in this source's folder
      */
-    DeploymentOutcome deploy(Door door, Runbook runbook, Map<String, String> files) {
-        return attempt(() -> deployIfDue(door, runbook, files));
+    DeploymentOutcome deploy(DeploymentSource source, Runbook runbook, Map<String, String> files) {
+        return attempt(() -> deployIfDue(source, runbook, files));
     }
 
     /**
      * Deploys a shipped runbook that is also in the watched folder, unless the active version has another source. Then
      * only its digests are stored: it takes effect once it has left that folder and its shipped files change.
      */
-    DeploymentOutcome standBack(Runbook runbook) {
+    DeploymentOutcome deployUnlessOverridden(Runbook runbook) {
         return attempt(() -> {
-            if (activeOrigin(Door.SHIPPED, runbook.id()) != Active.ANOTHER) {
-                return deployIfDue(Door.SHIPPED, runbook, runbook.resources());
+            if (activeOrigin(DeploymentSource.SHIPPED, runbook.id()) != Active.ANOTHER) {
+                return deployIfDue(DeploymentSource.SHIPPED, runbook, runbook.resources());
             }
-            deployed.keep(Door.SHIPPED, runbook.id(), digests(runbook.resources(), filled(runbook)));
+            deployed.save(DeploymentSource.SHIPPED, runbook.id(), digests(runbook.resources(), filled(runbook)));
             return false;
         });
     }
@@ -92,8 +92,8 @@ final class RunbookDeployments {
     private DeploymentOutcome attempt(BooleanSupplier deploying) {
         try {
             return new UpToDate(Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
-        } catch (DeploymentRefused refused) {
-            return new Undeployable(DeploymentFault.behind(refused.violations()).stream()
+        } catch (DeploymentRefusedException refused) {
+            return new Undeployable(DeploymentFault.groupByCause(refused.violations()).stream()
                     .map(DeploymentFault::sentence)
                     .toList());
         } catch (RuntimeException failed) {
@@ -117,7 +117,7 @@ final class RunbookDeployments {
                 || failed instanceof ProcessEnginePersistenceException
                 || failed instanceof DataAccessException
                 || failed instanceof TransactionException
-                || DatabaseTrouble.of(failed).isPresent();
+                || DatabaseTrouble.explain(failed).isPresent();
     }
 
     /** Returns the database's message if a value does not fit its column. A retry would fail the same way. */
@@ -132,15 +132,15 @@ final class RunbookDeployments {
         return Optional.empty();
     }
 
-    private boolean deployIfDue(Door door, Runbook runbook, Map<String, String> files) {
+    private boolean deployIfDue(DeploymentSource source, Runbook runbook, Map<String, String> files) {
         Map<String, String> content = filled(runbook);
         Digests now = digests(files, content);
-        Optional<Digests> before = deployed.locked(door, runbook.id());
-        DeploymentNeed need = DeploymentNeed.of(door, now, before, activeOrigin(door, runbook.id()));
+        Optional<Digests> before = deployed.findForUpdate(source, runbook.id());
+        DeploymentNeed need = DeploymentNeed.of(source, now, before, activeOrigin(source, runbook.id()));
         if (need == DeploymentNeed.LEAVE) {
             return false;
         }
-        if (door == Door.SHIPPED && wouldUpgradeDropEdit(runbook)) {
+        if (source == DeploymentSource.SHIPPED && wouldUpgradeDropEdit(runbook)) {
             log.warn(
                     "The shipped runbook {} has changed, but the edited version stays in use. Review it at /runbooks/{}.",
                     runbook.id(),
@@ -148,15 +148,15 @@ final class RunbookDeployments {
             return false;
         }
         if (before.isEmpty()) {
-            deployed.keepFirst(door, runbook.id(), now);
+            deployed.insert(source, runbook.id(), now);
         } else {
-            deployed.keep(door, runbook.id(), now);
+            deployed.save(source, runbook.id(), now);
         }
-        if (door == Door.SHIPPED) {
+        if (source == DeploymentSource.SHIPPED) {
             // if the same files return to the watched folder, they must take effect again
-            deployed.forget(Door.WATCHED, runbook.id());
+            deployed.forget(DeploymentSource.WATCHED, runbook.id());
         }
-        createDeployment(door, runbook, content, need);
+        createDeployment(source, runbook, content, need);
         return true;
     }
 
@@ -171,21 +171,22 @@ final class RunbookDeployments {
         return new RunbookContent(files).edited().isEmpty();
     }
 
-    private void createDeployment(Door door, Runbook runbook, Map<String, String> content, DeploymentNeed need) {
-        Map<String, Deployment> hidden = foreignVersions(door, runbook);
+    private void createDeployment(
+            DeploymentSource source, Runbook runbook, Map<String, String> content, DeploymentNeed need) {
+        Map<String, Deployment> hidden = foreignVersions(source, runbook);
         DeploymentBuilder deployment =
-                repository.createDeployment().name(runbook.id()).source(door.source());
+                repository.createDeployment().name(runbook.id()).source(source.sourceName());
         if (need == DeploymentNeed.DEPLOY_UNLESS_SAME) {
             deployment.enableDuplicateFiltering(false);
         }
         content.forEach(deployment::addString);
         deployment.deploy();
-        hidden.forEach(this::bringBack);
+        hidden.forEach(this::restoreVersion);
         log.debug("runbook {} is deployed", runbook.id());
     }
 
     private static Digests digests(Map<String, String> files, Map<String, String> content) {
-        return new Digests(Digests.of(files), Digests.of(content));
+        return new Digests(Digests.digestFiles(files), Digests.digestFiles(content));
     }
 
     /** Fills the inventory's lists into the forms early, so that change detection sees the files as deployed. */
@@ -196,9 +197,10 @@ final class RunbookDeployments {
         return filled;
     }
 
-    private Active activeOrigin(Door door, String runbook) {
+    private Active activeOrigin(DeploymentSource source, String runbook) {
         return activeDeployment(runbook)
-                .map(deployment -> door.source().equals(deployment.getSource()) ? Active.THIS_DOOR : Active.ANOTHER)
+                .map(deployment ->
+                        source.sourceName().equals(deployment.getSource()) ? Active.THIS_DOOR : Active.ANOTHER)
                 .orElse(Active.NONE);
     }
 
@@ -212,13 +214,13 @@ final class RunbookDeployments {
      * Returns the called runbooks whose active version has another source. Deploying this runbook would hide those
      * versions. Leaves out versions that were deployed together with an earlier version of this runbook.
      */
-    private Map<String, Deployment> foreignVersions(Door door, Runbook runbook) {
+    private Map<String, Deployment> foreignVersions(DeploymentSource source, Runbook runbook) {
         Map<String, Deployment> others = new TreeMap<>();
         List<String> startable = startableIds();
         for (String called : runbook.processes()) {
             if (!called.equals(runbook.id()) && startable.contains(called)) {
                 activeDeployment(called)
-                        .filter(deployment -> !door.source().equals(deployment.getSource()))
+                        .filter(deployment -> !source.sourceName().equals(deployment.getSource()))
                         .filter(deployment -> !holds(deployment, runbook.id()))
                         .ifPresent(deployment -> others.put(called, deployment));
             }
@@ -232,7 +234,7 @@ final class RunbookDeployments {
         return versions.deploymentId(deployment.getId()).count() > 0;
     }
 
-    private void bringBack(String runbook, Deployment before) {
+    private void restoreVersion(String runbook, Deployment before) {
         if (activeDeployment(runbook).map(Deployment::getId).equals(Optional.of(before.getId()))) {
             return;
         }
@@ -243,7 +245,7 @@ final class RunbookDeployments {
                     .source(before.getSource())
                     .addDeploymentResources(before.getId())
                     .deploy();
-        } catch (DeploymentRefused refused) {
+        } catch (DeploymentRefusedException refused) {
             throw new ProcessEngineException(
                     "It would replace the version of '%s' from the deployment '%s', which breaks the current rules and"
                                     .formatted(runbook, before.getName())

@@ -49,8 +49,8 @@ public final class StartForms implements Deployer {
     /** Fills in the lists for these runbooks. Leaves an unreadable form for the deployment check to report. */
     public String filled(String form, Collection<String> runbooks) {
         List<Cluster> clusters = inventory.clustersAndSites().stream()
-                .filter(cluster -> runbooks.stream().anyMatch(cluster.stack()::isOf))
+                .filter(cluster -> runbooks.stream().anyMatch(cluster.stack()::ownsRunbook))
                 .toList();
-        return FormLists.with(form, clusters);
+        return FormLists.fillIn(form, clusters);
     }
 }

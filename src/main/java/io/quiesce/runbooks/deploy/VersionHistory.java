@@ -116,7 +116,7 @@ public final class VersionHistory {
         String name = (file.kind() == FileKind.FORM ? "forms/" : ScriptFiles.PLACE) + file.path();
         try (Stream<String> texts = jdbc
                 .sql(sql.formatted(EngineViews.RESOURCES, EngineViews.DEPLOYMENTS))
-                .params(name, Door.SHIPPED.source())
+                .params(name, DeploymentSource.SHIPPED.sourceName())
                 .query((row, index) -> FileText.of(row.getBytes(1)).text())
                 .stream()) {
             return texts.distinct().anyMatch(text -> RunbookContent.hasText(file, text));

@@ -35,14 +35,14 @@ final class WatchedFolder {
     private final Optional<Path> folder;
     private final ShippedFiles shipped;
     private final RunbookDeployments deployments;
-    private final NotDeployed notDeployed;
+    private final FolderRefusals folderRefusals;
     private final Inventory inventory;
 
     /** The file digests of the last poll; empty before the first poll. */
     private Optional<Map<String, String>> lastPoll = Optional.empty();
 
     /** The file digests when the folder was last processed completely. */
-    private Map<String, String> dealtWith = Map.of();
+    private Map<String, String> lastProcessed = Map.of();
 
     /** The runbooks that need no further deployment, each with the digest of its files. */
     private Map<String, String> settled = Map.of();
@@ -52,18 +52,18 @@ final class WatchedFolder {
     /**
      * Watches a folder, or none if its name is empty.
      *
-     * @throws FolderUnusable if it is not there or cannot be read
+     * @throws UnusableFolderException if it is not there or cannot be read
      */
     WatchedFolder(
             @Value("${quiesce.runbooks:}") String folder,
             ShippedFiles shipped,
             RunbookDeployments deployments,
-            NotDeployed notDeployed,
+            FolderRefusals folderRefusals,
             Inventory inventory) {
         this.folder = folder.isBlank() ? Optional.empty() : Optional.of(FolderFiles.require(folder));
         this.shipped = shipped;
         this.deployments = deployments;
-        this.notDeployed = notDeployed;
+        this.folderRefusals = folderRefusals;
         this.inventory = inventory;
     }
 
@@ -79,7 +79,7 @@ final class WatchedFolder {
     synchronized void deployAtStart() {
         read().ifPresent(files -> {
             lastPoll = Optional.of(files.digests());
-            FolderRunbooks found = dealWith(files);
+            FolderRunbooks found = deployRunbooks(files);
             if (found.runbooks().isEmpty()) {
                 log.warn(
                         "There is no runbook (*.bpmn) in {} or its subfolder processes yet. Watching for changes.",
@@ -91,9 +91,9 @@ final class WatchedFolder {
     /** Deploys all runbooks again where the inventory makes a difference, unless files are just being copied. */
     synchronized void deployAgain() {
         settled = Map.of();
-        dealtWith = Map.of();
+        lastProcessed = Map.of();
         Optional<Map<String, String>> before = lastPoll;
-        read().filter(files -> before.equals(Optional.of(files.digests()))).ifPresent(this::dealWith);
+        read().filter(files -> before.equals(Optional.of(files.digests()))).ifPresent(this::deployRunbooks);
     }
 
     @Scheduled(fixedDelayString = "${quiesce.runbooks-every:PT3S}")
@@ -105,8 +105,8 @@ final class WatchedFolder {
             Map<String, String> now = files.digests();
             boolean unchanged = lastPoll.filter(now::equals).isPresent();
             lastPoll = Optional.of(now);
-            if (unchanged && !now.equals(dealtWith)) {
-                dealWith(files);
+            if (unchanged && !now.equals(lastProcessed)) {
+                deployRunbooks(files);
             }
         });
     }
@@ -116,15 +116,15 @@ final class WatchedFolder {
             return Optional.empty();
         }
         try {
-            FolderFiles files = FolderFiles.in(folder.get());
-            notDeployed.replace(Door.WATCHED, refused);
+            FolderFiles files = FolderFiles.readAll(folder.get());
+            folderRefusals.replace(DeploymentSource.WATCHED, refused);
             return Optional.of(files);
         } catch (IOException away) {
             List<FolderRefusal> all = new ArrayList<>(refused);
             all.add(new FolderRefusal(
                     "The folder %s (quiesce.runbooks) cannot be read".formatted(folder.get()),
                     List.of(away + ". Deployed runbooks stay in use. Quiesce retries every few seconds.")));
-            notDeployed.replace(Door.WATCHED, all);
+            folderRefusals.replace(DeploymentSource.WATCHED, all);
             return Optional.empty();
         }
     }
@@ -148,7 +148,7 @@ final class WatchedFolder {
         return texts;
     }
 
-    private FolderRunbooks dealWith(FolderFiles files) {
+    private FolderRunbooks deployRunbooks(FolderFiles files) {
         FolderRunbooks found = runbooksIn(files);
         Map<String, String> nowSettled = new TreeMap<>();
         List<FolderRefusal> nowRefused = new ArrayList<>(found.faults());
@@ -157,7 +157,7 @@ final class WatchedFolder {
             String id = candidate.runbook().id();
             DeploymentOutcome outcome = deployUnlessSettled(candidate, files.folder());
             if (outcome instanceof DeploymentOutcome.UpToDate) {
-                nowSettled.put(id, Digests.of(candidate.files()));
+                nowSettled.put(id, Digests.digestFiles(candidate.files()));
             } else if (outcome instanceof DeploymentOutcome.Undeployable refusal) {
                 nowRefused.add(FolderRefusal.ofRunbook(id, files.folder(), refusal.why()));
             } else if (outcome instanceof DeploymentOutcome.RetryLater later) {
@@ -167,19 +167,20 @@ final class WatchedFolder {
         }
         settled = nowSettled;
         refused = nowRefused;
-        notDeployed.replace(Door.WATCHED, refused);
+        folderRefusals.replace(DeploymentSource.WATCHED, refused);
         if (complete) {
-            dealtWith = files.digests();
+            lastProcessed = files.digests();
         }
         return found;
     }
 
     private DeploymentOutcome deployUnlessSettled(FolderRunbook candidate, Path place) {
         String id = candidate.runbook().id();
-        if (Digests.of(candidate.files()).equals(settled.get(id))) {
+        if (Digests.digestFiles(candidate.files()).equals(settled.get(id))) {
             return new DeploymentOutcome.UpToDate(false);
         }
-        DeploymentOutcome outcome = deployments.deploy(Door.WATCHED, candidate.runbook(), candidate.files());
+        DeploymentOutcome outcome =
+                deployments.deploy(DeploymentSource.WATCHED, candidate.runbook(), candidate.files());
         if (outcome instanceof DeploymentOutcome.UpToDate done && done.deployed()) {
             log.info("the runbook {} in {} is deployed", id, place);
         }

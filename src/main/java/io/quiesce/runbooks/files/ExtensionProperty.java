@@ -12,12 +12,12 @@ public final class ExtensionProperty {
     private ExtensionProperty() {}
 
     /** Returns the property's value; empty if the property is missing or the editor has left its value blank. */
-    public static Optional<String> filled(BaseElement element, String name) {
-        return of(element, name).filter(value -> !value.isBlank());
+    public static Optional<String> findNonBlank(BaseElement element, String name) {
+        return find(element, name).filter(value -> !value.isBlank());
     }
 
     /** Returns the property's value, which may be an empty string; empty if the property is missing. */
-    public static Optional<String> of(BaseElement element, String name) {
+    public static Optional<String> find(BaseElement element, String name) {
         return Stream.ofNullable(element.getExtensionElements())
                 .flatMap(extensions -> extensions.getChildElementsByType(CamundaProperties.class).stream())
                 .flatMap(list -> list.getCamundaProperties().stream())

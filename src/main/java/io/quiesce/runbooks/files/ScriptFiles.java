@@ -124,7 +124,7 @@ public final class ScriptFiles {
                 .flatMap(name -> found.computeIfAbsent(name, any -> {
                     try {
                         return Optional.of(require(name));
-                    } catch (UnusableScript unusable) {
+                    } catch (UnusableScriptException unusable) {
                         return Optional.empty();
                     }
                 }));
@@ -133,15 +133,16 @@ public final class ScriptFiles {
     /**
      * Returns a script with all files that it uses, directly or through others.
      *
-     * @throws UnusableScript if a file is missing or cannot be used
+     * @throws UnusableScriptException if a file is missing or cannot be used
      */
     public Script require(String name) {
         ScriptText script = text(name, "The script '%s'".formatted(name));
         if (script.text().isBlank()) {
-            throw new UnusableScript("The script '%s' is empty.".formatted(name), "Save it, and deploy again.");
+            throw new UnusableScriptException(
+                    "The script '%s' is empty.".formatted(name), "Save it, and deploy again.");
         }
         if (script.interpreter().isEmpty()) {
-            throw new UnusableScript(
+            throw new UnusableScriptException(
                     "The #! line of '%s' names no program.".formatted(name),
                     "Name the interpreter there, or remove the line to use sh.");
         }
@@ -164,7 +165,7 @@ public final class ScriptFiles {
 
     private String usedText(String user, String used) {
         if (!used.matches(PART)) {
-            throw new UnusableScript(
+            throw new UnusableScriptException(
                     "'%s' uses '%s', expected the name of a file in the same folder.".formatted(user, used),
                     "List only file names after 'uses:'.");
         }
@@ -180,33 +181,34 @@ public final class ScriptFiles {
     /** @param subject names the file at the start of a sentence */
     private ScriptText text(String name, String subject) {
         if (name.length() > MAX_NAME || !NAME.matcher(name).matches()) {
-            throw new UnusableScript(
+            throw new UnusableScriptException(
                     subject + " has no valid name.",
                     "Use up to %d letters, digits, '_', '.' and '-', with '/' between folders. Begin no part with '.' or '-'."
                             .formatted(MAX_NAME));
         }
         if (OF_ENGINE.matcher(name).matches()) {
-            throw new UnusableScript(
+            throw new UnusableScriptException(
                     subject + " is named like a diagram or a form.", "Give it an extension such as .sh or .py.");
         }
         FileText file = fileOf(name)
                 .map(files::get)
-                .orElseThrow(() -> new UnusableScript(
+                .orElseThrow(() -> new UnusableScriptException(
                         subject + " is not in the deployment.",
                         "Add the file, or correct its name. For a file on the node, write ./ before the name."));
         if (isTooLong(file)) {
             throw tooLarge(subject, Limit.SCRIPT_BYTES);
         }
         file.fault().ifPresent(fault -> {
-            throw new UnusableScript(subject + " cannot be read. " + fault.problem(), fault.remedy());
+            throw new UnusableScriptException(subject + " cannot be read. " + fault.problem(), fault.remedy());
         });
         if (file.text().indexOf('\0') >= 0) {
-            throw new UnusableScript(subject + " is not a text file: it contains a zero byte.", "Save it as UTF-8.");
+            throw new UnusableScriptException(
+                    subject + " is not a text file: it contains a zero byte.", "Save it as UTF-8.");
         }
         ScriptText text = new ScriptText(file.text());
         // interpreters disagree on whether it ends a comment, so the approver could not tell what runs
         if (text.text().indexOf('\r') >= 0) {
-            throw new UnusableScript(
+            throw new UnusableScriptException(
                     subject + " has a carriage return inside a line.",
                     "Remove it, or write it as an escape such as \\r.");
         }
@@ -227,8 +229,9 @@ public final class ScriptFiles {
         return file.text().length() > Limit.SCRIPT_BYTES.max();
     }
 
-    private static UnusableScript tooLarge(String subject, Limit limit) {
-        return new UnusableScript("%s exceeds the limit of %s.".formatted(subject, limit.text()), LimitExceeded.REMEDY);
+    private static UnusableScriptException tooLarge(String subject, Limit limit) {
+        return new UnusableScriptException(
+                "%s exceeds the limit of %s.".formatted(subject, limit.text()), LimitExceededException.REMEDY);
     }
 
     /** Returns the names of the scripts here that the diagrams mention, of their {@link StackFiles}, and of the files that those use. */

@@ -55,7 +55,7 @@ public final class SizeCheck {
     /**
      * Counts a file by its size alone, so that one that is too large need not be read.
      *
-     * @throws LimitExceeded if the file, or all files so far, go beyond a limit
+     * @throws LimitExceededException if the file, or all files so far, go beyond a limit
      */
     public void addSize(String name, FileKind kind, long bytes) {
         file = name;
@@ -69,7 +69,7 @@ public final class SizeCheck {
     /**
      * Counts the bytes of a file that is counted already.
      *
-     * @throws LimitExceeded if all files so far go beyond the limit
+     * @throws LimitExceededException if all files so far go beyond the limit
      */
     public void addBytes(String name, long bytes) {
         file = name;
@@ -79,7 +79,7 @@ public final class SizeCheck {
     /**
      * Counts what a diagram or a form holds.
      *
-     * @throws LimitExceeded if the file, or all files so far, go beyond a limit
+     * @throws LimitExceededException if the file, or all files so far, go beyond a limit
      */
     public void addContent(String name, String text) {
         file = name;
@@ -99,7 +99,7 @@ public final class SizeCheck {
     /**
      * Adds what another check has counted of one file.
      *
-     * @throws LimitExceeded if all files so far go beyond a limit
+     * @throws LimitExceededException if all files so far go beyond a limit
      */
     public void add(SizeCheck counted) {
         file = counted.file;
@@ -200,13 +200,13 @@ public final class SizeCheck {
     private void count(Limit limit, long amount) {
         if (!limit.isTotal()) {
             if (amount > limit.max()) {
-                throw new LimitExceeded(file, "It exceeds the limit of %s.".formatted(limit.text()));
+                throw new LimitExceededException(file, "It exceeds the limit of %s.".formatted(limit.text()));
             }
             return;
         }
         long max = (long) limit.max() * deployments;
         if (totals.merge(limit, amount, Long::sum) > max) {
-            throw new LimitExceeded(
+            throw new LimitExceededException(
                     file, "With this file, the %s exceeds the limit of %s.".formatted(whole, limit.describe(max)));
         }
     }

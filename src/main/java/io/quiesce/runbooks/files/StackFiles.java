@@ -34,7 +34,7 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     /**
      * Returns the script that says whether a cluster of this stack can spare nodes.
      *
-     * @throws UnusableScript if there is one that cannot be run, or there are several
+     * @throws UnusableScriptException if there is one that cannot be run, or there are several
      */
     public Optional<Script> mayStop(String stack) {
         return mayStopIn(deployed, stack).or(() -> mayStopIn(shipped, stack));
@@ -65,7 +65,7 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     }
 
     /** Whether a script of this name is one of the files of a stack. */
-    public static boolean isOne(String name) {
+    public static boolean isStackFile(String name) {
         String file = name.substring(name.lastIndexOf('/') + 1);
         return file.equals(DESCRIPTION) || MAY_STOP.matcher(file).matches();
     }
@@ -73,7 +73,7 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     private static Optional<Script> mayStopIn(ScriptFiles files, String stack) {
         List<String> names = files.namesIn(folderOf(stack), MAY_STOP.asMatchPredicate());
         if (names.size() > 1) {
-            throw new UnusableScript(
+            throw new UnusableScriptException(
                     "The stack %s has the scripts %s, expected one.".formatted(stack, String.join(" and ", names)),
                     "Remove all but one, and deploy again.");
         }

@@ -21,7 +21,7 @@ final class FileNames {
      * Reads the name from the file's URI, which preserves its bytes. {@link Path#toString} loses non-ASCII letters when
      * no locale is set, as is common for services.
      */
-    static String of(Path file) {
+    static String nameOf(Path file) {
         String address = file.toUri().getRawPath();
         return decoded(last(address.endsWith("/") ? address.substring(0, address.length() - 1) : address));
     }

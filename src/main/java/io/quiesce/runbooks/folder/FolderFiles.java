@@ -4,7 +4,7 @@ import io.quiesce.core.command.ScriptNames;
 import io.quiesce.core.facts.Canonical;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
-import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.LimitExceededException;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
@@ -48,7 +48,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
     /**
      * Returns the absolute path of the folder to watch.
      *
-     * @throws FolderUnusable if the name is not that of a readable folder
+     * @throws UnusableFolderException if the name is not that of a readable folder
      */
     public static Path require(String name) {
         try {
@@ -56,13 +56,14 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
             Files.newDirectoryStream(folder).close();
             return folder;
         } catch (NoSuchFileException missing) {
-            throw new FolderUnusable(name, "it does not exist");
+            throw new UnusableFolderException(name, "it does not exist");
         } catch (NotDirectoryException file) {
-            throw new FolderUnusable(name, "it is a file");
+            throw new UnusableFolderException(name, "it is a file");
         } catch (InvalidPathException letters) {
-            throw new FolderUnusable(name, "the locale cannot encode its name; start Quiesce with LC_ALL=C.UTF-8");
+            throw new UnusableFolderException(
+                    name, "the locale cannot encode its name; start Quiesce with LC_ALL=C.UTF-8");
         } catch (IOException unreadable) {
-            throw new FolderUnusable(name, "it cannot be read, " + unreadable);
+            throw new UnusableFolderException(name, "it cannot be read, " + unreadable);
         }
     }
 
@@ -71,7 +72,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
      *
      * @throws IOException if one of these folders cannot be read
      */
-    public static FolderFiles in(Path folder) throws IOException {
+    public static FolderFiles readAll(Path folder) throws IOException {
         Map<String, FolderFileContent> contents = new TreeMap<>();
         SizeCheck total = SizeCheck.ofFolder();
         for (String name : PLACES) {
@@ -82,7 +83,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
             }
         }
         for (String prefix : List.of("", ScriptFiles.PLACE)) {
-            ScriptFolder.in(folder.resolve(prefix), total)
+            ScriptFolder.readAll(folder.resolve(prefix), total)
                     .forEach((file, content) -> contents.put(prefix + file, content));
         }
         return new FolderFiles(folder, contents);
@@ -107,7 +108,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
         Map<String, FolderFileContent> contents = new TreeMap<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             for (Path file : entries) {
-                String name = FileNames.of(file);
+                String name = FileNames.nameOf(file);
                 if (!FileNames.isHiddenOrCopy(name) && !Files.isDirectory(file)) {
                     SizeCheck size = SizeCheck.ofDeployment();
                     read(file, name, size).ifPresent(content -> {
@@ -120,7 +121,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
             }
         } catch (DirectoryIteratorException broken) {
             throw broken.getCause();
-        } catch (LimitExceeded excess) {
+        } catch (LimitExceededException excess) {
             throw new IOException("%s: %s".formatted(excess.file(), excess.getMessage()), excess);
         }
         return new FolderFiles(folder, contents);
@@ -143,8 +144,8 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
                 size.addContent(name, text.text());
             }
             return Optional.of(content);
-        } catch (LimitExceeded excess) {
-            return unusable(excess.getMessage() + " " + LimitExceeded.REMEDY);
+        } catch (LimitExceededException excess) {
+            return unusable(excess.getMessage() + " " + LimitExceededException.REMEDY);
         } catch (IOException unreadable) {
             return isNamedSo && Files.exists(file, LinkOption.NOFOLLOW_LINKS)
                     ? unusable(UNREADABLE.formatted(unreadable))

@@ -118,7 +118,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
                             || made.contains(runbook.id() + ".bpmn"))
                     .map(runbook -> new FolderRunbook(
                             runbook,
-                            ofFolder(runbook),
+                            filesFromFolder(runbook),
                             !ids.contains(runbook.id()) && made.contains(runbook.id() + ".bpmn")))
                     .toList();
             reportUnused(found, uneditedDiagrams, uneditedForms);
@@ -149,7 +149,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             unused.keySet().forEach(name -> fault(name, UNUSED));
         }
 
-        private Map<String, String> ofFolder(Runbook runbook) {
+        private Map<String, String> filesFromFolder(Runbook runbook) {
             return runbook.resources().entrySet().stream()
                     .filter(resource ->
                             scripts.holds(resource.getKey()) || usable.containsKey(FileNames.last(resource.getKey())))

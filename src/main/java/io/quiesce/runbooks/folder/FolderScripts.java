@@ -110,8 +110,9 @@ final class FolderScripts {
     List<FolderRefusal> unused(List<FolderRunbook> runbooks, String why) {
         return own.keySet().stream()
                 .filter(name -> ownStacks.stream().noneMatch(stack -> name.startsWith(stack.folder())))
-                .filter(name ->
-                        shipped.containsKey(name) ? !shipped.get(name).equals(own.get(name)) : StackFiles.isOne(name))
+                .filter(name -> shipped.containsKey(name)
+                        ? !shipped.get(name).equals(own.get(name))
+                        : StackFiles.isStackFile(name))
                 .filter(name -> runbooks.stream().noneMatch(one -> one.files().containsKey(ScriptFiles.PLACE + name)))
                 .map(name -> FolderRefusal.ofFile(name, folder, why))
                 .toList();

@@ -21,7 +21,7 @@ import org.springframework.util.ConcurrentReferenceHashMap;
  * @param id the process id
  * @param calls the ids of the processes that it calls
  * @param forms the ids of its forms
- * @param shownPhases the phases that it inlines, see {@link OwnPhases}
+ * @param shownPhases the phases that it inlines, see {@link InlinedPhases}
  */
 record Outline(
         String id,
@@ -46,7 +46,7 @@ record Outline(
 
     /** Returns every process with an id, since a diagram may have several pools; none if it cannot be read. */
     static List<Outline> allIn(String xml) {
-        return KNOWN.computeIfAbsent(Sha256.of(xml), digest -> {
+        return KNOWN.computeIfAbsent(Sha256.hex(xml), digest -> {
             try {
                 return DiagramText.read(xml).getModelElementsByType(Process.class).stream()
                         .filter(process -> process.getId() != null)
@@ -70,9 +70,10 @@ record Outline(
                 process.isCamundaStartableInTasklist(),
                 distinct(calls.stream().map(CallActivity::getCalledElement)),
                 distinct(forms),
-                distinct(calls.stream().flatMap(call -> ExtensionProperty.filled(call, OwnPhases.PART_OF).stream())),
-                ExtensionProperty.filled(process, "stack"),
-                ExtensionProperty.filled(process, "needsSite").equals(Optional.of("true")));
+                distinct(calls.stream()
+                        .flatMap(call -> ExtensionProperty.findNonBlank(call, InlinedPhases.PART_OF).stream())),
+                ExtensionProperty.findNonBlank(process, "stack"),
+                ExtensionProperty.findNonBlank(process, "needsSite").equals(Optional.of("true")));
     }
 
     private static List<String> distinct(Stream<String> ids) {

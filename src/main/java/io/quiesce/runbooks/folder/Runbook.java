@@ -43,7 +43,7 @@ public record Runbook(
             Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
         Map<String, ParsedDiagram> byProcess = new TreeMap<>();
         List<Runbook> runbooks = new ArrayList<>();
-        OwnPhases.calledIn(diagrams).forEach((file, xml) -> {
+        InlinedPhases.callEditedPhases(diagrams).forEach((file, xml) -> {
             Optional<Outline> process = Outline.of(xml);
             if (process.isPresent()) {
                 byProcess.put(process.get().id(), new ParsedDiagram(file, xml, process.get()));

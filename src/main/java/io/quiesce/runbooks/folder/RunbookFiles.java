@@ -41,7 +41,7 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
     }
 
     /** Reads all files of one kind from the folder, or from the jar's folder {@code name} if it is missing. */
-    static RunbookFiles in(Path folder, String name, FileKind kind) {
+    static RunbookFiles read(Path folder, String name, FileKind kind) {
         try {
             return Files.isDirectory(folder) ? inFolder(folder, kind) : inJar(name, kind);
         } catch (IOException e) {
@@ -97,7 +97,7 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
         Map<String, String> texts = scriptsInJar();
         List<FolderRefusal> faults = new ArrayList<>();
         try {
-            ScriptFolder.in(folder, SizeCheck.ofFolder()).forEach((name, content) -> {
+            ScriptFolder.readAll(folder, SizeCheck.ofFolder()).forEach((name, content) -> {
                 if (content instanceof DecodedText text) {
                     texts.put(name, text.text());
                 } else if (content instanceof Unusable unusable) {

@@ -3,7 +3,7 @@ package io.quiesce.runbooks.folder;
 import io.quiesce.core.command.ScriptNames;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.Limit;
-import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.LimitExceededException;
 import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class ScriptFolder {
      *
      * @throws IOException if a folder cannot be read, or the files exceed the total
      */
-    static Map<String, FolderFileContent> in(Path parent, SizeCheck total) throws IOException {
+    static Map<String, FolderFileContent> readAll(Path parent, SizeCheck total) throws IOException {
         ScriptFolder scripts = new ScriptFolder(parent, total);
         Path folder = parent.resolve(ScriptNames.FOLDER);
         try {
@@ -44,7 +44,7 @@ final class ScriptFolder {
             }
         } catch (DirectoryIteratorException broken) {
             throw broken.getCause();
-        } catch (LimitExceeded excess) {
+        } catch (LimitExceededException excess) {
             throw new IOException("%s: %s".formatted(excess.file(), excess.getMessage()), excess);
         }
         return scripts.contents;
@@ -53,7 +53,7 @@ final class ScriptFolder {
     private void read(Path folder, String prefix, int depth) throws IOException {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             for (Path entry : entries) {
-                String name = FileNames.of(entry);
+                String name = FileNames.nameOf(entry);
                 if (FileNames.isHiddenOrCopy(name) || name.equals("__pycache__")) {
                     continue;
                 }
@@ -75,8 +75,8 @@ final class ScriptFolder {
                 // a plan would show the text of any file that Quiesce can read, such as its SSH key
                 contents.put(name, new Unusable("A link leads out of the folder. Put a copy of the file there.", ""));
             } else if (Files.size(file) > Limit.SCRIPT_BYTES.max()) {
-                String why =
-                        "It exceeds the limit of %s. %s".formatted(Limit.SCRIPT_BYTES.text(), LimitExceeded.REMEDY);
+                String why = "It exceeds the limit of %s. %s"
+                        .formatted(Limit.SCRIPT_BYTES.text(), LimitExceededException.REMEDY);
                 contents.put(name, new Unusable(why, ""));
             } else {
                 byte[] bytes = Files.readAllBytes(file);

@@ -70,7 +70,7 @@ public final class ShippedFiles {
     }
 
     public RunbookFiles readDiagrams() {
-        return RunbookFiles.in(processes, "processes", FileKind.DIAGRAM);
+        return RunbookFiles.read(processes, "processes", FileKind.DIAGRAM);
     }
 
     public RunbookFiles readScripts() {
@@ -78,6 +78,6 @@ public final class ShippedFiles {
     }
 
     public RunbookFiles readForms() {
-        return RunbookFiles.in(forms, "forms", FileKind.FORM);
+        return RunbookFiles.read(forms, "forms", FileKind.FORM);
     }
 }

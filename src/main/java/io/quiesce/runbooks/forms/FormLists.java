@@ -21,7 +21,7 @@ public final class FormLists {
     private FormLists() {}
 
     /** Returns the form with these clusters and their nodes to choose from. Leaves an unreadable form to the rules. */
-    public static String with(String form, List<Cluster> clusters) {
+    public static String fillIn(String form, List<Cluster> clusters) {
         Optional<JsonNode> original = Json.parse(form);
         if (original.isEmpty()) {
             return form;

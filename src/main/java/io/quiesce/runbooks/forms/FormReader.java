@@ -33,12 +33,12 @@ public final class FormReader {
 
     /** Reads a form and fills in the variables, which are strings, numbers, lists and maps as in JSON. */
     public AskedForm read(Form form, Map<String, @Nullable Object> values) {
-        return new FormPass(new Feel(engine.obtain(), values), true).of(form);
+        return new FormPass(new Feel(engine.obtain(), values), true).read(form);
     }
 
     /** Reads a start form, in which {@code decision} and {@code comment} are fields like any other. */
     public AskedForm readStart(Form form, Map<String, @Nullable Object> values) {
-        return new FormPass(new Feel(engine.obtain(), values), false).of(form);
+        return new FormPass(new Feel(engine.obtain(), values), false).read(form);
     }
 
     /** One form while it is read. */
@@ -58,7 +58,7 @@ public final class FormReader {
             this.feel = feel;
         }
 
-        AskedForm of(Form form) {
+        AskedForm read(Form form) {
             List<JsonNode> components = form.parts()
                     .filter(part ->
                             !part.json().has("components") && part.withGroups().noneMatch(this::isHidden))
@@ -112,7 +112,7 @@ public final class FormReader {
             List<String> names = options.stream()
                     .map(option -> FormChoice.nameIn(option.label()))
                     .toList();
-            Explained text = Explained.of(template, names);
+            ChoiceExplanations text = ChoiceExplanations.of(template, names);
             text.choices().forEach(this::addCost);
             List<String> lines = new ArrayList<>(FormText.paragraphs(text.rest(), feel));
             if (title.isEmpty() && text.rest().startsWith("#") && !lines.isEmpty()) {
@@ -218,7 +218,7 @@ public final class FormReader {
             String name = FormChoice.nameIn(option.label());
             String afterName = option.label().substring(name.length());
             String inLabel = afterName.replaceFirst("^:", "").strip();
-            String inTexts = costByChoice.getOrDefault(Explained.key(name), "");
+            String inTexts = costByChoice.getOrDefault(ChoiceExplanations.key(name), "");
             String cost = Stream.of(capitalized(inLabel), inTexts)
                     .filter(text -> !text.isEmpty())
                     .map(FormPass::sentence)

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.forms;
 
-import io.quiesce.core.basics.FurtherLines;
+import io.quiesce.core.basics.ContinuationLines;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,7 +46,7 @@ final class FormText {
                 text.append(block(expression, template.substring(from, closing.start()), feel));
                 from = closing.end();
             } else if (!expression.startsWith("/")) {
-                text.append(FurtherLines.marked(feel.text(expression)));
+                text.append(ContinuationLines.marked(feel.text(expression)));
             }
         }
         return text.append(plain(template.substring(from))).toString();

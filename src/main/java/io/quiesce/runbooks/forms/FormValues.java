@@ -28,7 +28,7 @@ public final class FormValues {
 
     private static TypedValue withVisibleText(TypedValue value) {
         if (value instanceof StringValue text && text.getValue() != null) {
-            return Variables.stringValue(VisibleText.in(text.getValue()));
+            return Variables.stringValue(VisibleText.reveal(text.getValue()));
         }
         return value instanceof JsonValue json && json.getValueSerialized() != null ? withVisibleText(json) : value;
     }
@@ -38,7 +38,7 @@ public final class FormValues {
         if (before.isEmpty()) {
             return value;
         }
-        JsonNode after = VisibleText.in(before.get().deepCopy());
+        JsonNode after = VisibleText.reveal(before.get().deepCopy());
         return after.equals(before.get())
                 ? value
                 : SpinValues.jsonValue(after.toString()).create();

@@ -21,22 +21,22 @@ public final class VisibleText {
     private VisibleText() {}
 
     /** Replaces each invisible character with a visible sign. */
-    public static String in(String text) {
+    public static String reveal(String text) {
         return UNSEEN.matcher(text)
                 .replaceAll(
                         unseen -> Matcher.quoteReplacement(sign(unseen.group().codePointAt(0))));
     }
 
     /** Replaces the invisible characters in all strings of a JSON value. Changes objects and arrays in place. */
-    static JsonNode in(JsonNode value) {
+    static JsonNode reveal(JsonNode value) {
         if (value instanceof ObjectNode object) {
-            object.properties().forEach(field -> field.setValue(in(field.getValue())));
+            object.properties().forEach(field -> field.setValue(reveal(field.getValue())));
         } else if (value instanceof ArrayNode array) {
             for (int place = 0; place < array.size(); place++) {
-                array.set(place, in(array.get(place)));
+                array.set(place, reveal(array.get(place)));
             }
         }
-        return value.isTextual() ? TextNode.valueOf(in(value.asText())) : value;
+        return value.isTextual() ? TextNode.valueOf(reveal(value.asText())) : value;
     }
 
     private static String sign(int character) {

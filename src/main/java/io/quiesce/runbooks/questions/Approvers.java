@@ -30,12 +30,12 @@ public final class Approvers {
     /** Returns empty while the approval holds. */
     public Optional<String> whyApprovalHasLapsed(String runId) {
         return decisions
-                .latest(runId, decision -> decision.is(DrawnQuestion.APPROVE))
+                .findLatest(runId, decision -> decision.is(DrawnQuestion.APPROVE))
                 .flatMap(approval -> {
                     Respondent person = Respondent.named(
                             approval.person(), engine.getObject().getIdentityService());
                     return wouldBeAsked(person, approval.taskId())
-                                    && rules.ofRun(runId)
+                                    && rules.findByRun(runId)
                                             .refusal(ClusterRight.ANSWER, person.groups())
                                             .isEmpty()
                             ? Optional.empty()

@@ -31,24 +31,24 @@ public final class AskedQuestion {
         return activity(task).flatMap(AskedQuestion::choices);
     }
 
-    static Question of(TaskEntity task) {
-        return activity(task).flatMap(AskedQuestion::of).orElse(Question.CUSTOM);
+    static Question identify(TaskEntity task) {
+        return activity(task).flatMap(AskedQuestion::identify).orElse(Question.CUSTOM);
     }
 
     /** Returns the id under which the record and the API list the task's question. */
     static String id(TaskEntity task) {
-        return of(task).idAt(Objects.toString(task.getTaskDefinitionKey(), ""));
+        return identify(task).idAt(Objects.toString(task.getTaskDefinitionKey(), ""));
     }
 
     static String helpPath(TaskEntity task) {
         String form = activity(task)
                 .map(activity -> (String) activity.getProperty(FORM))
                 .orElse("");
-        return QuestionHelp.path(of(task), form, Objects.toString(task.getTaskDefinitionKey(), ""));
+        return QuestionHelp.path(identify(task), form, Objects.toString(task.getTaskDefinitionKey(), ""));
     }
 
     /** Returns empty if the task names no choices. */
-    public static Optional<Question> of(ActivityImpl activity) {
+    public static Optional<Question> identify(ActivityImpl activity) {
         return choices(activity).map(choices -> choices.declared().orElseGet(() -> guess(activity, choices)));
     }
 

@@ -3,7 +3,7 @@ package io.quiesce.runbooks.questions;
 import static io.quiesce.record.transcript.decisions.Question.APPROVE_PLAN;
 import static io.quiesce.record.transcript.decisions.Question.CONFIRM_FORCE;
 import static io.quiesce.record.transcript.decisions.Question.RESOLVE_FAILURE;
-import static io.quiesce.runbooks.questions.KeptForce.FORCE;
+import static io.quiesce.runbooks.questions.TaskVariableOverrides.FORCE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,10 +21,10 @@ import io.quiesce.record.transcript.decisions.ForcefulDecision;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepVariables;
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.execution.Work;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.runbooks.forms.TaskForm;
 import io.quiesce.runbooks.questions.DecisionScopes.Covered;
@@ -45,16 +45,16 @@ import org.springframework.stereotype.Component;
 @Component
 public final class DecisionCheck {
 
-    private static final String RETRY_ONCE_MENDED = "retryOnceMended";
+    private static final String RETRY_ONCE_FIXED = "retryOnceMended";
 
     private final Transcript transcript;
     private final Decisions decisions;
     private final DecisionScopes scopes;
     private final ForceToConfirm toConfirm;
-    private final KeptForce keptForce;
+    private final TaskVariableOverrides taskVariableOverrides;
     private final PlanAtApproval plan;
     private final TaskQuestions questions;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final List<DecisionRule> rules;
     private final Work work;
     private final StepVariables variables;
@@ -66,10 +66,10 @@ public final class DecisionCheck {
             Decisions decisions,
             DecisionScopes scopes,
             ForceToConfirm toConfirm,
-            KeptForce keptForce,
+            TaskVariableOverrides taskVariableOverrides,
             PlanAtApproval plan,
             TaskQuestions questions,
-            Leases leases,
+            ClusterLocks locks,
             List<DecisionRule> rules,
             Work work,
             StepCatalogue steps,
@@ -79,10 +79,10 @@ public final class DecisionCheck {
         this.decisions = decisions;
         this.scopes = scopes;
         this.toConfirm = toConfirm;
-        this.keptForce = keptForce;
+        this.taskVariableOverrides = taskVariableOverrides;
         this.plan = plan;
         this.questions = questions;
-        this.leases = leases;
+        this.locks = locks;
         this.rules = List.copyOf(rules);
         this.work = work;
         this.variables = steps.variables();
@@ -91,7 +91,7 @@ public final class DecisionCheck {
     }
 
     public void answered(TaskEntity task, Choices choices) {
-        String runId = TaskRun.of(task);
+        String runId = TaskRun.runId(task);
         try {
             checkAndRecord(runId, task, choices, Respondent.current(task.getProcessEngineServices()));
         } catch (RequestRefused refused) {
@@ -110,12 +110,13 @@ public final class DecisionCheck {
         if (choice.equals(DrawnQuestion.APPROVE)) {
             secondApprover.refusal(runId, person).ifPresent(DecisionCheck::refuse);
         }
-        if (choices.forceful().contains(choice) && ServiceAccounts.isOne(person.groups())) {
+        if (choices.forceful().contains(choice) && ServiceAccounts.isServiceAccount(person.groups())) {
             refuse(ServiceAccounts.NO_PERSON);
         }
-        Optional<Covered> force =
-                choices.forceful().contains(choice) ? Optional.of(scopes.ofForce(task, choice)) : Optional.empty();
-        DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.ofPlainChoice(task));
+        Optional<Covered> force = choices.forceful().contains(choice)
+                ? Optional.of(scopes.coveredByForce(task, choice))
+                : Optional.empty();
+        DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.scopeOfPlainChoice(task));
         askRules(runId, task, choice, scope, person, force.isEmpty());
 
         String shown = shownValues(task).toString();
@@ -141,7 +142,7 @@ public final class DecisionCheck {
 
     private void checkSecondPerson(String runId, TaskEntity task, String choice, Respondent person) {
         SecondPerson second = new SecondPerson(
-                task.getName(), toConfirm.at(runId, task.getId()).map(ForcefulDecision::person), same);
+                task.getName(), toConfirm.findByTask(runId, task.getId()).map(ForcefulDecision::person), same);
         second.refusal(choice, person.name(), person.groups()).ifPresent(DecisionCheck::refuse);
         if (second.isWhoAsked(person.name())) {
             transcript.note(runId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
@@ -149,7 +150,7 @@ public final class DecisionCheck {
     }
 
     private static boolean isServiceAccount(String login, TaskEntity task) {
-        return ServiceAccounts.isOne(
+        return ServiceAccounts.isServiceAccount(
                 Respondent.named(login, task.getProcessEngineServices().getIdentityService())
                         .groups());
     }
@@ -161,9 +162,9 @@ public final class DecisionCheck {
     private void askRules(
             String runId, TaskEntity task, String choice, DecisionScope scope, Respondent person, boolean isAlone) {
         Question question = question(task);
-        Optional<Lease> lease = leases.ofAnyRun(runId);
-        SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person), same);
-        String runbook = lease.map(Lease::runbook).orElse("");
+        Optional<ClusterLock> lock = locks.findByRun(runId);
+        SecondPerson second = new SecondPerson(task.getName(), lock.map(ClusterLock::person), same);
+        String runbook = lock.map(ClusterLock::runbook).orElse("");
         for (DecisionRule rule : rules) {
             if (rule.isFor(question, runbook)) {
                 Optional<String> why = rule.needsSecondPerson(runId, choice);
@@ -172,7 +173,7 @@ public final class DecisionCheck {
                     throw RequestRefused.wrong(why.get() + " " + refusal.get());
                 }
                 if (why.isPresent()
-                        && lease.filter(held -> isServiceAccount(held.person(), task))
+                        && lock.filter(held -> isServiceAccount(held.person(), task))
                                 .isPresent()) {
                     refuse("%s %s A person must start this run.".formatted(why.get(), ServiceAccounts.NO_PERSON));
                 }
@@ -195,13 +196,13 @@ public final class DecisionCheck {
             JsonNode failure = ShownValues.variable(task, "failure");
             if (!failure.path("silent").isEmpty() || !failure.path("notDown").isEmpty()) {
                 Map<String, String> inputs = Map.of("task", task.getId(), "failure", failure.toString());
-                work.beginBeside(task.getExecution(), RETRY_ONCE_MENDED, inputs);
+                work.beginBeside(task.getExecution(), RETRY_ONCE_FIXED, inputs);
             }
         }
         if (question(task) == CONFIRM_FORCE) {
-            toConfirm.assign(TaskRun.of(task), task.getProcessInstanceId(), task.getId());
+            toConfirm.assign(TaskRun.runId(task), task.getProcessInstanceId(), task.getId());
             toConfirm
-                    .at(TaskRun.of(task), task.getId())
+                    .findByTask(TaskRun.runId(task), task.getId())
                     .map(ForcefulDecision::person)
                     .filter(person -> !person.isEmpty())
                     .ifPresent(task::addCandidateUser);
@@ -210,8 +211,8 @@ public final class DecisionCheck {
 
     /** Handles a task that closes unanswered. Writes a transcript note if the cause of the question has gone. */
     public void withdrawn(TaskEntity task) {
-        String runId = TaskRun.of(task);
-        work.endBeside(task.getExecution(), RETRY_ONCE_MENDED);
+        String runId = TaskRun.runId(task);
+        work.endBeside(task.getExecution(), RETRY_ONCE_FIXED);
         if (question(task) == CONFIRM_FORCE) {
             toConfirm.close(runId, task.getId(), Optional.empty());
         }
@@ -231,13 +232,16 @@ public final class DecisionCheck {
      * plan.
      */
     static Question question(TaskEntity task) {
-        Question question = AskedQuestion.of(task);
+        Question question = AskedQuestion.identify(task);
         return question == APPROVE_PLAN && task.getVariable("planHash") == null ? Question.CUSTOM : question;
     }
 
     private static ObjectNode forceRequest(TaskEntity task, Choices choices, Covered covered) {
         return Json.object()
-                .put("cost", GivenByCall.to(task.getExecution(), Set.of("cost")).getOrDefault("cost", choices.cost()))
+                .put(
+                        "cost",
+                        CallActivityInputs.read(task.getExecution(), Set.of("cost"))
+                                .getOrDefault("cost", choices.cost()))
                 .put("question", choices.question().orElse(task.getName()))
                 .put("note", covered.note())
                 .set("what", withDisks(covered.rows()));
@@ -260,10 +264,10 @@ public final class DecisionCheck {
 
     private ObjectNode shownValues(TaskEntity task) {
         Optional<TaskForm> form = TaskForm.of(task);
-        ObjectNode shown = ShownValues.of(form, task, variables);
+        ObjectNode shown = ShownValues.collect(form, task, variables);
         plan.variable(task).ifPresent(view -> shown.set(PlanAtApproval.VARIABLE, view));
         if (question(task) == CONFIRM_FORCE) {
-            keptForce.text(task).ifPresent(text -> shown.set(FORCE, Json.readTree(FORCE, text)));
+            taskVariableOverrides.text(task).ifPresent(text -> shown.set(FORCE, Json.readTree(FORCE, text)));
         }
         // the variables hold more than the form shows, so record the form's tables too
         form.map(TaskForm::tables)

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.decisions.LegacyDecisions;
 import io.quiesce.record.transcript.decisions.ListedObject;
 import io.quiesce.record.transcript.decisions.ObjectLists;
 import io.quiesce.record.transcript.decisions.ObjectLists.ObjectList;
 import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.record.transcript.decisions.ReleasedDecisions;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.runbooks.forms.TaskForm;
@@ -53,11 +53,11 @@ final class DecisionScopes {
 
     /** Returns the failure that the task is about; empty if there is none, or if the step has run again since. */
     Optional<DecisionScope> failure(TaskEntity task) {
-        Question question = AskedQuestion.of(task);
+        Question question = AskedQuestion.identify(task);
         boolean isAboutFailure =
                 question == Question.RESOLVE_FAILURE || (question == Question.CUSTOM && showsFailure(task));
         return isAboutFailure
-                ? failures.scopeOf(TaskRun.of(task), ShownValues.variable(task, "failure"))
+                ? failures.findScope(TaskRun.runId(task), ShownValues.variable(task, "failure"))
                 : Optional.empty();
     }
 
@@ -69,33 +69,33 @@ final class DecisionScopes {
      * Returns the scope of a choice that forces nothing. If the task shows a list rather than a failure, the scope
      * names the list's step but no objects.
      */
-    DecisionScope ofPlainChoice(TaskEntity task) {
+    DecisionScope scopeOfPlainChoice(TaskEntity task) {
         return failure(task).orElseGet(() -> shownList(task)
                 .flatMap(shown -> stored(task, shown.variable()))
                 .map(list -> new DecisionScope(list.step(), Set.of()))
                 .orElse(DecisionScope.NONE));
     }
 
-    Covered ofForce(TaskEntity task, String choice) {
+    Covered coveredByForce(TaskEntity task, String choice) {
         return failure(task)
-                .map(DecisionScopes::ofFailure)
-                .or(() -> shownList(task).map(shown -> ofList(task, choice, shown)))
+                .map(DecisionScopes::coveredByFailure)
+                .or(() -> shownList(task).map(shown -> coveredByList(task, choice, shown)))
                 .orElseGet(() -> new Covered(DecisionScope.NONE, Json.array(), emptyNote(task)));
     }
 
     private static String emptyNote(TaskEntity task) {
-        return AskedQuestion.of(task) == Question.LONG_WAIT
+        return AskedQuestion.identify(task) == Question.LONG_WAIT
                 ? "Nothing had been counted yet, so the list is empty. Force never affects an object that is not listed."
                 : "";
     }
 
-    private static Covered ofFailure(DecisionScope scope) {
+    private static Covered coveredByFailure(DecisionScope scope) {
         ArrayNode rows = Json.array();
         new TreeSet<>(scope.objects()).forEach(object -> rows.addObject().put("what", object));
         return new Covered(scope, rows, "");
     }
 
-    private Covered ofList(TaskEntity task, String choice, ShownList shown) {
+    private Covered coveredByList(TaskEntity task, String choice, ShownList shown) {
         Optional<ObjectList> stored = stored(task, shown.variable());
         if (stored.isPresent()) {
             return listedAt(task.getCreateTime().toInstant(), stored.get());
@@ -103,7 +103,7 @@ final class DecisionScopes {
         // an earlier release made this list
         JsonNode view = ShownValues.variable(task, shown.variable());
         JsonNode rows = view.path(shown.rows());
-        return new Covered(ReleasedDecisions.forceScope(task.getTaskDefinitionKey(), choice, view, rows), rows, "");
+        return new Covered(LegacyDecisions.forceScope(task.getTaskDefinitionKey(), choice, view, rows), rows, "");
     }
 
     /** Covers only the objects that have been listed ever since the question was asked, so both people saw them. */
@@ -152,6 +152,6 @@ final class DecisionScopes {
      */
     private Optional<ObjectList> stored(TaskEntity task, String variable) {
         String name = ShownValues.variable(task, variable).path("name").asText(variable);
-        return lists.of(TaskRun.of(task), task.getProcessInstanceId(), name);
+        return lists.findInInstance(TaskRun.runId(task), task.getProcessInstanceId(), name);
     }
 }

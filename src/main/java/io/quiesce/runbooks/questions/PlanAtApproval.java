@@ -3,8 +3,8 @@ package io.quiesce.runbooks.questions;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.run.lease.WaitingRun;
-import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.lock.WaitingRun;
+import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.PlanViews;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.forms.TaskForm;
@@ -44,28 +44,28 @@ public final class PlanAtApproval {
 
     /** Returns the value that replaces the variable; empty for other tasks and for plans of earlier releases. */
     Optional<JsonNode> variable(TaskEntity task) {
-        return runOfApproval(task).flatMap(runId -> views.stored(runId).map(view -> view.forForm(runId)));
+        return runOfApproval(task).flatMap(runId -> views.findStored(runId).map(view -> view.forForm(runId)));
     }
 
     /** Returns empty unless the task is open and approves a plan. The caller checks the right to look at the run. */
-    public Optional<QuestionPlan> of(String taskId) {
+    public Optional<QuestionPlan> findByTask(String taskId) {
         var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
         return configuration
                 .getCommandExecutorTxRequired()
                 .execute(context -> context.runWithoutAuthorization(
                         () -> Optional.ofNullable(context.getTaskManager().findTaskById(taskId))
-                                .flatMap(this::of)));
+                                .flatMap(this::findByTask)));
     }
 
-    private Optional<QuestionPlan> of(TaskEntity task) {
-        return runOfApproval(task).flatMap(runId -> views.of(runId)
+    private Optional<QuestionPlan> findByTask(TaskEntity task) {
+        return runOfApproval(task).flatMap(runId -> views.findOrRebuild(runId)
                 .map(view -> new QuestionPlan(
                         view.shortened(), "/runs/%s/plan".formatted(runId), formRepeats(task), starts(runId))));
     }
 
     /** A plan that is approved after its time starts at once. */
     private String starts(String runId) {
-        return waiting.of(runId)
+        return waiting.find(runId)
                 .map(WaitingRun::notBefore)
                 .filter(clock.instant()::isBefore)
                 .map(time -> "at " + TimeFormat.text(time))
@@ -74,10 +74,12 @@ public final class PlanAtApproval {
 
     private boolean formRepeats(TaskEntity task) {
         return TaskForm.of(task).map(TaskForm::text).filter(shippedForm::equals).isPresent()
-                && views.stored(TaskRun.of(task)).isPresent();
+                && views.findStored(TaskRun.runId(task)).isPresent();
     }
 
     private static Optional<String> runOfApproval(TaskEntity task) {
-        return AskedQuestion.of(task) == Question.APPROVE_PLAN ? Optional.of(TaskRun.of(task)) : Optional.empty();
+        return AskedQuestion.identify(task) == Question.APPROVE_PLAN
+                ? Optional.of(TaskRun.runId(task))
+                : Optional.empty();
     }
 }

@@ -28,7 +28,7 @@ public record Respondent(String name, Collection<String> groups) {
      * Queries without authentication, since not everybody may read group memberships.
      */
     public static Respondent named(String person, IdentityService identity) {
-        return new Respondent("", List.of()).acts(identity, () -> {
+        return new Respondent("", List.of()).impersonate(identity, () -> {
             Set<String> groups = new TreeSet<>();
             identity.createGroupQuery().groupMember(person).list().forEach(group -> groups.add(group.getId()));
             identity.getUserInfoKeys(person).stream()
@@ -39,7 +39,7 @@ public record Respondent(String name, Collection<String> groups) {
     }
 
     /** Calls the engine as this person, or without any authentication if the name is empty. */
-    public <T> T acts(IdentityService identity, Supplier<T> call) {
+    public <T> T impersonate(IdentityService identity, Supplier<T> call) {
         Authentication before = identity.getCurrentAuthentication();
         if (name.isEmpty()) {
             identity.clearAuthentication();

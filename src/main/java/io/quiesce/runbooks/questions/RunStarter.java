@@ -23,7 +23,7 @@ public record RunStarter(Respondent login) {
         if (login.name().isEmpty()) {
             return Optional.of(RULE + "A person must start the run, and nobody was logged in at its start.");
         }
-        return ServiceAccounts.isOne(login.groups())
+        return ServiceAccounts.isServiceAccount(login.groups())
                 ? Optional.of(
                         RULE + "A person must start the run, and %s is a service account.".formatted(login.name()))
                 : Optional.empty();
@@ -34,7 +34,7 @@ public record RunStarter(Respondent login) {
         if (person.name().isEmpty()) {
             return Optional.of(RULE + "Nobody is logged in.");
         }
-        if (ServiceAccounts.isOne(person.groups())) {
+        if (ServiceAccounts.isServiceAccount(person.groups())) {
             return Optional.of(ServiceAccounts.NO_PERSON);
         }
         if (same.isSame(login.name(), person.name())) {

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import io.quiesce.core.basics.SamePerson;
 import io.quiesce.run.approval.ClusterRules;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
@@ -17,19 +17,19 @@ import org.springframework.stereotype.Component;
 final class SecondApprover {
 
     private final ClusterRules rules;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final SamePerson same;
     private final ObjectProvider<IdentityService> identity;
     private final ObjectProvider<StandingApproval> standing;
 
     SecondApprover(
             ClusterRules rules,
-            Leases leases,
+            ClusterLocks locks,
             SamePerson same,
             ObjectProvider<IdentityService> identity,
             ObjectProvider<StandingApproval> standing) {
         this.rules = rules;
-        this.leases = leases;
+        this.locks = locks;
         this.same = same;
         this.identity = identity;
         this.standing = standing;
@@ -50,7 +50,7 @@ final class SecondApprover {
      * given together with a second person, covers the plan.
      */
     Optional<String> refusal(String runId, Respondent person) {
-        return whyNot(runId, person).filter(any -> ofTwoPeople(runId, person)
+        return whyNot(runId, person).filter(any -> twoPersonApprovals(runId, person)
                 .flatMap(approval -> approval.covering(runId).stream())
                 .noneMatch(grant -> grant.person().equals(person.name())));
     }
@@ -58,16 +58,16 @@ final class SecondApprover {
     /** Whether the rule accepts this person's standing approval, which is known to cover the run's plan. */
     boolean acceptsGrant(String runId, Respondent person) {
         return whyNot(runId, person).isEmpty()
-                || ofTwoPeople(runId, person).findAny().isPresent();
+                || twoPersonApprovals(runId, person).findAny().isPresent();
     }
 
-    private Stream<StandingApproval> ofTwoPeople(String runId, Respondent person) {
+    private Stream<StandingApproval> twoPersonApprovals(String runId, Respondent person) {
         return standing.stream().filter(approval -> approval.isOfTwoPeople(runId, person.name()));
     }
 
     private Optional<RunStarter> starter(String runId) {
-        return leases.ofAnyRun(runId)
-                .filter(lease -> rules.of(lease.cluster()).secondPerson())
-                .map(lease -> new RunStarter(Respondent.named(lease.person(), identity.getObject())));
+        return locks.findByRun(runId)
+                .filter(lock -> rules.find(lock.cluster()).secondPerson())
+                .map(lock -> new RunStarter(Respondent.named(lock.person(), identity.getObject())));
     }
 }

@@ -31,7 +31,7 @@ record SecondPerson(String task, Optional<String> requester, SamePerson same) {
             return Optional.of(
                     "Nobody has asked for force in this run, so there is nothing to confirm at '%s'.".formatted(task));
         }
-        if (ServiceAccounts.isOne(groups)) {
+        if (ServiceAccounts.isServiceAccount(groups)) {
             return Optional.of(ServiceAccounts.NO_PERSON);
         }
         if (isWhoAsked(person)) {

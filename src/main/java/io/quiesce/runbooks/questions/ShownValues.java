@@ -66,7 +66,7 @@ public final class ShownValues {
         return names;
     }
 
-    static ObjectNode of(Optional<TaskForm> form, VariableScope task, StepVariables variables) {
+    static ObjectNode collect(Optional<TaskForm> form, VariableScope task, StepVariables variables) {
         Set<String> evidence = evidence(variables);
         ObjectNode shown = Json.object();
         for (String name : evidence) {

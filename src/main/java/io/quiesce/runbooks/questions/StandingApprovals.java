@@ -10,8 +10,8 @@ import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.approval.ClusterRules;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.PlanViews;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.runbooks.questions.StandingApproval.Grant;
@@ -33,7 +33,7 @@ public final class StandingApprovals {
 
     private final ObjectProvider<StandingApproval> approvals;
     private final List<DecisionRule> rules;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
     private final PlanViews views;
     private final Decisions decisions;
@@ -43,7 +43,7 @@ public final class StandingApprovals {
     StandingApprovals(
             ObjectProvider<StandingApproval> approvals,
             List<DecisionRule> rules,
-            Leases leases,
+            ClusterLocks locks,
             Plans plans,
             PlanViews views,
             Decisions decisions,
@@ -51,7 +51,7 @@ public final class StandingApprovals {
             ClusterRules clusterRules) {
         this.approvals = approvals;
         this.rules = List.copyOf(rules);
-        this.leases = leases;
+        this.locks = locks;
         this.plans = plans;
         this.views = views;
         this.decisions = decisions;
@@ -61,13 +61,13 @@ public final class StandingApprovals {
 
     /** Returns whether the plan is approved now. The token at the approval then has the answer, and may leave. */
     public boolean approve(String runId, DelegateExecution token) {
-        Optional<Lease> lease = leases.ofRunIfAny(runId);
-        if (lease.isEmpty()
-                || plans.of(runId).filter(plan -> plan.lastAgreed().isEmpty()).isEmpty()) {
+        Optional<ClusterLock> lock = locks.findHeldByRun(runId);
+        if (lock.isEmpty()
+                || plans.find(runId).filter(plan -> plan.lastAgreed().isEmpty()).isEmpty()) {
             return false;
         }
         List<DecisionRule> applying = rules.stream()
-                .filter(rule -> rule.isFor(Question.APPROVE_PLAN, lease.get().runbook()))
+                .filter(rule -> rule.isFor(Question.APPROVE_PLAN, lock.get().runbook()))
                 .toList();
         Optional<Grant> grant = approvals.stream()
                 .flatMap(approval -> approval.covering(runId).stream())
@@ -87,7 +87,7 @@ public final class StandingApprovals {
                 Respondent.named(name, token.getProcessEngineServices().getIdentityService());
         return isAsked(person, token)
                 && clusterRules
-                        .ofRun(runId)
+                        .findByRun(runId)
                         .refusal(ClusterRight.ANSWER, person.groups())
                         .isEmpty()
                 && secondApprover.acceptsGrant(runId, person);
@@ -117,7 +117,7 @@ public final class StandingApprovals {
 
     private void record(String runId, DelegateExecution token, Grant grant) {
         ObjectNode shown = Json.object();
-        views.stored(runId).ifPresent(view -> shown.set(PlanAtApproval.VARIABLE, view.forForm(runId)));
+        views.findStored(runId).ifPresent(view -> shown.set(PlanAtApproval.VARIABLE, view.forForm(runId)));
         AnsweredTask task = new AnsweredTask(
                 runId,
                 token.getProcessInstanceId(),

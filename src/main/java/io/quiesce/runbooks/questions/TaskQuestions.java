@@ -9,8 +9,8 @@ import io.quiesce.record.transcript.decisions.ForceToConfirm;
 import io.quiesce.record.transcript.decisions.ForcefulDecision;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.approval.ClusterRules;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.forms.AskedForm;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.runbooks.forms.FormValues;
@@ -37,9 +37,9 @@ public final class TaskQuestions {
     private static final String WITHDRAW = "Withdraw";
 
     private final ObjectProvider<ProcessEngine> engine;
-    private final KeptForce force;
+    private final TaskVariableOverrides force;
     private final ForceToConfirm toConfirm;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final List<DecisionRule> rules;
     private final SecondApprover secondApprover;
     private final SamePerson same;
@@ -49,9 +49,9 @@ public final class TaskQuestions {
 
     TaskQuestions(
             ObjectProvider<ProcessEngine> engine,
-            KeptForce force,
+            TaskVariableOverrides force,
             ForceToConfirm toConfirm,
-            Leases leases,
+            ClusterLocks locks,
             List<DecisionRule> rules,
             SecondApprover secondApprover,
             SamePerson same,
@@ -60,7 +60,7 @@ public final class TaskQuestions {
         this.engine = engine;
         this.force = force;
         this.toConfirm = toConfirm;
-        this.leases = leases;
+        this.locks = locks;
         this.rules = List.copyOf(rules);
         this.secondApprover = secondApprover;
         this.same = same;
@@ -72,7 +72,7 @@ public final class TaskQuestions {
      * Returns the question as this person sees it; empty if the task has ended. Anyone who may look at runs may read a
      * question. The person's rights decide only whether they may answer.
      */
-    public Optional<TaskQuestion> of(String taskId, String person, Collection<String> groups) {
+    public Optional<TaskQuestion> findByTask(String taskId, String person, Collection<String> groups) {
         var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
         return configuration.getCommandExecutorTxRequired().execute(context -> {
             TaskEntity task = context.getTaskManager().findTaskById(taskId);
@@ -93,13 +93,13 @@ public final class TaskQuestions {
                 .filter(task -> AskedQuestion.choices(task)
                         .filter(choices -> choices.allowed().contains(DrawnQuestion.APPROVE))
                         .isPresent())
-                .map(task -> secondApprover.sentence(TaskRun.of(task)))
+                .map(task -> secondApprover.sentence(TaskRun.runId(task)))
                 .orElse(""));
     }
 
     /** Returns the label of a choice as this person saw it; empty if the form has none. Call it inside the engine. */
     String label(TaskEntity task, String choice, Respondent person) {
-        if (AskedQuestion.of(task) == Question.CONFIRM_FORCE && isOwnRequest(task, person)) {
+        if (AskedQuestion.identify(task) == Question.CONFIRM_FORCE && isOwnRequest(task, person)) {
             return WITHDRAW;
         }
         return TaskForm.of(task).flatMap(form -> form.labelOfChoice(choice)).orElse("");
@@ -107,7 +107,7 @@ public final class TaskQuestions {
 
     private boolean isOwnRequest(TaskEntity task, Respondent person) {
         return toConfirm
-                .at(TaskRun.of(task), task.getId())
+                .findByTask(TaskRun.runId(task), task.getId())
                 .map(ForcefulDecision::person)
                 .filter(asked -> same.isSame(asked, person.name()))
                 .isPresent();
@@ -124,10 +124,12 @@ public final class TaskQuestions {
                         .map(choice -> withRuleRefusal(choice, task, failure, reader))
                         .toList();
         Optional<String> whyNot = mayWork ? Optional.empty() : Optional.of(whyNoRight(task, reader));
-        if (AskedQuestion.of(task) == Question.CONFIRM_FORCE) {
+        if (AskedQuestion.identify(task) == Question.CONFIRM_FORCE) {
             SecondPerson second = new SecondPerson(
-                    task.getName(), toConfirm.at(TaskRun.of(task), task.getId()).map(ForcefulDecision::person), same);
-            String cost = cost(values.get(KeptForce.FORCE));
+                    task.getName(),
+                    toConfirm.findByTask(TaskRun.runId(task), task.getId()).map(ForcefulDecision::person),
+                    same);
+            String cost = cost(values.get(TaskVariableOverrides.FORCE));
             choices = choices.stream()
                     .map(choice -> withCostIfConfirming(choice, cost))
                     .toList();
@@ -137,7 +139,7 @@ public final class TaskQuestions {
                 whyNot = second.refusal(SecondPerson.CONFIRM, reader.name(), reader.groups());
             }
         }
-        if (ServiceAccounts.isOne(reader.groups())) {
+        if (ServiceAccounts.isServiceAccount(reader.groups())) {
             choices = choices.stream()
                     .map(choice -> choice.force() ? choice.refusedBecause(ServiceAccounts.NO_PERSON) : choice)
                     .toList();
@@ -147,7 +149,7 @@ public final class TaskQuestions {
 
     private String whyNoRight(TaskEntity task, Respondent reader) {
         return clusterRules
-                .ofRun(TaskRun.of(task))
+                .findByRun(TaskRun.runId(task))
                 .refusal(ClusterRight.ANSWER, reader.groups())
                 .orElse("You do not have permission to answer this question.");
     }
@@ -155,9 +157,9 @@ public final class TaskQuestions {
     /** Adds the reason to a choice that a rule currently forbids. */
     private OfferedChoice withRuleRefusal(
             OfferedChoice choice, TaskEntity task, Optional<DecisionScope> failure, Respondent reader) {
-        String runId = TaskRun.of(task);
+        String runId = TaskRun.runId(task);
         Question question = DecisionCheck.question(task);
-        String runbook = leases.ofAnyRun(runId).map(Lease::runbook).orElse("");
+        String runbook = locks.findByRun(runId).map(ClusterLock::runbook).orElse("");
         return rules.stream()
                 .filter(rule -> rule.isFor(question, runbook))
                 .flatMap(rule -> rule
@@ -202,8 +204,8 @@ public final class TaskQuestions {
 
     /** Returns the task's variables as Tasklist passes them to the form. */
     private Map<String, @Nullable Object> values(TaskEntity task, CommandContext context) {
-        VariableMap variables = FormValues.withVisibleText(
-                KeptForce.overridden(task.getVariablesTyped(false), null, force.overridesAt(task.getId(), context)));
+        VariableMap variables = FormValues.withVisibleText(TaskVariableOverrides.overridden(
+                task.getVariablesTyped(false), null, force.overridesAt(task.getId(), context)));
         Map<String, @Nullable Object> values = new TreeMap<>();
         variables.keySet().forEach(name -> values.put(name, FormValues.plain(variables.getValueTyped(name))));
         return values;

@@ -9,7 +9,7 @@ public final class TaskRun {
     private TaskRun() {}
 
     /** The run's id; empty for a task that somebody made without a run. */
-    public static String of(TaskEntity task) {
+    public static String runId(TaskEntity task) {
         ExecutionEntity execution = task.getExecution();
         return execution == null ? "" : execution.getRootProcessInstanceId();
     }

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.record.transcript.decisions.LegacyDecisions;
 import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.record.transcript.decisions.ReleasedDecisions;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -50,7 +50,7 @@ record UndeclaredQuestion(String task, String form, Set<String> choices) {
             // the deployment rules take it for a confirmation, so it must need a second person
             return Question.CONFIRM_FORCE;
         }
-        Question named = form.startsWith("decide-long-") ? Question.LONG_WAIT : ReleasedDecisions.question(task);
+        Question named = form.startsWith("decide-long-") ? Question.LONG_WAIT : LegacyDecisions.question(task);
         named = Question.withId(task).orElse(BY_FORM.getOrDefault(form, named));
         if (named != Question.CUSTOM) {
             return named;

@@ -2,8 +2,8 @@ package io.quiesce.runbooks.readonly;
 
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.core.facts.Readiness;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
@@ -29,7 +29,7 @@ final class EndReadOnlyRun implements Step {
     @Override
     public Outcome run(StepContext context) {
         try {
-            runs.of(context.runId()).filter(run -> run.endedAt() == null).ifPresent(this::end);
+            runs.find(context.runId()).filter(run -> run.endedAt() == null).ifPresent(this::end);
         } catch (ProcessEngineException e) {
             // the run has just moved on, or has ended in another way
             if (TransientErrors.isRace(e) || e instanceof NullValueException) {

@@ -8,11 +8,11 @@ import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.gate.ReadOnlyStop;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Failure;
@@ -39,31 +39,31 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
 
     private final ReadOnlyRuns runs;
     private final ChildRuns children;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
     private final Transcript transcript;
     private final ReadOnlySettings settings;
     private final ObjectProvider<Work> work;
     private final ObjectProvider<RuntimeService> runtime;
-    private final ObjectProvider<ReadOnlyRunOver> listeners;
+    private final ObjectProvider<ReadOnlyRunEndListener> listeners;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
     ReadOnlyEnds(
             ReadOnlyRuns runs,
             ChildRuns children,
-            Leases leases,
+            ClusterLocks locks,
             Plans plans,
             Transcript transcript,
             ReadOnlySettings settings,
             ObjectProvider<Work> work,
             ObjectProvider<RuntimeService> runtime,
-            ObjectProvider<ReadOnlyRunOver> listeners,
+            ObjectProvider<ReadOnlyRunEndListener> listeners,
             TransactionTemplate transaction,
             Clock clock) {
         this.runs = runs;
         this.children = children;
-        this.leases = leases;
+        this.locks = locks;
         this.plans = plans;
         this.transcript = transcript;
         this.settings = settings;
@@ -76,11 +76,11 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
 
     /** Stops the run if it is read-only, and returns whether it is. The caller then creates no task. */
     public boolean stopsAt(String runId, DelegateExecution task, Question question) {
-        Optional<ReadOnlyRun> run = runs.of(runId);
+        Optional<ReadOnlyRun> run = runs.find(runId);
         if (run.isEmpty()) {
             return false;
         }
-        Optional<StoredPlan> plan = plans.of(runId);
+        Optional<StoredPlan> plan = plans.find(runId);
         if (run.get().kind() == ReadOnlyRun.Kind.PLAN_ONLY && question == Question.APPROVE_PLAN && plan.isPresent()) {
             keepAnswer(runId, plan.get().findings());
             queueEnd(run.get());
@@ -110,9 +110,9 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
         work.getObject()
                 .beginBeside(
                         run.id(),
-                        run.lease().runbook(),
+                        run.lock().runbook(),
                         Step.beanOf(EndReadOnlyRun.class),
-                        run.lease().person());
+                        run.lock().person());
     }
 
     /**
@@ -121,21 +121,21 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
      */
     public void reachedAnEnd(DelegateExecution process) {
         String runId = process.getProcessInstanceId();
-        if (!runs.is(runId, ReadOnlyRun.Kind.PLAN_ONLY)) {
+        if (!runs.hasKind(runId, ReadOnlyRun.Kind.PLAN_ONLY)) {
             return;
         }
-        List<Finding> findings = plans.of(runId).map(StoredPlan::findings).orElse(List.of());
+        List<Finding> findings = plans.find(runId).map(StoredPlan::findings).orElse(List.of());
         if (Answer.of(findings) == Answer.BLOCKED) {
             keepAnswer(runId, findings);
         } else {
             keepUnknown(runId, "The run ended at %s, before its approval.".formatted(process.getVariable("outcome")));
         }
-        runs.of(runId).map(ReadOnlyRun::answer).ifPresent(answer -> process.setVariable("outcome", answer.outcome()));
+        runs.find(runId).map(ReadOnlyRun::answer).ifPresent(answer -> process.setVariable("outcome", answer.outcome()));
     }
 
     private void keepAnswer(String runId, List<Finding> findings) {
         Answer answer = Answer.of(findings);
-        runs.keepAnswer(
+        runs.saveAnswer(
                 runId,
                 answer,
                 answer == Answer.READY
@@ -144,25 +144,25 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
     }
 
     private void keepUnknown(String runId, String why) {
-        if (runs.keepAnswer(runId, Answer.UNKNOWN, why)) {
+        if (runs.saveAnswer(runId, Answer.UNKNOWN, why)) {
             transcript.note(runId, why);
         }
     }
 
     /** Records the end of a run, and tells the listeners. Does nothing unless the run is read-only. */
     public void ended(String runId, boolean reachedAnEnd) {
-        if (!reachedAnEnd && runs.is(runId, ReadOnlyRun.Kind.STATUS)) {
+        if (!reachedAnEnd && runs.hasKind(runId, ReadOnlyRun.Kind.STATUS)) {
             keepUnknown(runId, "The status run was aborted or deleted.");
         }
-        if (runs.keepEnd(runId)) {
-            runs.of(runId).ifPresent(run -> listeners.forEach(listener -> listener.over(run)));
+        if (runs.saveEnd(runId)) {
+            runs.find(runId).ifPresent(run -> listeners.forEach(listener -> listener.onRunEnded(run)));
         }
     }
 
     /** Stops the runs that are stuck or overdue, and records the end of those that have disappeared. */
-    public void endWhatHangs() {
-        for (ReadOnlyRun run : runs.active()) {
-            if (leases.runExists(run.id())) {
+    public void endStuckRuns() {
+        for (ReadOnlyRun run : runs.findActive()) {
+            if (locks.runExists(run.id())) {
                 incident(run).or(() -> timeout(run)).ifPresent(why -> stop(run, why));
             } else {
                 transaction.executeWithoutResult(status -> ended(run.id(), false));
@@ -184,10 +184,10 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
     private Optional<String> timeout(ReadOnlyRun run) {
         Duration limit = run.kind() == ReadOnlyRun.Kind.STATUS ? settings.statusTimeout() : settings.planTimeout();
         // a series plans its children a few at a time, and each of them has the whole timeout
-        Instant since = children.ofParent(run.id()).stream()
+        Instant since = children.findByParent(run.id()).stream()
                 .map(ChildRun::startedAt)
                 .max(Comparator.naturalOrder())
-                .orElse(run.lease().takenAt());
+                .orElse(run.lock().takenAt());
         return clock.instant().isAfter(since.plus(limit))
                 ? Optional.of("The run timed out after %s.".formatted(Durations.text(limit)))
                 : Optional.empty();

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.readonly;
 
 import io.quiesce.core.basics.Starter;
-import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.RunbookVersions;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Starts runs from Java, most of them read-only, in the caller's transaction. The caller checks the person's rights. A {@link
- * ReadOnlyRunOver} learns of the end, and {@code Plans} and {@code PlanViews} have the plan under the run's id.
+ * ReadOnlyRunEndListener} learns of the end, and {@code Plans} and {@code PlanViews} have the plan under the run's id.
  */
 @Component
 public final class ReadOnlyStarts {
@@ -25,13 +25,13 @@ public final class ReadOnlyStarts {
     private static final List<String> OPERATOR = List.of("operator");
 
     private final RunbookVersions versions;
-    private final FurtherFields further;
+    private final CustomStartFields further;
     private final ObjectProvider<IdentityService> identity;
     private final ObjectProvider<RepositoryService> repository;
 
     ReadOnlyStarts(
             RunbookVersions versions,
-            FurtherFields further,
+            CustomStartFields further,
             ObjectProvider<IdentityService> identity,
             ObjectProvider<RepositoryService> repository) {
         this.versions = versions;
@@ -57,7 +57,7 @@ public final class ReadOnlyStarts {
         Map<String, Object> all = new HashMap<>(variables);
         all.put(PLAN_ONLY, true);
         return new Respondent(editor, List.of("operator", Starter.EDITOR_PLAN))
-                .acts(identity.getObject(), () -> versions.start(runbook, all));
+                .impersonate(identity.getObject(), () -> versions.start(runbook, all));
     }
 
     /** Like {@link #planOnly}, for a status runbook. */
@@ -67,7 +67,7 @@ public final class ReadOnlyStarts {
 
     /** Returns the fields that an editor has added to the start form of the version that would start here. */
     public List<String> furtherFields(String runbook, String cluster) {
-        return further.of(runbook, versions.releasedFor(cluster, runbook));
+        return further.findNames(runbook, versions.releasedFor(cluster, runbook));
     }
 
     public boolean isDeployed(String runbook) {
@@ -82,6 +82,7 @@ public final class ReadOnlyStarts {
 
     /** Starts any run. The engine records the person as its starter, and checks the rights of an operator. */
     public String start(String runbook, Map<String, Object> variables, String person) {
-        return new Respondent(person, OPERATOR).acts(identity.getObject(), () -> versions.start(runbook, variables));
+        return new Respondent(person, OPERATOR)
+                .impersonate(identity.getObject(), () -> versions.start(runbook, variables));
     }
 }

@@ -37,7 +37,7 @@ public final class RefusalInterceptor extends CommandInterceptor {
             return next.execute(command);
         } catch (RuntimeException problem) {
             RefusedRequest.of(problem).ifPresent(attempt -> keep(attempt, person.getUserId(), problem));
-            throw RequestRefused.among(problem)
+            throw RequestRefused.findInCauses(problem)
                     .<RuntimeException>map(RequestRefused::asRecorded)
                     .orElse(problem);
         }
@@ -46,10 +46,10 @@ public final class RefusalInterceptor extends CommandInterceptor {
     /** Never throws: the person must learn the reason even if the database cannot store the attempt. */
     private void keep(RefusedRequest attempt, String person, RuntimeException problem) {
         try {
-            Optional<Attempt> refusal = RequestRefused.among(problem).map(RequestRefused::attempt);
+            Optional<Attempt> refusal = RequestRefused.findInCauses(problem).map(RequestRefused::attempt);
             String brief =
                     refusal.map(Attempt::brief).filter(text -> !text.isEmpty()).orElse(attempt.why());
-            attempts.get().keep(run(attempt), refusal.map(Attempt::cluster).orElse(""), person, attempt.why(), brief);
+            attempts.get().save(run(attempt), refusal.map(Attempt::cluster).orElse(""), person, attempt.why(), brief);
         } catch (RuntimeException unwritten) {
             problem.addSuppressed(unwritten);
         }

@@ -28,10 +28,10 @@ record RefusedRequest(RequestTarget target, String id, String why) {
         if (problem instanceof AuthorizationException noRight) {
             return isToRead(noRight) ? Optional.empty() : Optional.of(ofMissingRight(noRight));
         }
-        if (problem instanceof DeploymentRefused) {
+        if (problem instanceof DeploymentRefusedException) {
             return Optional.of(aboutNothing(problem));
         }
-        return RequestRefused.among(problem).map(refusal -> {
+        return RequestRefused.findInCauses(problem).map(refusal -> {
             String request = refusal.attempt().request().isEmpty()
                     ? ""
                     : refusal.attempt().request() + ": ";

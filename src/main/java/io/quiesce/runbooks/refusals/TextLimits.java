@@ -95,7 +95,7 @@ public final class TextLimits extends CommandInterceptor implements CommandConte
         List<String> bound = sql.getParameterMappings().stream()
                 .map(ParameterMapping::getProperty)
                 .toList();
-        WrittenColumns.of(sql.getSql(), bound).forEach((column, field) -> checkField(fields, column, field));
+        WrittenColumns.parse(sql.getSql(), bound).forEach((column, field) -> checkField(fields, column, field));
     }
 
     private void checkField(MetaObject fields, String column, String field) {

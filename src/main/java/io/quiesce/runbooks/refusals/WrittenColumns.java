@@ -20,7 +20,7 @@ final class WrittenColumns {
     private WrittenColumns() {}
 
     /** Returns the fields, given in the order of the question marks, by {@code table.column}; none for other SQL. */
-    static Map<String, String> of(String sql, List<String> fields) {
+    static Map<String, String> parse(String sql, List<String> fields) {
         Matcher insert = INSERT.matcher(sql);
         if (insert.matches()) {
             return fieldsByColumn(

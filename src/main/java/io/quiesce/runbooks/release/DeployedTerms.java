@@ -3,7 +3,7 @@ package io.quiesce.runbooks.release;
 import io.quiesce.run.approval.ClusterRules;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.gate.RunbookTerms;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;
 import java.util.Optional;
@@ -32,17 +32,17 @@ public final class DeployedTerms implements RunbookTerms {
 
     @Override
     public boolean hasApproval(String runId) {
-        return diagrams.of(runId).runbook().outline().hasApproval();
+        return diagrams.readForRun(runId).runbook().outline().hasApproval();
     }
 
     @Override
     public boolean hasPlan(String runId) {
-        return diagrams.of(runId).runbook().outline().hasSurvey();
+        return diagrams.readForRun(runId).runbook().outline().hasPreflight();
     }
 
     @Override
-    public Optional<StepRefused> secondPersonRefusal(String runId, String cluster, boolean isChange) {
-        if (!rules.of(cluster).secondPerson()) {
+    public Optional<StepRefusedException> secondPersonRefusal(String runId, String cluster, boolean isChange) {
+        if (!rules.find(cluster).secondPerson()) {
             return Optional.empty();
         }
         String version = diagrams.versionOf(runId);

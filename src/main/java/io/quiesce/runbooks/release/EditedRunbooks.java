@@ -65,7 +65,7 @@ public final class EditedRunbooks {
     /** Returns the edits among the newest versions, followed by those of active runs. */
     public List<Edit> all() {
         Map<String, Edit> edits = new LinkedHashMap<>();
-        Stream.concat(newest(), ofActiveRuns())
+        Stream.concat(newest(), versionsOfActiveRuns())
                 .filter(version -> versions.standing(version.getId()) != Standing.SHIPPED)
                 .map(this::edit)
                 .forEach(edit -> edits.putIfAbsent(edit.digest(), edit));
@@ -79,7 +79,7 @@ public final class EditedRunbooks {
 
     /** Returns the edits that some cluster refuses until they are released. */
     public List<Edit> waiting() {
-        return rules.ofAll().secondPerson()
+        return rules.findCombined().secondPerson()
                 ? all().stream()
                         .filter(edit -> !edit.clusters().isEmpty())
                         .filter(edit -> versions.standing(edit.definitionId()) == Standing.UNRELEASED)
@@ -103,7 +103,8 @@ public final class EditedRunbooks {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        return new ReleaseState(editors, editors.stream().filter(this::isPerson).toList(), rows.of(edit.digest()));
+        return new ReleaseState(
+                editors, editors.stream().filter(this::isPerson).toList(), rows.findSignatures(edit.digest()));
     }
 
     /** @return why the release is refused; empty if it was recorded */
@@ -134,7 +135,7 @@ public final class EditedRunbooks {
     private boolean isPerson(String login) {
         return versions.read(engine ->
                 engine.getIdentityService().createUserQuery().userId(login).count() > 0
-                        && !ServiceAccounts.isOne(Respondent.named(login, engine.getIdentityService())
+                        && !ServiceAccounts.isServiceAccount(Respondent.named(login, engine.getIdentityService())
                                 .groups()));
     }
 
@@ -154,7 +155,7 @@ public final class EditedRunbooks {
                         || clusters.stream().anyMatch(cluster -> cluster.stack().isStatusRunbook(version.getKey())));
     }
 
-    private Stream<ProcessDefinition> ofActiveRuns() {
+    private Stream<ProcessDefinition> versionsOfActiveRuns() {
         return versions
                 .read(engine -> engine.getRuntimeService()
                         .createProcessInstanceQuery()
@@ -175,10 +176,10 @@ public final class EditedRunbooks {
                 Objects.requireNonNullElse(version.getName(), runbook),
                 version.getVersion(),
                 inventory.clustersAndSites().stream()
-                        .filter(cluster ->
-                                cluster.stack().isOf(runbook) || cluster.stack().isStatusRunbook(runbook))
+                        .filter(cluster -> cluster.stack().ownsRunbook(runbook)
+                                || cluster.stack().isStatusRunbook(runbook))
                         .map(Cluster::name)
-                        .filter(cluster -> rules.of(cluster).secondPerson())
+                        .filter(cluster -> rules.find(cluster).secondPerson())
                         .toList());
     }
 }

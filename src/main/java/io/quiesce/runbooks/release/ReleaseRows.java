@@ -29,11 +29,11 @@ final class ReleaseRows {
         database.update(sql, digest, kind, person, clock.instant(), comment);
     }
 
-    List<Signature> of(String digest) {
+    List<Signature> findSignatures(String digest) {
         return database.sql(SELECT + "where digest = ? order by no", digest).list(Signature.class);
     }
 
     boolean has(String digest, SignatureKind kind) {
-        return of(digest).stream().anyMatch(signature -> signature.kind() == kind);
+        return findSignatures(digest).stream().anyMatch(signature -> signature.kind() == kind);
     }
 }

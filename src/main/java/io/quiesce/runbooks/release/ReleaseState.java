@@ -45,7 +45,7 @@ public record ReleaseState(List<String> editors, List<String> editorsInPerson, L
 
     /** Returns why a login in these groups may release nothing; empty if it may. */
     public static Optional<String> refusalByRole(Collection<String> groups) {
-        if (ServiceAccounts.isOne(groups)) {
+        if (ServiceAccounts.isServiceAccount(groups)) {
             return Optional.of(ServiceAccounts.NO_PERSON);
         }
         return groups.contains(APPROVER)

@@ -78,7 +78,7 @@ public final class RunbookVersions {
 
     /** Returns the id of the definition that {@link #start} takes; empty if it takes the latest. */
     public Optional<String> releasedFor(String cluster, String runbook) {
-        return rules.of(cluster).secondPerson()
+        return rules.find(cluster).secondPerson()
                 ? newestFirst(runbook).stream()
                         .map(ProcessDefinition::getId)
                         .filter(id -> isAllowed(runbook, id))
@@ -95,7 +95,7 @@ public final class RunbookVersions {
 
     /** Like {@link #forStart}, but empty if the cluster needs a second person and no version is released. */
     public Optional<DrawnRunbook> findAllowed(String cluster, String runbook) {
-        return rules.of(cluster).secondPerson()
+        return rules.find(cluster).secondPerson()
                 ? releasedFor(cluster, runbook).map(this::drawn)
                 : forStart(cluster, runbook);
     }
@@ -118,7 +118,7 @@ public final class RunbookVersions {
     }
 
     public DrawnRunbook drawn(String definitionId) {
-        return read(any -> diagrams.ofVersion(definitionId).runbook());
+        return read(any -> diagrams.readVersion(definitionId).runbook());
     }
 
     public RunbookContent files(String definitionId) {
@@ -142,7 +142,7 @@ public final class RunbookVersions {
     /** A person who may start or release a runbook needs no right to read its deployment. */
     <T> T read(Function<ProcessEngine, T> query) {
         ProcessEngine running = engine.getObject();
-        return new Respondent("", List.of()).acts(running.getIdentityService(), () -> query.apply(running));
+        return new Respondent("", List.of()).impersonate(running.getIdentityService(), () -> query.apply(running));
     }
 
     private Content content(String definitionId) {

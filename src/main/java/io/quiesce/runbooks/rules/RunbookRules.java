@@ -8,15 +8,15 @@ import io.quiesce.runbooks.rules.checks.CallRules;
 import io.quiesce.runbooks.rules.checks.ErrorRules;
 import io.quiesce.runbooks.rules.checks.ExpressionRules;
 import io.quiesce.runbooks.rules.checks.FormRules;
-import io.quiesce.runbooks.rules.checks.LeaseFirst;
 import io.quiesce.runbooks.rules.checks.Lengths;
 import io.quiesce.runbooks.rules.checks.LimitRules;
+import io.quiesce.runbooks.rules.checks.LockFirstRule;
 import io.quiesce.runbooks.rules.checks.LoopRules;
 import io.quiesce.runbooks.rules.checks.MarkupRules;
 import io.quiesce.runbooks.rules.checks.Outcomes;
 import io.quiesce.runbooks.rules.checks.ParameterRules;
 import io.quiesce.runbooks.rules.checks.ProcessRules;
-import io.quiesce.runbooks.rules.checks.ReviewedException;
+import io.quiesce.runbooks.rules.checks.RuleExemption;
 import io.quiesce.runbooks.rules.checks.ScriptRules;
 import io.quiesce.runbooks.rules.checks.StepRules;
 import io.quiesce.runbooks.rules.checks.Timers;
@@ -29,7 +29,7 @@ import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
 import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.runbooks.rules.model.WorkBudget;
-import io.quiesce.runbooks.rules.paths.Safety;
+import io.quiesce.runbooks.rules.paths.SafetyRules;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +62,7 @@ public final class RunbookRules implements DeploymentRules {
         try {
             Contents contents = Contents.of(submission, steps, inventory, originals, WorkBudget.forDeployment());
             return LimitRules.expansion(contents).map(List::of).orElseGet(() -> violations(contents));
-        } catch (WorkBudget.Exhausted exhausted) {
+        } catch (WorkBudget.BudgetExhaustedException exhausted) {
             return List.of(LimitRules.tooMuchWork());
         }
     }
@@ -79,8 +79,8 @@ public final class RunbookRules implements DeploymentRules {
     }
 
     private static List<Violation> violations(Contents contents) {
-        List<ReviewedException> exceptions =
-                ReviewedException.in(contents.diagrams().values());
+        List<RuleExemption> exceptions =
+                RuleExemption.findAll(contents.diagrams().values());
         Predicate<Violation> counts =
                 violation -> exceptions.stream().noneMatch(exception -> exception.allows(violation));
         List<Violation> violations = Stream.of(Rule.values())
@@ -89,7 +89,7 @@ public final class RunbookRules implements DeploymentRules {
                 .toList();
         return Stream.concat(
                         withoutConsequences(violations).map(new EditedFiles(contents)::blameCaller),
-                        Safety.of(contents, violations, counts).stream())
+                        SafetyRules.findViolations(contents, violations, counts).stream())
                 .distinct()
                 .sorted(Comparator.comparing(Violation::file))
                 .toList();
@@ -124,11 +124,11 @@ public final class RunbookRules implements DeploymentRules {
             case UNKNOWN_ERROR -> ErrorRules.unknownError(contents);
             case ENDLESS_WAIT -> WaitRules.endlessWait(contents);
             case LEASE_NOT_FIRST ->
-                contents.all().filter(ProcessRules::isRunbook).flatMap(LeaseFirst::leaseNotFirst);
+                contents.all().filter(ProcessRules::isRunbook).flatMap(LockFirstRule::lockNotFirst);
             case SECOND_ABORT_HANDLER ->
                 contents.all().filter(ProcessRules::isRunbook).flatMap(AbortRules::secondHandler);
             case LOOP_OVER_HOSTS -> LoopRules.loopOverHosts(contents);
-            case BROKEN_EXCEPTION -> contents.all().flatMap(ReviewedException::broken);
+            case BROKEN_EXCEPTION -> contents.all().flatMap(RuleExemption::broken);
             case DECISION_NOT_LOCAL -> ProcessRules.decisionNotLocal(contents);
             case QUESTION_MISFIT -> ProcessRules.questionMisfit(contents);
             case MISSING_FORM -> FormRules.missingForm(contents);

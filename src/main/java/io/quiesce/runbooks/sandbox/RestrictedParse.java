@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.sandbox;
 
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.runbooks.rules.checks.StoredTextKind;
 import io.quiesce.runbooks.rules.model.AllowedMarkup;
 import java.util.List;
@@ -134,10 +134,10 @@ final class RestrictedParse extends BpmnParse {
         String target = mapping.attribute("target", "");
         return switch (mapping.getTagName()) {
             case "in" ->
-                GivenByCall.MAY_BE_EMPTY.contains(target)
+                CallActivityInputs.MAY_BE_EMPTY.contains(target)
                         && mapping.attribute("source", "").isEmpty()
                         && mapping.attribute("sourceExpression", "").isEmpty();
-            case "out" -> target.isEmpty() && GivenByCall.ANSWER.equals(mapping.attribute("source"));
+            case "out" -> target.isEmpty() && CallActivityInputs.ANSWER.equals(mapping.attribute("source"));
             default -> false;
         };
     }

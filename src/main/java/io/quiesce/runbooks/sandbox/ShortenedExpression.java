@@ -50,10 +50,10 @@ final class ShortenedExpression extends JuelExpression {
 
     /** Returns any value other than a text unchanged. */
     static Object shorten(Object value, StoredTextKind kind) {
-        if (!(value instanceof String text) || text.length() <= kind.longest()) {
+        if (!(value instanceof String text) || text.length() <= kind.maxLength()) {
             return value;
         }
-        int end = kind.longest() - ELLIPSIS.length();
+        int end = kind.maxLength() - ELLIPSIS.length();
         return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + ELLIPSIS;
     }
 }

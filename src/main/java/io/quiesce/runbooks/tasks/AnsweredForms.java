@@ -2,9 +2,9 @@ package io.quiesce.runbooks.tasks;
 
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.catalogue.StepVariables;
+import io.quiesce.runbooks.forms.FormEscaping;
 import io.quiesce.runbooks.forms.FormValues;
-import io.quiesce.runbooks.forms.PlainInserts;
-import io.quiesce.runbooks.questions.KeptForce;
+import io.quiesce.runbooks.questions.TaskVariableOverrides;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** The engine's form service, which Tasklist uses. Submits task forms through a {@link TaskAnswer}. */
 public final class AnsweredForms extends FormServiceImpl {
 
-    private final Supplier<KeptForce> force;
+    private final Supplier<TaskVariableOverrides> force;
     private final Supplier<Transcript> transcript;
     private final StepVariables stepVariables;
 
-    public AnsweredForms(Supplier<KeptForce> force, Supplier<Transcript> transcript, StepVariables stepVariables) {
+    public AnsweredForms(
+            Supplier<TaskVariableOverrides> force, Supplier<Transcript> transcript, StepVariables stepVariables) {
         this.force = force;
         this.transcript = transcript;
         this.stepVariables = stepVariables;
@@ -36,14 +37,14 @@ public final class AnsweredForms extends FormServiceImpl {
         VariableMap variables = super.getTaskFormVariables(taskId, names, deserialize);
         Map<String, TypedValue> kept =
                 commandExecutor.execute(context -> force.get().overridesAt(taskId, context));
-        return FormValues.withVisibleText(KeptForce.overridden(variables, names, kept));
+        return FormValues.withVisibleText(TaskVariableOverrides.overridden(variables, names, kept));
     }
 
     @Override
     public InputStream getDeployedTaskForm(String taskId) {
         try (InputStream form = super.getDeployedTaskForm(taskId)) {
             String text = new String(form.readAllBytes(), StandardCharsets.UTF_8);
-            return new ByteArrayInputStream(PlainInserts.in(text).getBytes(StandardCharsets.UTF_8));
+            return new ByteArrayInputStream(FormEscaping.escapeValues(text).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,8 +3,8 @@ package io.quiesce.runbooks.tasks;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.catalogue.StepVariables;
-import io.quiesce.runbooks.questions.KeptForce;
 import io.quiesce.runbooks.questions.TaskRun;
+import io.quiesce.runbooks.questions.TaskVariableOverrides;
 import java.io.InputStream;
 import java.util.Collection;
 import java.util.Map;
@@ -23,11 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AnsweredTasks extends TaskServiceImpl {
 
-    private final Supplier<KeptForce> force;
+    private final Supplier<TaskVariableOverrides> force;
     private final Supplier<Transcript> transcript;
     private final StepVariables stepVariables;
 
-    public AnsweredTasks(Supplier<KeptForce> force, Supplier<Transcript> transcript, StepVariables stepVariables) {
+    public AnsweredTasks(
+            Supplier<TaskVariableOverrides> force, Supplier<Transcript> transcript, StepVariables stepVariables) {
         this.force = force;
         this.transcript = transcript;
         this.stepVariables = stepVariables;
@@ -35,12 +36,14 @@ public final class AnsweredTasks extends TaskServiceImpl {
 
     @Override
     public VariableMap getVariablesTyped(String taskId, boolean deserialize) {
-        return KeptForce.overridden(super.getVariablesTyped(taskId, deserialize), null, overridesAt(taskId));
+        return TaskVariableOverrides.overridden(
+                super.getVariablesTyped(taskId, deserialize), null, overridesAt(taskId));
     }
 
     @Override
     public VariableMap getVariablesTyped(String taskId, Collection<String> names, boolean deserialize) {
-        return KeptForce.overridden(super.getVariablesTyped(taskId, names, deserialize), names, overridesAt(taskId));
+        return TaskVariableOverrides.overridden(
+                super.getVariablesTyped(taskId, names, deserialize), names, overridesAt(taskId));
     }
 
     @Override
@@ -174,7 +177,7 @@ public final class AnsweredTasks extends TaskServiceImpl {
                 TaskEntity task = context.getTaskManager().findTaskById(taskId);
                 throw RequestRefused.notAllowed(
                                 "%s cannot %s. Answer the task, or unclaim it.".formatted(person, operation))
-                        .inRun(task == null ? "" : TaskRun.of(task));
+                        .inRun(task == null ? "" : TaskRun.runId(task));
             }
             return null;
         });

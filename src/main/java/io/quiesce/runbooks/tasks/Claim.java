@@ -26,7 +26,7 @@ final class Claim extends ClaimTaskCmd {
         String person = context.getAuthenticatedUserId();
         if (person != null) {
             refusal(person, userId, task.getAssignee()).ifPresent(why -> {
-                throw RequestRefused.notAllowed(why).inRun(TaskRun.of(task));
+                throw RequestRefused.notAllowed(why).inRun(TaskRun.runId(task));
             });
         }
     }

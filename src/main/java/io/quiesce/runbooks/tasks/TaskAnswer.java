@@ -87,7 +87,7 @@ final class TaskAnswer {
             TaskRights.require(task, context);
             Set<String> fields = TaskForm.of(task).map(TaskForm::fields).orElse(Set.of());
             AnswerRule.refusal(task.getName(), fields, answer).ifPresent(why -> {
-                throw RequestRefused.wrong(why).inRun(TaskRun.of(task));
+                throw RequestRefused.wrong(why).inRun(TaskRun.runId(task));
             });
         }
         return null;

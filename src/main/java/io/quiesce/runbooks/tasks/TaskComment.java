@@ -33,7 +33,7 @@ final class TaskComment {
         if (!TaskRights.mayWork(task, context)) {
             throw RequestRefused.notAllowed("%s may not answer the task '%s', and so may not comment on it either."
                             .formatted(person, task.getName()))
-                    .inRun(TaskRun.of(task));
+                    .inRun(TaskRun.runId(task));
         }
         return null;
     }
@@ -45,7 +45,7 @@ final class TaskComment {
      */
     static void copyTo(Transcript transcript, String taskId, String text, CommandContext context) {
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
-        String runId = task == null ? "" : TaskRun.of(task);
+        String runId = task == null ? "" : TaskRun.runId(task);
         if (task == null || runId.isEmpty()) {
             return;
         }

@@ -33,7 +33,7 @@ record TaskHandover(String taskId, @Nullable String to, Supplier<Transcript> tra
         } else {
             assign(context);
         }
-        String run = TaskRun.of(task);
+        String run = TaskRun.runId(task);
         if (!run.isEmpty()) {
             HolderChange change = new HolderChange(person, task.getName(), before, to);
             change.note().ifPresent(text -> transcript.get().note(run, person, text));

@@ -53,7 +53,7 @@
  *
  * <ul>
  *   <li>A missing answer never counts as a good one. Quiesce tells people that it is missing.
- *   <li>An answer in an unknown form is {@link io.quiesce.core.command.Unreadable}. The message shows the line.
+ *   <li>An answer in an unknown form is {@link io.quiesce.core.command.UnreadableOutputException}. The message shows the line.
  *   <li>The role that a node reports overrides its role in the inventory.
  *   <li>A health check starts services without asking a person, because a start forces nothing.
  *   <li>A problem that may go away by itself is not repaired at once. A start does not help a watcher that waits for

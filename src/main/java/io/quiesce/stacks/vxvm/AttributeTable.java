@@ -61,7 +61,7 @@ public record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
         return new AttributeTable(printed, List.copyOf(rows));
     }
 
-    public List<AttributeRow> of(String object, String attribute) {
+    public List<AttributeRow> findRows(String object, String attribute) {
         return rows.stream()
                 .filter(row -> row.object().equals(object) && row.attribute().equals(attribute))
                 .toList();
@@ -69,7 +69,7 @@ public record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
 
     /** The value of an attribute that does not differ by system. */
     public String value(String object, String attribute) {
-        List<AttributeRow> found = of(object, attribute);
+        List<AttributeRow> found = findRows(object, attribute);
         if (found.size() != 1) {
             throw printed.lacks("the attribute " + attribute + " of " + object + " once");
         }

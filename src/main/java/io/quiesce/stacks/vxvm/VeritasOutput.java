@@ -1,6 +1,6 @@
 package io.quiesce.stacks.vxvm;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +26,7 @@ public record VeritasOutput(String program, List<String> lines) {
     /**
      * Wraps the output of a program that prints only ASCII under {@code LC_ALL=C}. Other characters mean corruption.
      *
-     * @throws Unreadable if a character is neither printable ASCII nor a tab
+     * @throws UnreadableOutputException if a character is neither printable ASCII nor a tab
      */
     public static VeritasOutput ascii(String program, List<String> lines) {
         VeritasOutput printed = new VeritasOutput(program, lines);
@@ -86,12 +86,12 @@ public record VeritasOutput(String program, List<String> lines) {
         return matcher;
     }
 
-    public Unreadable refuse(String line, String expected) {
-        return new Unreadable(program, line, expected);
+    public UnreadableOutputException refuse(String line, String expected) {
+        return new UnreadableOutputException(program, line, expected);
     }
 
     /** Returns the error for a missing part. The error refers to the whole output instead of one line. */
-    public Unreadable lacks(String expected) {
-        return new Unreadable(program, String.join("\n", lines), expected);
+    public UnreadableOutputException lacks(String expected) {
+        return new UnreadableOutputException(program, String.join("\n", lines), expected);
     }
 }

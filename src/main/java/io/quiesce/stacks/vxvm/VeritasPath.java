@@ -8,7 +8,7 @@ public final class VeritasPath {
     private VeritasPath() {}
 
     /** Prefixes the script with a line that appends these directories to the PATH. */
-    public static String with(String script) {
+    public static String prependTo(String script) {
         return "PATH=\"$PATH:" + DIRECTORIES + "\"; export PATH\n" + script;
     }
 }

@@ -12,7 +12,7 @@
  * <tbody>
  * <tr><td>{@code vxclustadm nodestate}</td><td>{@code NodeState}</td><td>{@code vxclustadm.py}</td></tr>
  * <tr><td>{@code vxclustadm nidmap}</td><td>{@code IdMap}</td><td>{@code vxclustadm.py}</td></tr>
- * <tr><td>{@code vxclustadm setmaster}, {@code startnode}, {@code stopnode}</td><td>{@link io.quiesce.remote.hosts.ActReceipt}</td>
+ * <tr><td>{@code vxclustadm setmaster}, {@code startnode}, {@code stopnode}</td><td>{@link io.quiesce.remote.hosts.ChangeReceipt}</td>
  *     <td>{@code vxclustadm.py}</td></tr>
  * <tr><td>{@code vxdctl}</td><td>{@code ClusterMode}</td><td>{@code vxdctl.py}</td></tr>
  * <tr><td>{@code vxdg list}</td><td>{@code DiskGroup}</td><td>{@code vxdg.py}</td></tr>
@@ -26,7 +26,7 @@
  * <tr><td>{@code hastatus -sum}</td><td>{@code SystemSummary}</td><td>{@code hacli.py}</td></tr>
  * <tr><td>{@code hagrp -state}, {@code -display}</td><td>{@link AttributeTable}</td><td>{@code hagrp.py}</td></tr>
  * <tr><td>{@code hagrp -dep}</td><td>{@code GroupDependencies}</td><td>{@code hagrp.py}</td></tr>
- * <tr><td>{@code hagrp -offline}, {@code -online}, {@code -switch}</td><td>{@link io.quiesce.remote.hosts.ActReceipt}</td>
+ * <tr><td>{@code hagrp -offline}, {@code -online}, {@code -switch}</td><td>{@link io.quiesce.remote.hosts.ChangeReceipt}</td>
  *     <td>{@code hagrp.py}</td></tr>
  * <tr><td>{@code hares -display}</td><td>{@link AttributeTable}</td><td>{@code hacli.py}</td></tr>
  * <tr><td>{@code haclus -value}</td><td>{@code VcsAnswers}</td><td>{@code hacli.py}</td></tr>
@@ -34,10 +34,10 @@
  *     <td>{@code systemctl.py}</td></tr>
  * <tr><td>{@code hasys -state}, {@code hastart}</td><td>the script of {@code Clustering}</td>
  *     <td>{@code hacli.py}</td></tr>
- * <tr><td>{@code hastop -local}, {@code fsclustadm cfsdeinit}</td><td>{@link io.quiesce.remote.hosts.ActReceipt}</td>
+ * <tr><td>{@code hastop -local}, {@code fsclustadm cfsdeinit}</td><td>{@link io.quiesce.remote.hosts.ChangeReceipt}</td>
  *     <td>{@code hacli.py}, {@code cfs.py}</td></tr>
  * <tr><td>{@code fsclustadm showprimary}</td><td>{@code OpenAnswers}</td><td>{@code cfs.py}</td></tr>
- * <tr><td>{@code fsclustadm setprimary}, {@code mount}, {@code umount}, {@code vxumount}</td><td>{@link io.quiesce.remote.hosts.ActReceipt}</td>
+ * <tr><td>{@code fsclustadm setprimary}, {@code mount}, {@code umount}, {@code vxumount}</td><td>{@link io.quiesce.remote.hosts.ChangeReceipt}</td>
  *     <td>{@code cfs.py}</td></tr>
  * <tr><td>{@code losetup -a}</td><td>{@code HostUses}</td><td>{@code cfs.py}</td></tr>
  * <tr><td>{@code ls /dev/odm}</td><td>the script of {@code OpenVolumes}</td><td>{@code files.py}</td></tr>
@@ -62,7 +62,7 @@
  * <h2>Rules for the whole package</h2>
  *
  * <ul>
- * <li>An answer in an unknown form is {@link io.quiesce.core.command.Unreadable}, and the message shows the line. The
+ * <li>An answer in an unknown form is {@link io.quiesce.core.command.UnreadableOutputException}, and the message shows the line. The
  *     package never reads such an answer as "closed" or "left".
  * <li>An answer may be cut off, or empty because {@code vxconfigd} is disabled. So a parser asks for every part that
  *     another answer names, such as each volume or each member.

@@ -77,7 +77,7 @@ public record ApplicationChange(
 
     /** Probes the state of the change on a node, without starting it. */
     public Progress check(Target target) {
-        return judge(target, changes.latestDelivered(context, target, command()));
+        return judge(target, changes.pollLatestDelivered(context, target, command()));
     }
 
     /** Starts the change on a node where it is {@link State#DUE}. */
@@ -95,9 +95,9 @@ public record ApplicationChange(
 
     private Progress judge(Target target, Optional<SentChange> sent) {
         if (sent.isPresent() && sent.get().mayStillRun()) {
-            return pending(sent.get(), TIMED_OUT, notEnded(sent.get()));
+            return pending(sent.get(), TIMED_OUT, timeoutText(sent.get()));
         }
-        Reading<Boolean> runs = new Applications(context.runner()).runs(target, application);
+        Reading<Boolean> runs = new Applications(context.runner()).isRunning(target, application);
         if (runs instanceof Reading.NotRead<Boolean> unread) {
             return new Progress(State.UNANSWERED, NO_ANSWER, unread.why());
         }
@@ -132,7 +132,7 @@ public record ApplicationChange(
                         "%s %s: %s".formatted(application.name(), verb.refused, Reading.endingText(exited)));
     }
 
-    String whileAwaited() {
+    String pendingText() {
         return "the %s of %s is not finished".formatted(verb.noun, application.name());
     }
 
@@ -142,7 +142,7 @@ public record ApplicationChange(
                 : new Progress(State.FAILED, reason, ifOverdue);
     }
 
-    private String notEnded(SentChange change) {
+    private String timeoutText(SentChange change) {
         String silence =
                 change.result() instanceof TimedOut ? "" : " (%s)".formatted(Reading.endingText(change.result()));
         return "%s has not finished within %s and may still be running%s; a retry waits for it again"

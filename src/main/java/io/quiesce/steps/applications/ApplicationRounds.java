@@ -43,10 +43,10 @@ final class ApplicationRounds {
 
         /** Sends the command to the nodes where it is due. */
         Round send() {
-            List<Target> due = where(State.DUE);
+            List<Target> due = nodesIn(State.DUE);
             Map<Target, Progress> after = new TreeMap<>(nodes);
             if (!due.isEmpty()) {
-                after.putAll(change.context().fanOut().over(due, change::send));
+                after.putAll(change.context().fanOut().runOnEach(due, change::send));
             }
             return new Round(change, after, pause, waits);
         }
@@ -54,19 +54,19 @@ final class ApplicationRounds {
         /**
          * Holds back the command where {@code veto} returns a progress, and uses that progress for the node instead.
          */
-        Round unless(Function<Target, Optional<Progress>> veto) {
+        Round withVetoes(Function<Target, Optional<Progress>> veto) {
             Map<Target, Progress> after = new TreeMap<>(nodes);
-            where(State.DUE).forEach(target -> veto.apply(target).ifPresent(progress -> after.put(target, progress)));
+            nodesIn(State.DUE).forEach(target -> veto.apply(target).ifPresent(progress -> after.put(target, progress)));
             return new Round(change, after, pause, waits);
         }
 
         Round without(State state) {
             Map<Target, Progress> others = new TreeMap<>(nodes);
-            where(state).forEach(others::remove);
+            nodesIn(state).forEach(others::remove);
             return new Round(change, others, pause, waits);
         }
 
-        List<Target> where(State state) {
+        List<Target> nodesIn(State state) {
             return nodes.entrySet().stream()
                     .filter(node -> node.getValue().state() == state)
                     .map(Map.Entry::getKey)
@@ -78,9 +78,9 @@ final class ApplicationRounds {
          * node is pending any more.
          */
         Optional<Outcome> outcome(String step, String whatSkipMeans) {
-            if (!where(State.PENDING).isEmpty()) {
+            if (!nodesIn(State.PENDING).isEmpty()) {
                 Map<Target, String> awaited = new TreeMap<>();
-                where(State.PENDING).forEach(target -> awaited.put(target, change.whileAwaited()));
+                nodesIn(State.PENDING).forEach(target -> awaited.put(target, change.pendingText()));
                 waits.showNodes(change.context(), WAIT, awaited);
                 return Optional.of(Outcome.again(pause));
             }
@@ -97,7 +97,7 @@ final class ApplicationRounds {
                     .filter(progress -> progress.state() != State.DONE)
                     .findFirst()
                     .map(first -> Failures.onNodes(first.reason(), step, problems, whatSkipMeans))
-                    .map(where(State.FAILED).isEmpty() ? Outcome::disturbed : Outcome::failed);
+                    .map(nodesIn(State.FAILED).isEmpty() ? Outcome::transientFailure : Outcome::failed);
         }
     }
 
@@ -106,7 +106,7 @@ final class ApplicationRounds {
         ApplicationChange change = new ApplicationChange(verb, application, settings.downWithin(), context, changes);
         return new Round(
                 change,
-                new TreeMap<>(targets.isEmpty() ? Map.of() : context.fanOut().over(targets, change::check)),
+                new TreeMap<>(targets.isEmpty() ? Map.of() : context.fanOut().runOnEach(targets, change::check)),
                 Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE),
                 waits);
     }

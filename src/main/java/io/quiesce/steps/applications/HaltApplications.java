@@ -46,7 +46,7 @@ public final class HaltApplications implements Step {
     private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
     private final MayStop mayStop;
-    private final HostByHost hostByHost;
+    private final IndependentShutdown independentShutdown;
 
     HaltApplications(
             PlanCheck plans,
@@ -55,14 +55,14 @@ public final class HaltApplications implements Step {
             StoppedApplications stopped,
             ApplicationRounds rounds,
             MayStop mayStop,
-            HostByHost hostByHost) {
+            IndependentShutdown independentShutdown) {
         this.records = records;
         this.plans = plans;
         this.nodes = nodes;
         this.stopped = stopped;
         this.rounds = rounds;
         this.mayStop = mayStop;
-        this.hostByHost = hostByHost;
+        this.independentShutdown = independentShutdown;
     }
 
     @Override
@@ -71,7 +71,9 @@ public final class HaltApplications implements Step {
         List<Target> chosen = nodes.takingPartIn(RunPart.APPLICATION_STOP, context);
         for (Application application : RunScope.of(context).remainingApplications()) {
             Optional<Outcome> unfinished = halt(context, application, chosen);
-            if (unfinished.isPresent() && isStuck(context, unfinished.get()) && hostByHost.appliesTo(context)) {
+            if (unfinished.isPresent()
+                    && isStuck(context, unfinished.get())
+                    && independentShutdown.appliesTo(context)) {
                 // the shutdown step stops the remaining applications, and keeps each host on until that is done
                 context.note(
                         "%s has not stopped everywhere. Because of the power failure, each host is shut down once nothing runs there."
@@ -85,7 +87,7 @@ public final class HaltApplications implements Step {
         rounds.endWait(context);
         records.setDrained(context.runId(), chosen, true);
         return Outcome.done(
-                Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
+                Map.of("hostsLeftOut", chosen.size() < nodes.select(context).size()));
     }
 
     private static boolean isStuck(StepContext context, Outcome outcome) {
@@ -96,14 +98,14 @@ public final class HaltApplications implements Step {
 
     private Optional<Outcome> halt(StepContext context, Application application, List<Target> chosen) {
         ApplicationRounds.Round round = rounds.probe(context, Verb.HALT, application, chosen);
-        List<Target> due = round.where(State.DUE);
+        List<Target> due = round.nodesIn(State.DUE);
         if (!due.isEmpty()) {
             Optional<Outcome> refusal = mayStop.ask(context, name(), chosen);
             if (refusal.isPresent()) {
                 return refusal;
             }
             plans.requirePlanned(context, SharedSteps.HALT_APPLICATIONS);
-            stopped.beforeHalt(context, application, due, round.where(State.DONE));
+            stopped.recordStop(context, application, due, round.nodesIn(State.DONE));
         }
         return round.send().outcome(name(), SKIPPING);
     }

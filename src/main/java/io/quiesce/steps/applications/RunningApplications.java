@@ -9,7 +9,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
@@ -35,10 +35,10 @@ public final class RunningApplications {
     /**
      * Returns the answering nodes on which the steps halt or start applications. The host check reports silent ones.
      */
-    public static Set<String> nodes(List<DrawnAct> acts, RunScope scope, Collection<String> answering) {
-        return acts.stream()
-                .filter(act -> STEPS.contains(act.bean()))
-                .flatMap(act -> scope.remainingNodes(act.inputs().getOrDefault("nodes", "")).stream())
+    public static Set<String> nodes(List<DrawnAction> actions, RunScope scope, Collection<String> answering) {
+        return actions.stream()
+                .filter(action -> STEPS.contains(action.bean()))
+                .flatMap(action -> scope.remainingNodes(action.inputs().getOrDefault("nodes", "")).stream())
                 .filter(answering::contains)
                 .collect(Collectors.toSet());
     }
@@ -51,7 +51,8 @@ public final class RunningApplications {
                     nodes.stream().filter(application::mayRunOn).sorted().toList());
             if (!asked.isEmpty()) {
                 findings.addAll(findings(
-                        application.name(), fanOut.over(asked, target -> applications.runs(target, application))));
+                        application.name(),
+                        fanOut.runOnEach(asked, target -> applications.isRunning(target, application))));
             }
         }
         return findings;
@@ -79,6 +80,6 @@ public final class RunningApplications {
 
     private static Finding unknown(String application, String node, CommandResult result) {
         return Finding.needsConsent(node, ApplicationCode.STATE_UNKNOWN, application, Reading.endingText(result))
-                .ofKind("application-unknown-" + application);
+                .withKind("application-unknown-" + application);
     }
 }

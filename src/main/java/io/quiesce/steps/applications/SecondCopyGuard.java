@@ -55,7 +55,7 @@ public final class SecondCopyGuard {
         if (halt.filter(entry -> hadOthers(context, application, entry)).isPresent()) {
             return Optional.empty();
         }
-        CopiesSeen others = CopiesSeen.on(context, application, other -> !other.equals(node));
+        ApplicationInstances others = ApplicationInstances.probe(context, application, other -> !other.equals(node));
         if (!others.running().isEmpty()) {
             OpenChange change =
                     halt.map(Entry::change).orElseGet(() -> StoppedApplications.entryOf(application.name(), node));
@@ -72,7 +72,7 @@ public final class SecondCopyGuard {
     }
 
     private Optional<Entry> lastHalt(StepContext context, Application application, String node) {
-        return changes.last(context.lease().cluster(), node, OpenChange.APPLICATION, application.name());
+        return changes.findLatest(context.lock().cluster(), node, OpenChange.APPLICATION, application.name());
     }
 
     /**

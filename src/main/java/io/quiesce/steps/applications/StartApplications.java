@@ -89,13 +89,13 @@ public final class StartApplications implements Step {
         rounds.endWait(context);
         return silence(context, chosen)
                 .map(Outcome::failed)
-                .orElseGet(() -> Outcome.done(
-                        Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size())));
+                .orElseGet(() -> Outcome.done(Map.of(
+                        "hostsLeftOut", chosen.size() < nodes.select(context).size())));
     }
 
     /** This is the last step before a run says that its node is back, and no other has asked the node for a while. */
     private Optional<Failure> silence(StepContext context, List<Target> chosen) {
-        if (!context.lease().settings().containsKey(NodeSelector.NODE)) {
+        if (!context.lock().settings().containsKey(NodeSelector.NODE)) {
             return Optional.empty();
         }
         Map<Target, String> silent = new TreeMap<>();
@@ -108,15 +108,15 @@ public final class StartApplications implements Step {
 
     private Optional<Outcome> start(StepContext context, Application application, List<Target> targets) {
         ApplicationRounds.Round probed = rounds.probe(context, Verb.START, application, targets);
-        if (!probed.where(State.DUE).isEmpty()) {
+        if (!probed.nodesIn(State.DUE).isEmpty()) {
             plans.requirePlanned(context, SharedSteps.START_APPLICATIONS);
         }
-        ApplicationRounds.Round round = probed.unless(target -> guard.veto(context, application, target.node()))
+        ApplicationRounds.Round round = probed.withVetoes(target -> guard.veto(context, application, target.node()))
                 .send();
-        stopped.seenRunning(
+        stopped.recordRunning(
                 context,
                 application.name(),
-                round.where(State.DONE).stream().map(Target::node).toList());
+                round.nodesIn(State.DONE).stream().map(Target::node).toList());
         return round.outcome(name(), SKIPPING);
     }
 }

@@ -48,7 +48,7 @@ public final class StoppedApplications {
      * @param running the nodes that will get the stop command
      * @param idle the nodes on which the step has just seen that it does not run
      */
-    void beforeHalt(StepContext context, Application application, List<Target> running, List<Target> idle) {
+    void recordStop(StepContext context, Application application, List<Target> running, List<Target> idle) {
         open(
                 context,
                 application,
@@ -59,7 +59,7 @@ public final class StoppedApplications {
     }
 
     /** Records a stop on one node, together with the stack's runbook that starts the application again. */
-    public void beforeHalt(StepContext context, Application application, String node, String runbook) {
+    public void recordStop(StepContext context, Application application, String node, String runbook) {
         open(
                 context,
                 application,
@@ -76,12 +76,12 @@ public final class StoppedApplications {
                         .anyMatch(change -> change.detail().equals(ONE_OF_SEVERAL));
         String detail = hasOthers
                 ? ONE_OF_SEVERAL
-                : detailOf(CopiesSeen.onAnyOf(context, application, node -> !asked.contains(node)));
+                : detailOf(ApplicationInstances.probeUntilFound(context, application, node -> !asked.contains(node)));
         halts.forEach(halt -> changes.open(context, halt.withDetail(detail)));
         closeMoved(context, application, running);
     }
 
-    private static String detailOf(CopiesSeen others) {
+    private static String detailOf(ApplicationInstances others) {
         if (!others.running().isEmpty()) {
             return ONE_OF_SEVERAL;
         }
@@ -92,7 +92,7 @@ public final class StoppedApplications {
     public void refresh(StepContext context, Collection<String> answering) {
         for (Application application : context.cluster().applications()) {
             List<OpenChange> open = stopped(context, application).toList();
-            List<String> running = CopiesSeen.on(
+            List<String> running = ApplicationInstances.probe(
                             context,
                             application,
                             node -> answering.contains(node)
@@ -101,7 +101,7 @@ public final class StoppedApplications {
                                                     || change.detail().equals(ONLY_COPY)))
                     .running();
             if (!running.isEmpty()) {
-                seenRunning(context, application.name(), running);
+                recordRunning(context, application.name(), running);
                 closeMoved(context, application, running);
             }
         }
@@ -114,13 +114,13 @@ public final class StoppedApplications {
                 .forEach(change -> {
                     context.note("%s has moved to %s, so it is not started on %s again."
                             .formatted(change.name(), Naming.all(running), change.node()));
-                    seenRunning(context, change.name(), List.of(change.node()));
+                    recordRunning(context, change.name(), List.of(change.node()));
                 });
     }
 
     /** Closes the application's entries on the nodes where it runs again, and on the nodes that it had moved from. */
-    void seenRunning(StepContext context, String application, Collection<String> nodes) {
-        List<Entry> stopped = stopped(context.lease().cluster());
+    void recordRunning(StepContext context, String application, Collection<String> nodes) {
+        List<Entry> stopped = stopped(context.lock().cluster());
         List<OpenChange> seen = stopped.stream()
                 .map(Entry::change)
                 .filter(change -> change.name().equals(application) && nodes.contains(change.node()))
@@ -148,7 +148,7 @@ public final class StoppedApplications {
         List<Finding> findings = new ArrayList<>();
         if (!stopped.isEmpty()) {
             findings.add(Finding.informs(step, ApplicationCode.STILL_HALTED, listing(toStart(stopped))));
-        } else if (changes.hidden(cluster).stream().noneMatch(change -> change.is(OpenChange.APPLICATION))) {
+        } else if (changes.findHidden(cluster).stream().noneMatch(change -> change.is(OpenChange.APPLICATION))) {
             findings.add(Finding.informs(step, ApplicationCode.NONE_HALTED));
         }
         if (!moved(stopped).isEmpty()) {
@@ -158,7 +158,7 @@ public final class StoppedApplications {
     }
 
     private Stream<OpenChange> stopped(StepContext context, Application application) {
-        return stopped(context.lease().cluster()).stream().map(Entry::change).filter(change -> change.name()
+        return stopped(context.lock().cluster()).stream().map(Entry::change).filter(change -> change.name()
                 .equals(application.name()));
     }
 

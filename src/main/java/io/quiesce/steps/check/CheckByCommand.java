@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
         name = "Run the check",
         internal = true,
         text = "Runs the check that is set on the call activity.",
-        check = CommandInputs.OfAct.class,
+        check = CommandInputs.ChangeByDefault.class,
         parts = CheckInputs.class,
         inputsOfCall = true)
 @Component

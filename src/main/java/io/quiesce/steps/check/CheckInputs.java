@@ -1,6 +1,6 @@
 package io.quiesce.steps.check;
 
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
@@ -69,20 +69,20 @@ final class CheckInputs {
 
     private CheckInputs() {}
 
-    /** @throws CheckNotSent if an input is invalid */
-    static CheckOrder read(StepContext context) {
+    /** @throws CheckNotSentException if an input is invalid */
+    static CheckDefinition read(StepContext context) {
         CommandSpec spec = CommandSpec.of(SharedSteps.RUN_CHECK, context.inputs());
         String command = spec.command();
         if (!command.matches(CommandInputs.COMMAND)) {
-            throw new CheckNotSent("'command' is '%s', and %s.".formatted(command, CommandInputs.ONE_LINE));
+            throw new CheckNotSentException("'command' is '%s', and %s.".formatted(command, CommandInputs.ONE_LINE));
         }
         choice("ask", context.inputs().get("ask"), "every", "first");
         String worst = choice("worst", context.inputs().get("worst"), "critical", "warning", "note");
-        return new CheckOrder(
+        return new CheckDefinition(
                 spec.nodes(),
                 spec.asksEveryNode(),
                 command,
-                within(context.inputs().getOrDefault("within", "")),
+                parseTimeout(context.inputs().getOrDefault("within", "")),
                 choice("unknown", context.inputs().get("unknown"), "blocks", "warns")
                         .equals("warns"),
                 switch (worst) {
@@ -92,10 +92,10 @@ final class CheckInputs {
                 });
     }
 
-    private static Duration within(String given) {
+    private static Duration parseTimeout(String given) {
         String text = given.isBlank() ? "PT1M" : given.strip();
-        CommandInputs.withinFault(text, true).ifPresent(fault -> {
-            throw new CheckNotSent(fault + ".");
+        CommandInputs.timeoutFault(text, true).ifPresent(fault -> {
+            throw new CheckNotSentException(fault + ".");
         });
         return Duration.parse(text);
     }
@@ -104,7 +104,8 @@ final class CheckInputs {
     private static String choice(String input, @Nullable String given, String... choices) {
         String word = given == null || given.isBlank() ? choices[0] : given.strip();
         if (!List.of(choices).contains(word)) {
-            throw new CheckNotSent("'%s' is '%s', expected %s.".formatted(input, word, String.join(" or ", choices)));
+            throw new CheckNotSentException(
+                    "'%s' is '%s', expected %s.".formatted(input, word, String.join(" or ", choices)));
         }
         return word;
     }

@@ -4,7 +4,7 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.FilledLine;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.RebootSettings;
@@ -51,21 +51,26 @@ final class CheckRunner {
      * Runs a check on the nodes that it selects. A node gets no result if people have skipped it, or if the check
      * refers to the inventory's health check and the node has none.
      *
-     * @throws CheckNotSent if the check has no node to run on, or its line cannot be filled in
+     * @throws CheckNotSentException if the check has no node to run on, or its line cannot be filled in
      */
-    RecordedCheck run(StepContext context, String id, String name, CheckOrder order) {
+    RecordedCheck run(StepContext context, String id, String name, CheckDefinition order) {
         RunScope scope = RunScope.of(context);
-        List<Target> chosen = targets(scope, order, participants.in(context.runId()));
-        return run(context, id, name, order, chosen, deployedScripts.of(context));
+        List<Target> chosen = targets(scope, order, participants.forRun(context.runId()));
+        return run(context, id, name, order, chosen, deployedScripts.forStep(context));
     }
 
     /** Runs a check on the given nodes, with the given scripts. */
     RecordedCheck run(
-            StepContext context, String id, String name, CheckOrder order, List<Target> chosen, RunScripts scripts) {
+            StepContext context,
+            String id,
+            String name,
+            CheckDefinition order,
+            List<Target> chosen,
+            RunScripts scripts) {
         RunScope scope = RunScope.of(context);
-        Map<String, List<String>> placeholders = values.of(scope);
+        Map<String, List<String>> placeholders = values.placeholders(scope);
         CommandInputs.valueFault(order.command(), scope, placeholders).ifPresent(fault -> {
-            throw new CheckNotSent(fault);
+            throw new CheckNotSentException(fault);
         });
         Duration deadline = Collections.min(List.of(order.within(), MAX_TRY));
         boolean isHealth = order.command().equals(RebootSettings.HEALTH_CHECK);
@@ -73,38 +78,40 @@ final class CheckRunner {
                 isHealth ? scope.cluster().rebootOf(node).health() : Optional.of(filled(order, placeholders, node));
         Map<Target, Command> commands = new HashMap<>();
         chosen.forEach(target -> lineOf.apply(target.node())
-                .ifPresent(line -> commands.put(target, Command.read("check", line, deadline))));
+                .ifPresent(line -> commands.put(target, Command.readOnly("check", line, deadline))));
         List<Target> targets = chosen.stream().filter(commands::containsKey).toList();
         Function<Target, CommandResult> ask =
                 target -> scripts.runner().run(target, Objects.requireNonNull(commands.get(target)));
 
         CheckOutput output = new CheckOutput(name, scope.cluster());
         List<CheckResult> results = order.asksEvery() || targets.isEmpty()
-                ? output.ofEach(targets.isEmpty() ? Map.of() : context.fanOut().over(targets, ask))
-                : List.of(output.ofCluster(scripts.firstAnswer(order.command(), targets, ask, CheckOutput::isAnswer)));
+                ? output.readPerNode(
+                        targets.isEmpty() ? Map.of() : context.fanOut().runOnEach(targets, ask))
+                : List.of(output.readForCluster(
+                        scripts.firstAnswer(order.command(), targets, ask, CheckOutput::isAnswer)));
         String line = lineOf.apply(targets.size() == 1 ? targets.get(0).node() : "NODE")
                 .orElse(order.command());
         return new RecordedCheck(id, name, order, line, context.now(), results);
     }
 
-    private static List<Target> targets(RunScope scope, CheckOrder order, RunParticipants run) {
+    private static List<Target> targets(RunScope scope, CheckDefinition order, RunParticipants run) {
         Set<String> skipped = run.absentFor(Absence.NOT_UP);
         scope.refusal(order.nodes()).ifPresent(why -> {
-            throw new CheckNotSent(why);
+            throw new CheckNotSentException(why);
         });
         List<Target> targets = scope.remainingOrLost(order.nodes(), run.absentFor(Absence.LOST));
         if (targets.isEmpty()) {
-            throw new CheckNotSent("All nodes that could answer were left out when the run was started.");
+            throw new CheckNotSentException("All nodes that could answer were left out when the run was started.");
         }
         return order.asksEvery() ? SkippedHosts.without(skipped, targets) : SkippedHosts.candidates(skipped, targets);
     }
 
-    private static String filled(CheckOrder order, Map<String, List<String>> placeholders, String node) {
+    private static String filled(CheckDefinition order, Map<String, List<String>> placeholders, String node) {
 
         try {
             return FilledLine.of(order.command()).forNode(node, placeholders);
         } catch (IllegalArgumentException unusable) {
-            throw new CheckNotSent(CommandInputs.lineFault(order.command(), unusable));
+            throw new CheckNotSentException(CommandInputs.lineFault(order.command(), unusable));
         }
     }
 }

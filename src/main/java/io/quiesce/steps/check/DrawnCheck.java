@@ -2,24 +2,24 @@ package io.quiesce.steps.check;
 
 import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
 
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.run.execution.SentSteps;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.CheckResults;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.DrawnChanges;
 import io.quiesce.steps.planning.RepeatedChecks;
 import io.quiesce.steps.support.Absence;
@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Runs a check that is defined in a diagram. In a status runbook, and before the approval of a plan, it only records
- * the results. Anywhere else it is a {@link Gate}, so a bad result is never ignored. Thread-safe.
+ * the results. Anywhere else it is a {@link CheckGate}, so a bad result is never ignored. Thread-safe.
  */
 @Component
 final class DrawnCheck implements RepeatedChecks {
@@ -69,37 +69,38 @@ final class DrawnCheck implements RepeatedChecks {
 
     Outcome run(StepContext context) {
         String runId = context.runId();
-        Outline runbook = diagrams.of(runId).runbook().outline();
+        Outline runbook = diagrams.readForRun(runId).runbook().outline();
         List<String> path = steps.pathOf(context.workId());
-        Optional<DrawnAct> act =
-                runbook.acts().stream().filter(one -> one.path().equals(path)).findFirst();
+        Optional<DrawnAction> action = runbook.actions().stream()
+                .filter(one -> one.path().equals(path))
+                .findFirst();
         String id = String.join("/", path);
-        String name = act.map(DrawnAct::name).orElse(context.step());
+        String name = action.map(DrawnAction::name).orElse(context.step());
         Supplier<RecordedCheck> check = () -> {
             RecordedCheck made = runner.run(context, id, name, CheckInputs.read(context));
             changes.checked(context, made.results(), made.order().asksEvery());
             return made;
         };
 
-        if (readOnly.is(runId, ReadOnlyRun.Kind.STATUS)) {
-            results.keep(runId, orUnknown(context, id, name, check).asState());
+        if (readOnly.hasKind(runId, ReadOnlyRun.Kind.STATUS)) {
+            results.save(runId, orUnknown(context, id, name, check).asState());
             return Outcome.done();
         }
-        Optional<List<RecordedCheck>> approved = plans.of(runId)
+        Optional<List<RecordedCheck>> approved = plans.find(runId)
                 .filter(plan -> plan.approvedBy() != null)
                 .map(plan -> plan.document().checks());
         boolean precedesApproval =
-                act.filter(one -> one.stage() != DrawnAct.Stage.LATER).isPresent();
-        if (approved.isEmpty() && runbook.hasSurvey() && precedesApproval) {
-            results.keep(runId, orUnknown(context, id, name, check));
+                action.filter(one -> one.stage() != DrawnAction.Stage.LATER).isPresent();
+        if (approved.isEmpty() && runbook.hasPreflight() && precedesApproval) {
+            results.save(runId, orUnknown(context, id, name, check));
             return Outcome.done();
         }
         try {
             RecordedCheck now = withoutNotesOnBattery(context, check.get());
-            return Gate.judge(now, accepted(context, now, approved.orElse(List.of())), context.waited());
-        } catch (CheckNotSent refused) {
+            return CheckGate.judge(now, accepted(context, now, approved.orElse(List.of())), context.waited());
+        } catch (CheckNotSentException refused) {
             return Outcome.failed(
-                    Failure.of(INVALID_INPUT, name, refused.sentence()).skippedBy(Gate.SKIPPING));
+                    Failure.of(INVALID_INPUT, name, refused.sentence()).withSkipMeaning(CheckGate.SKIPPING));
         }
     }
 
@@ -108,7 +109,7 @@ final class DrawnCheck implements RepeatedChecks {
                 .filter(result ->
                         check.finding(result).map(Finding::countsOnBattery).orElse(true))
                 .toList();
-        return counting.size() < check.results().size() && battery.drives(context.runId())
+        return counting.size() < check.results().size() && battery.isBatteryShutdown(context.runId())
                 ? new RecordedCheck(check.id(), check.name(), check.order(), check.line(), check.checkedAt(), counting)
                 : check;
     }
@@ -120,8 +121,8 @@ final class DrawnCheck implements RepeatedChecks {
      */
     private List<RecordedCheck> accepted(StepContext context, RecordedCheck now, List<RecordedCheck> approved) {
         if (now.obstacles(approved).isEmpty()
-                || participants.in(context.runId()).absentFor(Absence.LOST).isEmpty()
-                || !battery.goesOn(context.runId())
+                || participants.forRun(context.runId()).absentFor(Absence.LOST).isEmpty()
+                || !battery.hasGoOnPolicy(context.runId())
                 || approved.stream().noneMatch(now::isSameCheck)
                 || !now.obstacles(List.of(now)).isEmpty()
                 || isAboutData(context, now)) {
@@ -133,7 +134,7 @@ final class DrawnCheck implements RepeatedChecks {
     }
 
     private boolean isAboutData(StepContext context, RecordedCheck check) {
-        return diagrams.of(context.runId())
+        return diagrams.readForRun(context.runId())
                 .runbook()
                 .stackFiles()
                 .description(context.cluster().stack().id())
@@ -143,10 +144,10 @@ final class DrawnCheck implements RepeatedChecks {
 
     @Override
     public void repeat(StepContext context) {
-        for (RecordedCheck old : results.recorded(context.runId())) {
+        for (RecordedCheck old : results.findChecks(context.runId())) {
             if (!old.order().command().isEmpty()) {
                 Supplier<RecordedCheck> check = () -> runner.run(context, old.id(), old.name(), old.order());
-                results.keep(context.runId(), orUnknown(context, old.id(), old.name(), check));
+                results.save(context.runId(), orUnknown(context, old.id(), old.name(), check));
             }
         }
     }
@@ -155,10 +156,10 @@ final class DrawnCheck implements RepeatedChecks {
     private static RecordedCheck orUnknown(StepContext context, String id, String name, Supplier<RecordedCheck> check) {
         try {
             return check.get();
-        } catch (CheckNotSent refused) {
+        } catch (CheckNotSentException refused) {
             CheckResult result =
-                    CheckResult.of(name, context.lease().cluster(), CheckStatus.UNKNOWN, refused.sentence());
-            return new RecordedCheck(id, name, CheckOrder.WITHOUT_COMMAND, "", context.now(), List.of(result));
+                    CheckResult.of(name, context.lock().cluster(), CheckStatus.UNKNOWN, refused.sentence());
+            return new RecordedCheck(id, name, CheckDefinition.WITHOUT_COMMAND, "", context.now(), List.of(result));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.quiesce.steps.check;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.changes.ChangeProperties;
@@ -10,7 +10,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.HookGate;
 import io.quiesce.steps.support.StepFailureReason;
 import java.time.Duration;
@@ -48,7 +48,7 @@ final class HealthBeforeHook implements HookGate {
             return Optional.empty();
         }
         RecordedCheck latest = approved.get(0);
-        CheckOrder order = new CheckOrder(
+        CheckDefinition order = new CheckDefinition(
                 String.join(",", nodes),
                 true,
                 RebootSettings.HEALTH_CHECK,
@@ -56,26 +56,27 @@ final class HealthBeforeHook implements HookGate {
                 latest.order().unknownWarns(),
                 latest.order().worst());
         RecordedCheck now = runner.run(context, latest.id(), latest.name(), order);
-        Outcome outcome = Gate.judge(now, approved, context.waited(), StepFailureReason.CHECK_BEFORE_FAILED, SKIPPING);
+        Outcome outcome =
+                CheckGate.judge(now, approved, context.waited(), StepFailureReason.CHECK_BEFORE_FAILED, SKIPPING);
         return outcome instanceof Outcome.Done ? Optional.empty() : Optional.of(outcome);
     }
 
     /** Whether the run's diagram has its own health check. It is not repeated, as two people may have skipped it. */
     private boolean drawsItsOwn(String runId) {
-        return diagrams.of(runId).acts().stream()
-                .anyMatch(act -> act.stage() == DrawnAct.Stage.LATER
-                        && act.spec().command().equals(RebootSettings.HEALTH_CHECK));
+        return diagrams.readForRun(runId).actions().stream()
+                .anyMatch(action -> action.stage() == DrawnAction.Stage.LATER
+                        && action.spec().command().equals(RebootSettings.HEALTH_CHECK));
     }
 
     private List<RecordedCheck> checksOfReboots(StepContext context, List<String> nodes) {
-        return changes.entries(context.lease().cluster()).stream()
+        return changes.entries(context.lock().cluster()).stream()
                 .filter(entry -> nodes.contains(entry.change().node())
                         && ChangeProperties.clears(context)
                                 .contains(entry.change().phrase()))
                 .map(OpenChanges.Entry::runId)
                 .distinct()
                 .filter(runId -> !runId.equals(context.runId()))
-                .flatMap(runId -> plans.of(runId).stream())
+                .flatMap(runId -> plans.find(runId).stream())
                 .flatMap(plan -> plan.document().checks().stream())
                 .filter(check -> check.order().command().equals(RebootSettings.HEALTH_CHECK))
                 .toList();

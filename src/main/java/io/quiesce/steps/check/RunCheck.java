@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
         keywords = {"pre-flight", "monitoring plugin", "Nagios", "health", "status"},
         text = "Runs a read-only check. Before the approval its result is a finding of the plan, and the step never "
                 + "fails. After it, the check is a gate: the phase Check, ask if it fails draws that for you.",
-        check = CommandInputs.OfAct.class,
+        check = CommandInputs.ChangeByDefault.class,
         parts = CheckInputs.class)
 @Component
 final class RunCheck implements Step {

@@ -1,18 +1,18 @@
 package io.quiesce.steps.check;
 
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.run.changes.ChangeProperties;
-import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.DeployedScripts;
 import io.quiesce.steps.drawn.DrawnChanges;
 import io.quiesce.steps.support.RunScope;
@@ -59,25 +59,31 @@ public final class StatusChecks {
         RunScope scope = RunScope.of(context);
         List<CheckResult> found = new ArrayList<>();
         Set<String> names = new HashSet<>();
-        for (DrawnAct act : checksOf(scope.cluster())) {
+        for (DrawnAction action : checksOf(scope.cluster())) {
             // results are matched by name, and an editor may have used one twice
-            String name =
-                    names.add(act.name()) ? act.name() : "%s (%s)".formatted(act.name(), String.join("/", act.path()));
+            String name = names.add(action.name())
+                    ? action.name()
+                    : "%s (%s)".formatted(action.name(), String.join("/", action.path()));
             try {
-                CheckOrder order = CheckInputs.read(context.with(act.inputs()));
+                CheckDefinition order = CheckInputs.read(context.with(action.inputs()));
                 List<String> asked = scope.remainingNodes(order.nodes()).stream()
                         .filter(node -> order.asksEvery() ? nodes.contains(node) : !absent.contains(node))
                         .toList();
                 RecordedCheck check = runner.run(
-                        context, act.element(), name, order, scope.targets(asked), scripts.of(context, act.scripts()));
+                        context,
+                        action.element(),
+                        name,
+                        order,
+                        scope.targets(asked),
+                        scripts.forStep(context, action.scripts()));
                 if (closesChanges) {
                     changes.checked(
-                            context.with(ChangeProperties.clearsAsInput(act.properties())),
+                            context.with(ChangeProperties.clearsAsInput(action.properties())),
                             check.results(),
                             order.asksEvery());
                 }
                 found.addAll(check.results());
-            } catch (CheckNotSent refused) {
+            } catch (CheckNotSentException refused) {
                 found.add(CheckResult.of(name, scope.cluster().name(), CheckStatus.UNKNOWN, refused.sentence()));
             }
         }
@@ -86,9 +92,9 @@ public final class StatusChecks {
 
     /** Returns the results of those status checks that a run has made among its pre-flight checks. */
     public List<CheckResult> findInPlan(String runId, Cluster cluster) {
-        List<DrawnAct> acts = checksOf(cluster);
-        return results.recorded(runId).stream()
-                .filter(check -> acts.stream().anyMatch(act -> act.input("command")
+        List<DrawnAction> actions = checksOf(cluster);
+        return results.findChecks(runId).stream()
+                .filter(check -> actions.stream().anyMatch(action -> action.input("command")
                         .equals(check.order().command())))
                 .flatMap(check -> check.results().stream())
                 .toList();
@@ -103,10 +109,10 @@ public final class StatusChecks {
                 .orElse(Set.of());
     }
 
-    public List<DrawnAct> checksOf(Cluster cluster) {
+    public List<DrawnAction> checksOf(Cluster cluster) {
         return runbookOf(cluster).stream()
-                .flatMap(runbook -> runbook.outline().acts().stream())
-                .filter(act -> CHECKS.contains(act.bean()))
+                .flatMap(runbook -> runbook.outline().actions().stream())
+                .filter(action -> CHECKS.contains(action.bean()))
                 .toList();
     }
 

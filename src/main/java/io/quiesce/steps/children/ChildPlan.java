@@ -4,7 +4,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.CheckCode;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.StoredPlan;

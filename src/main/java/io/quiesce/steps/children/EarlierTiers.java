@@ -1,6 +1,6 @@
 package io.quiesce.steps.children;
 
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
@@ -8,7 +8,7 @@ import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.Address;
 import io.quiesce.inventory.Node;
-import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lock.PlannedChild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +29,7 @@ record EarlierTiers(List<Node> gone, List<Node> own) {
     private static final String ON = " on ";
     private static final String ADVICE = "None is needed, because these clients go down with an earlier tier.";
 
-    ChildPlan noted(ChildPlan part) {
+    ChildPlan downgradeWarnings(ChildPlan part) {
         List<Finding> onlyNoted = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : part.findings()) {
@@ -74,11 +74,11 @@ record EarlierTiers(List<Node> gone, List<Node> own) {
     }
 
     private static RecordedCheck asNote(RecordedCheck check) {
-        CheckOrder order = check.order();
+        CheckDefinition order = check.order();
         return new RecordedCheck(
                 check.id(),
                 check.name(),
-                new CheckOrder(
+                new CheckDefinition(
                         order.nodes(),
                         order.asksEvery(),
                         order.command(),

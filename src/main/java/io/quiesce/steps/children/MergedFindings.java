@@ -1,12 +1,12 @@
 package io.quiesce.steps.children;
 
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.steps.planning.ComposedSurvey;
+import io.quiesce.steps.planning.CompositePreflight;
 import io.quiesce.steps.support.ApplicationFindings;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,12 +68,12 @@ final class MergedFindings {
         Map<Finding, Places<Finding>> same = new LinkedHashMap<>();
         for (ChildPlan child : children) {
             for (Finding finding : child.findings()) {
-                same.computeIfAbsent(about(ANY, finding), key -> new Places<>(finding))
+                same.computeIfAbsent(withSubject(ANY, finding), key -> new Places<>(finding))
                         .add(finding.subject(), child);
             }
         }
         return ApplicationFindings.joined(same.values().stream()
-                .map(places -> about(places.subject(), places.first))
+                .map(places -> withSubject(places.subject(), places.first))
                 .toList());
     }
 
@@ -83,8 +83,8 @@ final class MergedFindings {
         children.forEach(child -> child.checks().forEach(check -> firsts.putIfAbsent(idOf(check), check)));
         List<RecordedCheck> merged = new ArrayList<>();
         firsts.forEach((id, check) -> {
-            CheckOrder order = check.order();
-            CheckOrder unrepeated = new CheckOrder(
+            CheckDefinition order = check.order();
+            CheckDefinition unrepeated = new CheckDefinition(
                     order.nodes(), order.asksEvery(), "", order.within(), order.unknownWarns(), order.worst());
             merged.add(new RecordedCheck(id, check.name(), unrepeated, order.command(), now, results(id)));
         });
@@ -98,7 +98,7 @@ final class MergedFindings {
     private static String idOf(RecordedCheck check) {
         return "%s%s/%s/%s"
                 .formatted(
-                        ComposedSurvey.PART_CHECK,
+                        CompositePreflight.PART_CHECK,
                         check.id(),
                         check.order().worst(),
                         check.order().unknownWarns());
@@ -131,7 +131,7 @@ final class MergedFindings {
                                 cluster,
                                 CheckStatus.OK,
                                 "Passed for %s.".formatted(Naming.firstFew(passed, NAMED)))
-                        : about(places.subject(), places.first))
+                        : withSubject(places.subject(), places.first))
                 .toList();
     }
 
@@ -148,7 +148,7 @@ final class MergedFindings {
                         String.valueOf(result.remedy()));
     }
 
-    static Finding about(String subject, Finding finding) {
+    static Finding withSubject(String subject, Finding finding) {
         return new Finding(
                 finding.severity(),
                 subject,
@@ -160,7 +160,7 @@ final class MergedFindings {
                 finding.notChecked());
     }
 
-    static CheckResult about(String subject, CheckResult result) {
+    static CheckResult withSubject(String subject, CheckResult result) {
         return new CheckResult(
                 result.name(),
                 subject,

@@ -40,7 +40,7 @@ final class MergedSteps {
         private @Nullable Entry next;
     }
 
-    static List<PlanRow> of(List<ChildPlan> children) {
+    static List<PlanRow> merge(List<ChildPlan> children) {
         if (children.size() < 2) {
             return children.stream().flatMap(child -> child.steps().stream()).toList();
         }

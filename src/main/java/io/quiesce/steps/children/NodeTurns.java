@@ -5,10 +5,10 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Node;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.CheckResults;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.series.Listing;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
@@ -60,10 +60,11 @@ final class NodeTurns {
 
     Listing list(StepContext context, SeriesOrder order) {
         RunScope scope = RunScope.of(context);
-        SeriesOptions options = new SeriesOptions(scope.lease().settings());
+        SeriesOptions options = new SeriesOptions(scope.lock().settings());
         String cluster = scope.cluster().name();
-        Optional<Series> earlier =
-                options.onlyRemaining() ? store.before(context.runId(), cluster, order.runbook()) : Optional.empty();
+        Optional<Series> earlier = options.onlyRemaining()
+                ? store.findPrevious(context.runId(), cluster, order.runbook())
+                : Optional.empty();
         Set<String> names = new LinkedHashSet<>(scope.remainingNodes(order.nodes()));
         options.onlyNodes().ifPresent(only -> names.retainAll(Set.copyOf(scope.selectedNodes(only))));
         earlier.ifPresent(series -> names.retainAll(Set.copyOf(series.nodesLeft())));
@@ -91,7 +92,7 @@ final class NodeTurns {
                 .ifPresent(again -> findings.add(Finding.informs(cluster, SeriesCode.REBOOTED_BEFORE, again)));
         return new Listing(
                 order.runbook(),
-                TurnOrder.of(nodes(scope, names), options.batchBy(), last(context, order)),
+                TurnOrder.arrange(nodes(scope, names), options.batchBy(), last(context, order)),
                 notNeeded,
                 findings);
     }
@@ -99,14 +100,14 @@ final class NodeTurns {
     /** Returns the nodes without open changes. The others need their turn even if they need no reboot. */
     private List<String> withoutOpenChanges(String cluster, Set<String> names) {
         Set<String> unfinished =
-                changes.of(cluster).stream().map(OpenChange::node).collect(Collectors.toSet());
+                changes.findByCluster(cluster).stream().map(OpenChange::node).collect(Collectors.toSet());
         return names.stream().filter(name -> !unfinished.contains(name)).toList();
     }
 
     private Optional<Finding> faultOfDiagram(RunScope scope, SeriesOrder order) {
-        String runId = scope.lease().runId();
-        String runbook = scope.lease().runbook();
-        if (children.of(runId).isPresent()) {
+        String runId = scope.lock().runId();
+        String runbook = scope.lock().runbook();
+        if (children.find(runId).isPresent()) {
             return Optional.of(Finding.blocks(runbook, SeriesCode.NESTED));
         }
         if (!starts.isDeployed(order.runbook())) {
@@ -161,7 +162,7 @@ final class NodeTurns {
     }
 
     private List<CheckResult> results(String runId, SeriesOrder order) {
-        return checks.recorded(runId).stream()
+        return checks.findChecks(runId).stream()
                 .filter(check -> check.name().equals(order.lastByCheck()))
                 .flatMap(check -> check.results().stream())
                 .toList();

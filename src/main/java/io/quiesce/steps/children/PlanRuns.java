@@ -3,10 +3,10 @@ package io.quiesce.steps.children;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
@@ -14,7 +14,7 @@ import io.quiesce.run.series.Turn;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.steps.lifecycle.Children;
+import io.quiesce.steps.lifecycle.ChildRunControl;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.support.RunValues;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class PlanRuns {
     static final int AT_ONCE = 4;
 
     private final SeriesStore store;
-    private final Children children;
+    private final ChildRunControl childRunControl;
     private final ReadOnlyRuns readOnlyRuns;
     private final Plans plans;
     private final SiteTurns siteTurns;
@@ -41,14 +41,14 @@ final class PlanRuns {
 
     PlanRuns(
             SeriesStore store,
-            Children children,
+            ChildRunControl childRunControl,
             ReadOnlyRuns readOnlyRuns,
             Plans plans,
             SiteTurns siteTurns,
             ReadOnlyStarts starts,
             RunValues values) {
         this.store = store;
-        this.children = children;
+        this.childRunControl = childRunControl;
         this.readOnlyRuns = readOnlyRuns;
         this.plans = plans;
         this.siteTurns = siteTurns;
@@ -63,7 +63,7 @@ final class PlanRuns {
     boolean advance(StepContext context) {
         Series series = withTurnsToPlan(context.runId());
         boolean isActive = series.turns().stream().anyMatch(turn -> turn.planRun() != null && !hasEnded(turn));
-        if (!missing(series).isEmpty()) {
+        if (!findPlanningFailures(series).isEmpty()) {
             return isActive;
         }
         for (TurnProgress turn : series.turns()) {
@@ -84,7 +84,7 @@ final class PlanRuns {
             List<TurnProgress> planned = series.turns().stream()
                     .filter(turn -> !turn.turn().hasOwnPlan() || hasEnded(turn))
                     .toList();
-            if (planned.isEmpty() || !missing(series).isEmpty()) {
+            if (planned.isEmpty() || !findPlanningFailures(series).isEmpty()) {
                 return series;
             }
             planned.forEach(turn -> store.markPlanned(runId, turn.name()));
@@ -96,39 +96,39 @@ final class PlanRuns {
     }
 
     /** Returns the start variables of a turn's runs. */
-    Map<String, Object> variables(Lease lease, Series series, Turn turn) {
+    Map<String, Object> variables(ClusterLock lock, Series series, Turn turn) {
         String runbook = turn.runbook(series.runbook());
-        String cluster = series.ofSite() ? turn.name() : lease.cluster();
-        Map<String, Object> variables = furtherFields(lease, runbook, cluster);
+        String cluster = series.coversSite() ? turn.name() : lock.cluster();
+        Map<String, Object> variables = furtherFields(lock, runbook, cluster);
         variables.putAll(
-                series.ofSite()
-                        ? siteTurns.settingsFor(runbook, lease)
-                        : new SeriesOptions(lease.settings()).ofChild(turn.nodes()));
+                series.coversSite()
+                        ? siteTurns.settingsFor(runbook, lock)
+                        : new SeriesOptions(lock.settings()).childVariables(turn.nodes()));
         variables.put("cluster", cluster);
-        variables.put("reason", lease.reason());
+        variables.put("reason", lock.reason());
         return variables;
     }
 
     private boolean start(StepContext context, Series series, Turn turn) {
         try {
-            children.plan(
+            childRunControl.plan(
                     context,
                     series.planKey(turn),
                     turn.runbook(series.runbook()),
-                    variables(context.lease(), series, turn));
+                    variables(context.lock(), series, turn));
             return true;
         } catch (RuntimeException problem) {
-            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
-            store.refused(series.runId(), turn.name(), String.valueOf(refusal.getMessage()));
+            RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
+            store.saveRefusal(series.runId(), turn.name(), String.valueOf(refusal.getMessage()));
             return false;
         }
     }
 
     /** Returns the parent's values for the fields that an editor has added to the child's start form. */
-    private Map<String, Object> furtherFields(Lease parent, String runbook, String cluster) {
+    private Map<String, Object> furtherFields(ClusterLock parent, String runbook, String cluster) {
         Map<String, Object> fields = new HashMap<>();
         for (String name : starts.furtherFields(runbook, cluster)) {
-            List<String> given = values.kept(parent.runId(), name);
+            List<String> given = values.find(parent.runId(), name);
             if (!given.isEmpty()) {
                 fields.put(name, given.size() == 1 ? given.get(0) : given);
             }
@@ -137,10 +137,10 @@ final class PlanRuns {
     }
 
     /** Returns a blocking finding for each turn whose run was refused, or has ended without an answer. */
-    List<Finding> missing(Series series) {
+    List<Finding> findPlanningFailures(Series series) {
         Map<String, ReadOnlyRun> runs = new HashMap<>();
         readOnlyRuns
-                .of(series.turns().stream()
+                .findAll(series.turns().stream()
                         .flatMap(turn -> Stream.ofNullable(turn.planRun()))
                         .map(ChildRun::id)
                         .toList())
@@ -166,7 +166,7 @@ final class PlanRuns {
         return series.turns().stream()
                 .flatMap(turn -> turn.turn().hasOwnPlan()
                         ? Stream.ofNullable(turn.planRun())
-                                .flatMap(run -> plans.of(run.id()).stream())
+                                .flatMap(run -> plans.find(run.id()).stream())
                                 .map(plan -> ChildPlan.of(turn.turn(), plan))
                         : Stream.of(ChildPlan.none(turn.turn())))
                 .toList();

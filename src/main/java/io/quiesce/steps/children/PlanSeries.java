@@ -1,11 +1,11 @@
 package io.quiesce.steps.children;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.run.lease.CheckResults;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.series.Series;
@@ -22,7 +22,7 @@ import io.quiesce.runbooks.deploy.DiagramFindings;
 import io.quiesce.steps.children.SeriesPlan.PlannedTurn;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.machines.BatteryPlans;
-import io.quiesce.steps.planning.ComposedSurvey;
+import io.quiesce.steps.planning.CompositePreflight;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ParentApproval;
 import io.quiesce.steps.planning.ShownPlan;
@@ -70,7 +70,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class PlanSeries implements ComposedSurvey {
+final class PlanSeries implements CompositePreflight {
 
     private final SeriesStore store;
     private final NodeTurns nodeTurns;
@@ -110,13 +110,13 @@ final class PlanSeries implements ComposedSurvey {
     }
 
     @Override
-    public Class<SeriesPlan> plan() {
+    public Class<SeriesPlan> planType() {
         return SeriesPlan.class;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        return survey(
+        return makePlan(
                 context,
                 new SeriesOrder(
                         context.inputs().getOrDefault("runbook", "").strip(),
@@ -134,17 +134,19 @@ final class PlanSeries implements ComposedSurvey {
 
     @Override
     public Outcome repeat(StepContext context) {
-        return survey(
+        return makePlan(
                 context,
-                plans.latest(context.runId(), SeriesPlan.class).orElseThrow().order());
+                plans.findLatest(context.runId(), SeriesPlan.class)
+                        .orElseThrow()
+                        .order());
     }
 
-    Outcome survey(StepContext context, SeriesOrder order) {
+    Outcome makePlan(StepContext context, SeriesOrder order) {
         listTurns(context, order);
         if (planRuns.advance(context)) {
             return Outcome.again(RunSeries.POLL);
         }
-        ShownPlan shown = keep(context, order, store.of(context.runId()).orElseThrow());
+        ShownPlan shown = savePlan(context, order, store.find(context.runId()).orElseThrow());
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -155,16 +157,16 @@ final class PlanSeries implements ComposedSurvey {
             throw new IllegalStateException("A run has one series, and this run's has begun. Draw two runbooks.");
         }
         if (stored.filter(series -> series.planning().equals(context.workId())).isEmpty()) {
-            Lease lease = context.lease();
-            store.list(
-                    lease,
+            ClusterLock lock = context.lock();
+            store.saveTurns(
+                    lock,
                     context.workId(),
                     order.tiers() == null ? nodeTurns.list(context, order) : siteTurns.list(context, order),
-                    new SeriesOptions(lease.settings()).pace(lease.takenAt()));
+                    new SeriesOptions(lock.settings()).pace(lock.takenAt()));
         }
     }
 
-    private ShownPlan keep(StepContext context, SeriesOrder order, Series series) {
+    private ShownPlan savePlan(StepContext context, SeriesOrder order, Series series) {
         List<ChildPlan> parts =
                 order.tiers() == null ? planRuns.plans(series) : siteTurns.forSite(planRuns.plans(series), order);
         MergedFindings merged = new MergedFindings(series.cluster(), parts);
@@ -173,7 +175,7 @@ final class PlanSeries implements ComposedSurvey {
         List<Finding> findings = ownFindings(series, context.now());
         findings.addAll(ofChildren);
         if (order.tiers() != null) {
-            findings.addAll(battery.ofLastShutdown(context.lease()));
+            findings.addAll(battery.lastShutdownFindings(context.lock()));
         }
         findings.sort(null);
         List<PlannedTurn> planned = parts.stream()
@@ -183,15 +185,15 @@ final class PlanSeries implements ComposedSurvey {
         parts.forEach(part -> scripts.putAll(part.scripts()));
         SeriesPlan plan = new SeriesPlan(series.cluster(), order, series.pace(), planned, findings, ofChildren);
         PlanView view = order.tiers() == null
-                ? view(context.lease(), series, parts, findings)
-                : siteTurns.view(context.lease(), parts, findings);
-        return plans.keep(context.runId(), plan, this, view, scripts);
+                ? view(context.lock(), series, parts, findings)
+                : siteTurns.view(context.lock(), parts, findings);
+        return plans.save(context.runId(), plan, this, view, scripts);
     }
 
     private List<Finding> ownFindings(Series series, Instant now) {
         List<Finding> findings = new ArrayList<>(store.findings(series.runId()));
-        findings.addAll(diagramFindings.of(series.runId()));
-        findings.addAll(planRuns.missing(series));
+        findings.addAll(diagramFindings.findByRun(series.runId()));
+        findings.addAll(planRuns.findPlanningFailures(series));
         Instant notAfter = series.pace().notAfter();
         if (notAfter != null && series.pace().isTooLate(now)) {
             findings.add(Finding.blocks(series.cluster(), SeriesCode.TOO_LATE, TimeFormat.text(notAfter)));
@@ -199,32 +201,32 @@ final class PlanSeries implements ComposedSurvey {
         return findings;
     }
 
-    private PlanView view(Lease lease, Series series, List<ChildPlan> parts, List<Finding> findings) {
+    private PlanView view(ClusterLock lock, Series series, List<ChildPlan> parts, List<Finding> findings) {
         List<Turn> turns =
                 series.turns(TurnState.WAITING).stream().map(TurnProgress::turn).toList();
         String title = SeriesSentences.title(
-                diagrams.of(lease.runId()).name(),
-                lease.cluster(),
+                diagrams.readForRun(lock.runId()).name(),
+                lock.cluster(),
                 turns,
-                new SeriesOptions(lease.settings()).patches());
-        PlanView view = PlanView.of(lease, title, MergedSteps.of(parts), findings);
+                new SeriesOptions(lock.settings()).patches());
+        PlanView view = PlanView.of(lock, title, MergedSteps.merge(parts), findings);
         return turns.isEmpty() ? view : view.withOthers(SeriesSentences.order(turns, series.pace()));
     }
 
     @Override
-    public Surveyed withoutParts(Surveyed plan) {
+    public PreflightResult withoutParts(PreflightResult plan) {
         return ((SeriesPlan) plan).withoutChildren();
     }
 
     @Override
-    public List<PlanChange> changesOfParts(Surveyed agreed, Surveyed now) {
+    public List<PlanChange> changesOfParts(PreflightResult agreed, PreflightResult now) {
         List<PlanChange> changes = new ArrayList<>();
         for (PlannedTurn turn : ((SeriesPlan) now).turns()) {
             ((SeriesPlan) agreed)
-                    .of(turn.turn())
+                    .findChild(turn.turn())
                     .filter(before -> turn.turn().hasOwnPlan())
                     .ifPresent(before -> changes.addAll(approval.changes(
-                            children.of(turn.plan().runId()).orElseThrow(),
+                            children.find(turn.plan().runId()).orElseThrow(),
                             before,
                             turn.plan().onlyNoted())));
         }

@@ -52,6 +52,6 @@ final class PlanSite implements Step {
         String suffix = context.inputs().getOrDefault("runbookSuffix", "").strip();
         boolean reversed =
                 context.inputs().getOrDefault("tierOrder", "").strip().equals("reversed");
-        return series.survey(context, new SeriesOrder(suffix, "", "", reversed ? Tiers.REVERSED : Tiers.AS_LISTED));
+        return series.makePlan(context, new SeriesOrder(suffix, "", "", reversed ? Tiers.REVERSED : Tiers.AS_LISTED));
     }
 }

@@ -8,9 +8,9 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.GateRefusal;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.run.series.Series;
@@ -21,7 +21,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.lifecycle.Children;
+import io.quiesce.steps.lifecycle.ChildRunControl;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ final class RunSeries implements Step {
     static final Duration POLL = Duration.ofSeconds(1);
 
     private final SeriesStore store;
-    private final Children children;
+    private final ChildRunControl childRunControl;
     private final ChildRuns childRuns;
     private final Inventory inventory;
     private final OpenChanges changes;
@@ -59,7 +59,7 @@ final class RunSeries implements Step {
 
     RunSeries(
             SeriesStore store,
-            Children children,
+            ChildRunControl childRunControl,
             ChildRuns childRuns,
             Inventory inventory,
             OpenChanges changes,
@@ -71,7 +71,7 @@ final class RunSeries implements Step {
         this.rows = rows;
         this.transcript = transcript;
         this.store = store;
-        this.children = children;
+        this.childRunControl = childRunControl;
         this.childRuns = childRuns;
         this.inventory = inventory;
         this.changes = changes;
@@ -93,9 +93,9 @@ final class RunSeries implements Step {
             return ended(series, true);
         }
         if (paused != null || series.begunAt() == null) {
-            store.goOn(context.runId());
+            store.markRunning(context.runId());
         }
-        if (series.ofSite()) {
+        if (series.coversSite()) {
             site.prepare(context, series);
             return move(context, series(context));
         }
@@ -107,21 +107,21 @@ final class RunSeries implements Step {
      * still have to be started.
      */
     private boolean waitsForItsOnlyChild(StepContext context) {
-        return inventory.site(context.lease().cluster()).isEmpty()
+        return inventory.site(context.lock().cluster()).isEmpty()
                 && !childRuns.activeIds(context.runId()).isEmpty();
     }
 
     private Outcome move(StepContext context, Series series) {
-        Move next = Move.of(series, context.now());
-        boolean goesOn = next == Move.BEGIN || next == Move.REST;
-        return switch (goesOn && losses.needsPause(series) ? Move.PAUSE : next) {
+        SeriesMove next = SeriesMove.of(series, context.now());
+        boolean goesOn = next == SeriesMove.BEGIN || next == SeriesMove.REST;
+        return switch (goesOn && losses.needsPause(series) ? SeriesMove.PAUSE : next) {
             case FOLLOW -> follow(context, series);
-            case ASK -> site.awaitsLastMoment(context, series) ? Outcome.again(POLL) : ask(series);
+            case ASK -> site.awaitsDeadline(context, series) ? Outcome.again(POLL) : ask(series);
             case END -> end(context, series, "");
             case END_LATE -> end(context, series, "It is too late to start another node. ");
             case PAUSE -> {
                 store.pause(series, context.workId());
-                losses.markTold(series);
+                losses.markReported(series);
                 yield ended(series, true);
             }
             case REST -> Outcome.again(POLL);
@@ -134,10 +134,11 @@ final class RunSeries implements Step {
 
     private Outcome ask(Series series) {
         TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
-        List<OpenChange> open = changes.on(series.cluster(), failed.turn().nodes());
+        List<OpenChange> open =
+                changes.findOnNodes(series.cluster(), failed.turn().nodes());
         String howItEnded = Optional.ofNullable(failed.child())
                 .map(child -> SeriesSentences.howItEnded(
-                        Optional.ofNullable(rows.of(List.of(child.id())).get(child.id()))
+                        Optional.ofNullable(rows.findByIds(List.of(child.id())).get(child.id()))
                                 .map(RunRow::ending),
                         transcript.lastDecisions(child.id(), 1)))
                 .orElse("");
@@ -148,7 +149,7 @@ final class RunSeries implements Step {
         for (TurnProgress turn : series.turns(TurnState.RUNNING)) {
             if (turn.child() == null
                     && !site.isBusy(context, turn)
-                    && ((series.ofSite() && site.endsWithoutRun(context, turn)) || !start(context, series, turn))) {
+                    && ((series.coversSite() && site.endsWithoutRun(context, turn)) || !start(context, series, turn))) {
                 return move(context, series(context));
             }
         }
@@ -158,22 +159,22 @@ final class RunSeries implements Step {
     /** Returns false if the start is refused. */
     private boolean start(StepContext context, Series series, TurnProgress turn) {
         PlannedChild planned = context.approvedPlan(SeriesPlan.class)
-                .of(turn.turn())
+                .findChild(turn.turn())
                 .orElseThrow(() ->
                         GateRefusal.NOT_IN_PLAN.because("The approved plan does not have %s.".formatted(turn.name())));
         try {
             ChildRun child = turn.turn().hasOwnPlan()
-                    ? children.start(context, turn.childKey(), planned)
-                    : children.startUnplanned(
+                    ? childRunControl.start(context, turn.childKey(), planned)
+                    : childRunControl.startUnplanned(
                             context,
                             turn.childKey(),
                             turn.turn().runbook(series.runbook()),
-                            planRuns.variables(context.lease(), series, turn.turn()));
+                            planRuns.variables(context.lock(), series, turn.turn()));
             context.note("The run %s was started for %s.".formatted(child.id(), turn.name()));
             return true;
         } catch (RuntimeException problem) {
-            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
-            store.refused(context.runId(), turn.name(), String.valueOf(refusal.getMessage()));
+            RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
+            store.saveRefusal(context.runId(), turn.name(), String.valueOf(refusal.getMessage()));
             return false;
         }
     }
@@ -197,7 +198,7 @@ final class RunSeries implements Step {
     }
 
     private Series series(StepContext context) {
-        return store.of(context.runId())
+        return store.find(context.runId())
                 .orElseThrow(() -> new IllegalStateException("the run %s has no series".formatted(context.runId())));
     }
 }

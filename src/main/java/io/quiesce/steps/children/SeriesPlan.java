@@ -2,9 +2,9 @@ package io.quiesce.steps.children;
 
 import io.quiesce.core.facts.Canonical;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.PlannedAct;
-import io.quiesce.core.facts.Surveyed;
-import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.series.Pace;
 import io.quiesce.run.series.Turn;
 import java.util.List;
@@ -28,7 +28,7 @@ public record SeriesPlan(
         List<PlannedTurn> turns,
         List<Finding> findings,
         List<Finding> ofChildren)
-        implements Surveyed {
+        implements PreflightResult {
 
     /** A turn with its plan-only run. */
     record PlannedTurn(Turn turn, PlannedChild plan) {}
@@ -39,7 +39,7 @@ public record SeriesPlan(
         ofChildren = List.copyOf(ofChildren);
     }
 
-    Optional<PlannedChild> of(Turn turn) {
+    Optional<PlannedChild> findChild(Turn turn) {
         return turns.stream()
                 .filter(each -> each.turn().nodes().equals(turn.nodes()))
                 .map(PlannedTurn::plan)
@@ -84,9 +84,9 @@ public record SeriesPlan(
     }
 
     @Override
-    public List<PlannedAct> acts() {
+    public List<PlannedAction> actions() {
         return turns.stream()
-                .map(each -> new PlannedAct(
+                .map(each -> new PlannedAction(
                         String.join(", ", each.turn().nodes()),
                         "run " + each.turn().runbook(order.runbook())))
                 .toList();

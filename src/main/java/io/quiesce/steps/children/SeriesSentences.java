@@ -5,7 +5,7 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.decisions.RecordedDecision;
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.series.Pace;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.Turn;
@@ -100,7 +100,7 @@ final class SeriesSentences {
                         "The run for %s did not complete. %s%s"
                                 .formatted(turn.name(), howItEnded, stillInEffect(open)));
         return failure.onNodes(turn.turn().nodes())
-                .skippedBy("%s stays as it is now, and the series continues with the next %s."
+                .withSkipMeaning("%s stays as it is now, and the series continues with the next %s."
                         .formatted(
                                 turn.name(),
                                 isCluster ? "tier anyway" : "node, if the cluster can spare that one too"));

@@ -31,7 +31,7 @@ final class SitePlan {
     static ChildPlan qualified(ChildPlan part) {
         String cluster = part.turn().name();
         List<Finding> findings = part.findings().stream()
-                .map(finding -> MergedFindings.about(place(cluster, finding.subject()), finding))
+                .map(finding -> MergedFindings.withSubject(place(cluster, finding.subject()), finding))
                 .toList();
         List<RecordedCheck> checks = part.checks().stream()
                 .map(check -> new RecordedCheck(
@@ -41,8 +41,8 @@ final class SitePlan {
                         check.line(),
                         check.checkedAt(),
                         check.results().stream()
-                                .map(result ->
-                                        MergedFindings.about(place(cluster, result.subject()), result.withoutRemedy()))
+                                .map(result -> MergedFindings.withSubject(
+                                        place(cluster, result.subject()), result.withoutRemedy()))
                                 .toList()))
                 .toList();
         return new ChildPlan(part.turn(), part.run(), findings, checks, part.steps(), part.scripts());

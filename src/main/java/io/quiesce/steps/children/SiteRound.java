@@ -3,10 +3,10 @@ package io.quiesce.steps.children;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.LeaseHeld;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.RunTimes;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ClusterLockedException;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.RunTimes;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
@@ -31,7 +31,7 @@ final class SiteRound {
 
     private final SeriesStore store;
     private final SiteTurns turns;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Battery battery;
     private final RunTimes times;
     private final Transcript transcript;
@@ -41,7 +41,7 @@ final class SiteRound {
     SiteRound(
             SeriesStore store,
             SiteTurns turns,
-            Leases leases,
+            ClusterLocks locks,
             Battery battery,
             RunTimes times,
             Transcript transcript,
@@ -49,7 +49,7 @@ final class SiteRound {
             Inventory inventory) {
         this.store = store;
         this.turns = turns;
-        this.leases = leases;
+        this.locks = locks;
         this.battery = battery;
         this.times = times;
         this.transcript = transcript;
@@ -61,12 +61,14 @@ final class SiteRound {
     void prepare(StepContext context, Series whole) {
         Series series = whole.without(this::hasLostAllHosts);
         series.turns().stream()
-                .filter(turn -> !turn.turn().hasOwnPlan() && leases.isFree(turn.name()))
+                .filter(turn -> !turn.turn().hasOwnPlan() && locks.isFree(turn.name()))
                 .forEach(turn -> lock(context, turn.name()));
-        for (TurnProgress turn : lastMoment(context, series)
-                .map(rule -> rule.due(series, context.now()))
+        for (TurnProgress turn : findDeadline(context, series)
+                .map(rule -> rule.dueTurns(series, context.now()))
                 .orElse(List.of())) {
-            if (store.begin(context.runId(), turn.name()) && turn.attempt() == 0 && LastMoment.isHeld(series, turn)) {
+            if (store.begin(context.runId(), turn.name())
+                    && turn.attempt() == 0
+                    && BatteryDeadline.isHeld(series, turn)) {
                 record(
                         context,
                         turn,
@@ -83,40 +85,42 @@ final class SiteRound {
     private boolean hasLostAllHosts(TurnProgress turn) {
         return turn.state() == TurnState.RUNNING
                 && Optional.ofNullable(turn.child())
-                        .flatMap(child -> leases.ofRunIfAny(child.id()))
-                        .flatMap(lease -> inventory.cluster(turn.name()).filter(cluster -> new RunScope(lease, cluster)
+                        .flatMap(child -> locks.findHeldByRun(child.id()))
+                        .flatMap(lock -> inventory.cluster(turn.name()).filter(cluster -> new RunScope(lock, cluster)
                                 .leavesOutAll("all")))
                         .isPresent();
     }
 
     private void lock(StepContext context, String cluster) {
         try {
-            transcript.write(() -> leases.takeFor(context.lease(), List.of(cluster)));
-        } catch (LeaseHeld raced) {
+            transcript.write(() -> locks.takeFor(context.lock(), List.of(cluster)));
+        } catch (ClusterLockedException raced) {
             context.note(String.valueOf(raced.getMessage()));
         }
     }
 
     /**
-     * Whether a waiting turn may still be started by {@link LastMoment}. The site must not ask about a failure
+     * Whether a waiting turn may still be started by {@link BatteryDeadline}. The site must not ask about a failure
      * meanwhile, because no turn begins while the question is open.
      */
-    boolean awaitsLastMoment(StepContext context, Series series) {
+    boolean awaitsDeadline(StepContext context, Series series) {
         return series.first(TurnState.WAITING).isPresent()
-                && lastMoment(context, series).map(LastMoment::batteryEnds).isPresent();
+                && findDeadline(context, series)
+                        .map(BatteryDeadline::batteryEnds)
+                        .isPresent();
     }
 
     /** Returns empty unless the site is shut down under the {@code go-on} policy. */
-    private Optional<LastMoment> lastMoment(StepContext context, Series series) {
-        if (!battery.goesOn(context.runId())) {
+    private Optional<BatteryDeadline> findDeadline(StepContext context, Series series) {
+        if (!battery.hasGoOnPolicy(context.runId())) {
             return Optional.empty();
         }
         Map<String, Duration> durations = new HashMap<>();
-        series.turns().forEach(turn -> times.of(turn.name(), turn.turn().runbook(""))
+        series.turns().forEach(turn -> times.find(turn.name(), turn.turn().runbook(""))
                 .ifPresent(took -> durations.put(turn.name(), took)));
-        Optional<Instant> ends = battery.since(series.cluster())
+        Optional<Instant> ends = battery.onBatterySince(series.cluster())
                 .flatMap(failure -> context.cluster().battery().map(failure::plus));
-        return Optional.of(new LastMoment(ends.orElse(null), durations));
+        return Optional.of(new BatteryDeadline(ends.orElse(null), durations));
     }
 
     /** Whether the site has yet to obtain this cluster's lock from another run. */
@@ -139,10 +143,10 @@ final class SiteRound {
             return true;
         }
         // probe a second time, because a live node may miss one probe
-        boolean isLeftOut = battery.goesOn(context.runId())
+        boolean isLeftOut = battery.hasGoOnPolicy(context.runId())
                 && turns.ifAllSilent(context, turn.turn()).isPresent();
         if (isLeftOut && store.skip(context.runId(), turn, Starter.QUIESCE)) {
-            leftOut.keep(
+            leftOut.save(
                     context.runId(), turn.name(), inventory.require(turn.name()).nodeNames());
             record(context, turn, "leave-out", SILENT);
         }

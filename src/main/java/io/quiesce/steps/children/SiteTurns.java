@@ -10,9 +10,9 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Site;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredView;
@@ -44,7 +44,7 @@ final class SiteTurns {
     private final Originals runbooks;
     private final Plans plans;
     private final DeployedDiagram diagrams;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Battery battery;
     private final ShutdownNodes nodes;
     private final OpenChanges changes;
@@ -55,7 +55,7 @@ final class SiteTurns {
             Originals runbooks,
             Plans plans,
             DeployedDiagram diagrams,
-            Leases leases,
+            ClusterLocks locks,
             Battery battery,
             ShutdownNodes nodes,
             OpenChanges changes) {
@@ -64,16 +64,16 @@ final class SiteTurns {
         this.runbooks = runbooks;
         this.plans = plans;
         this.diagrams = diagrams;
-        this.leases = leases;
+        this.locks = locks;
         this.battery = battery;
         this.nodes = nodes;
         this.changes = changes;
     }
 
     Listing list(StepContext context, SeriesOrder order) {
-        Lease lease = context.lease();
+        ClusterLock lock = context.lock();
         List<List<String>> tiers =
-                inventory.site(lease.cluster()).map(Site::tiers).orElse(List.of());
+                inventory.site(lock.cluster()).map(Site::tiers).orElse(List.of());
         List<Turn> turns = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();
         for (int place = 1; place <= tiers.size(); place++) {
@@ -82,7 +82,7 @@ final class SiteTurns {
                 Cluster cluster = inventory.require(name);
                 String runbook = cluster.stack().id() + "-" + order.runbook();
                 Turn turn = Turn.ofCluster(name, tier, runbook);
-                Optional<Finding> untouched = whyNot(cluster, runbook, lease);
+                Optional<Finding> untouched = whyNot(cluster, runbook, lock);
                 Optional<Finding> late = untouched.isEmpty() ? whyLate(context, turn) : Optional.empty();
                 untouched.or(() -> late).ifPresent(findings::add);
                 late.flatMap(any -> stillInEffect(name)).ifPresent(findings::add);
@@ -94,8 +94,8 @@ final class SiteTurns {
         if (turns.isEmpty()) {
             findings.add(
                     tiers.isEmpty()
-                            ? Finding.blocks(lease.runbook(), SiteCode.NO_SITE, lease.cluster())
-                            : Finding.blocks(lease.cluster(), SiteCode.NO_CLUSTER));
+                            ? Finding.blocks(lock.runbook(), SiteCode.NO_SITE, lock.cluster())
+                            : Finding.blocks(lock.cluster(), SiteCode.NO_CLUSTER));
         }
         return new Listing(order.runbook(), turns, List.of(), findings);
     }
@@ -106,8 +106,8 @@ final class SiteTurns {
      * for the checks of another.
      */
     private Optional<Finding> whyLate(StepContext context, Turn turn) {
-        boolean isBusy = leases.ofRunIfAny(context.runId()).isPresent() && !holds(context, turn.name());
-        if (isBusy || battery.goesOn(context.runId())) {
+        boolean isBusy = locks.findHeldByRun(context.runId()).isPresent() && !holds(context, turn.name());
+        if (isBusy || battery.hasGoOnPolicy(context.runId())) {
             return Optional.of(Finding.informs(turn.name(), SiteCode.PLANNED_LATE));
         }
         return ifAllSilent(context, turn).filter(SiteTurns::areOff).isPresent()
@@ -117,7 +117,8 @@ final class SiteTurns {
 
     /** Reports the open changes of a cluster that is planned late. The site's plan would not show them otherwise. */
     private Optional<Finding> stillInEffect(String cluster) {
-        List<String> texts = Stream.concat(changes.of(cluster).stream(), changes.hidden(cluster).stream())
+        List<String> texts = Stream.concat(
+                        changes.findByCluster(cluster).stream(), changes.findHidden(cluster).stream())
                 .map(OpenChange::text)
                 .sorted()
                 .toList();
@@ -127,7 +128,7 @@ final class SiteTurns {
     }
 
     boolean holds(StepContext context, String cluster) {
-        return leases.of(cluster)
+        return locks.findByCluster(cluster)
                 .filter(held -> held.runId().equals(context.runId()))
                 .isPresent();
     }
@@ -138,21 +139,21 @@ final class SiteTurns {
 
     /** Returns the state of the nodes that the turn would power off, if it is a shutdown and none of them answers. */
     Optional<List<Sighting>> ifAllSilent(StepContext context, Turn turn) {
-        boolean backendToo = "true".equals(context.lease().settings().get("powerOffBackend"));
+        boolean backendToo = "true".equals(context.lock().settings().get("powerOffBackend"));
         return inventory
                 .cluster(turn.name())
                 .filter(cluster -> cluster.stack().shutdownRunbook().equals(turn.runbook("")))
-                .flatMap(cluster -> nodes.ifAllSilent(nodes.of(cluster, backendToo), context.runner()));
+                .flatMap(cluster -> nodes.ifAllSilent(nodes.findTargets(cluster, backendToo), context.runner()));
     }
 
-    private Optional<Finding> whyNot(Cluster cluster, String runbook, Lease lease) {
-        if (LeaveOut.of(lease).has(cluster.name())) {
+    private Optional<Finding> whyNot(Cluster cluster, String runbook, ClusterLock lock) {
+        if (LeaveOut.of(lock).has(cluster.name())) {
             return Optional.of(Finding.needsConsent(cluster.name(), SiteCode.LEFT_OUT));
         }
         if (!starts.isDeployed(runbook)) {
             // only a note in a scheduled readiness check, where a permanent warning would hide new ones
             FindingSeverity severity =
-                    lease.person().equals(Starter.SCHEDULE) ? FindingSeverity.INFORMS : FindingSeverity.NEEDS_CONSENT;
+                    lock.person().equals(Starter.SCHEDULE) ? FindingSeverity.INFORMS : FindingSeverity.NEEDS_CONSENT;
             return Optional.of(
                     runbook.equals(cluster.stack().shutdownRunbook())
                             ? Finding.of(severity, cluster.name(), SiteCode.STAYS_ON, runbook)
@@ -164,7 +165,7 @@ final class SiteTurns {
     }
 
     /** Returns those settings of the site's run that the runbook of a cluster takes. */
-    Map<String, String> settingsFor(String runbook, Lease site) {
+    Map<String, String> settingsFor(String runbook, ClusterLock site) {
         Map<String, String> settings = new HashMap<>(site.settings());
         settings.remove(LeaveOut.SETTING);
         settings.keySet().removeIf(name -> runbooks.startOf(runbook)
@@ -182,7 +183,7 @@ final class SiteTurns {
                                     order.tiers() == Tiers.AS_LISTED && SitePlan.tier(other) < SitePlan.tier(part))
                             .flatMap(other -> nodesOf(other).stream())
                             .toList();
-                    return SitePlan.qualified(new EarlierTiers(gone, nodesOf(part)).noted(part));
+                    return SitePlan.qualified(new EarlierTiers(gone, nodesOf(part)).downgradeWarnings(part));
                 })
                 .toList();
     }
@@ -191,23 +192,23 @@ final class SiteTurns {
         return inventory.require(part.turn().name()).nodes();
     }
 
-    PlanView view(Lease lease, List<ChildPlan> parts, List<Finding> findings) {
-        String title = "%s, %s".formatted(diagrams.of(lease.runId()).name(), lease.cluster());
-        List<String> untouched = inventory.site(lease.cluster()).stream()
+    PlanView view(ClusterLock lock, List<ChildPlan> parts, List<Finding> findings) {
+        String title = "%s, %s".formatted(diagrams.readForRun(lock.runId()).name(), lock.cluster());
+        List<String> untouched = inventory.site(lock.cluster()).stream()
                 .flatMap(site -> site.clusters().stream())
                 .filter(name ->
                         parts.stream().noneMatch(part -> part.turn().name().equals(name)))
                 .toList();
         return SitePlan.view(
-                PlanView.of(lease, title, List.of(), findings), parts, untouched, part -> viewOf(lease, part));
+                PlanView.of(lock, title, List.of(), findings), parts, untouched, part -> viewOf(lock, part));
     }
 
-    private PlanView viewOf(Lease lease, ChildPlan part) {
+    private PlanView viewOf(ClusterLock lock, ChildPlan part) {
         if (!part.turn().hasOwnPlan()) {
-            return PlanView.of(lease, part.turn().name(), List.of(), List.of());
+            return PlanView.of(lock, part.turn().name(), List.of(), List.of());
         }
         StoredView stored =
-                plans.of(part.run().runId()).orElseThrow().document().view().orElseThrow();
+                plans.find(part.run().runId()).orElseThrow().document().view().orElseThrow();
         return Json.read("the plan of a child run", stored.whole(), PlanView.class);
     }
 }

@@ -1,9 +1,9 @@
 package io.quiesce.steps.children;
 
-import io.quiesce.core.facts.DebtKind;
 import io.quiesce.core.facts.Naming;
-import io.quiesce.record.transcript.Debts;
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.core.facts.OutstandingKind;
+import io.quiesce.record.transcript.OutstandingItems;
+import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
@@ -19,35 +19,35 @@ import org.springframework.stereotype.Component;
 final class TurnLosses {
 
     /** A key in {@link RunValues}. Its spaces keep it apart from placeholder names. */
-    private static final String TOLD = "run whose loss has paused the series";
+    private static final String REPORTED = "run whose loss has paused the series";
 
     private static final int MAX_NAMED = 3;
 
-    private final Debts debts;
+    private final OutstandingItems outstandingItems;
     private final RunValues values;
 
-    TurnLosses(Debts debts, RunValues values) {
-        this.debts = debts;
+    TurnLosses(OutstandingItems outstandingItems, RunValues values) {
+        this.outstandingItems = outstandingItems;
         this.values = values;
     }
 
     /** Never true for a site, whose later tiers should not stay off because of a warning. */
     boolean needsPause(Series series) {
-        return !series.ofSite()
+        return !series.coversSite()
                 && !sentence(series).isEmpty()
-                && !values.kept(series.runId(), TOLD)
+                && !values.find(series.runId(), REPORTED)
                         .contains(lastDone(series).orElseThrow().id());
     }
 
-    void markTold(Series series) {
-        lastDone(series).ifPresent(child -> values.keep(series.runId(), TOLD, List.of(child.id())));
+    void markReported(Series series) {
+        lastDone(series).ifPresent(child -> values.save(series.runId(), REPORTED, List.of(child.id())));
     }
 
     /** Describes the losses of the latest completed turn, with a trailing space; empty if it had none. */
     String sentence(Series series) {
         return lastDone(series)
                 .map(child -> {
-                    List<String> losses = debts.findThings(child.id(), DebtKind.FINAL_CHECK);
+                    List<String> losses = outstandingItems.findObjects(child.id(), OutstandingKind.FINAL_CHECK);
                     return losses.isEmpty()
                             ? ""
                             : "The final check of %s found that %s. "

@@ -21,7 +21,7 @@ final class TurnOrder {
      * @param batchBy the inventory fact to group by, such as the rack; every node must have exactly one value for it
      * @param last why a node goes last, by its name
      */
-    static List<Turn> of(List<Node> nodes, Optional<String> batchBy, Map<String, String> last) {
+    static List<Turn> arrange(List<Node> nodes, Optional<String> batchBy, Map<String, String> last) {
         Map<String, List<String>> byName = nodes.stream()
                 .collect(Collectors.groupingBy(
                         node -> batchBy.map(

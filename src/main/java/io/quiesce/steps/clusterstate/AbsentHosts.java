@@ -24,36 +24,36 @@ public final class AbsentHosts {
         this.values = values;
     }
 
-    void keep(String runId, List<String> off, List<String> silent) {
-        values.keep(runId, OFF, off);
-        values.keep(
+    void save(String runId, List<String> off, List<String> silent) {
+        values.save(runId, OFF, off);
+        values.save(
                 runId,
                 SkippedHosts.ABSENT,
                 Stream.concat(off.stream(), silent.stream()).toList());
     }
 
-    void keepShutDown(String runId, List<String> hosts) {
-        values.keep(runId, SHUT_DOWN, hosts);
+    void saveShutDown(String runId, List<String> hosts) {
+        values.save(runId, SHUT_DOWN, hosts);
     }
 
     /** Whether the status run found all hosts that serve data off, as a shutdown left them. */
     public boolean foundShutDown(String runId) {
-        return !values.kept(runId, SHUT_DOWN).isEmpty();
+        return !values.find(runId, SHUT_DOWN).isEmpty();
     }
 
     /** Returns the hosts that are known to be off. */
     public List<String> off(StepContext context) {
-        return values.kept(context.runId(), OFF);
+        return values.find(context.runId(), OFF);
     }
 
     /** Whether a host that does not answer may be on, and still serve data to others. */
     public boolean isAnySilent(StepContext context) {
-        return !off(context).containsAll(values.kept(context.runId(), SkippedHosts.ABSENT));
+        return !off(context).containsAll(values.find(context.runId(), SkippedHosts.ABSENT));
     }
 
     /** Returns the hosts that answered, in inventory order; all hosts if <i>Check hosts</i> has not run. */
     public List<String> answering(StepContext context) {
-        List<String> absent = values.kept(context.runId(), SkippedHosts.ABSENT);
+        List<String> absent = values.find(context.runId(), SkippedHosts.ABSENT);
         return context.cluster().nodeNames().stream()
                 .filter(host -> !absent.contains(host))
                 .toList();

@@ -24,7 +24,7 @@ final class ApplicationResult {
      * @param stoppedOn the hosts where a run stopped it; only there does the restart start it
      * @param answers whether it runs, for each host that answers and may run it
      */
-    static CheckResult of(
+    static CheckResult evaluate(
             String cluster,
             String application,
             List<String> stoppedOn,
@@ -41,19 +41,19 @@ final class ApplicationResult {
             }
         });
         if (!running.isEmpty()) {
-            return report.as(OK, "%s runs on %s.".formatted(application, Naming.all(running)));
+            return report.build(OK, "%s runs on %s.".formatted(application, Naming.all(running)));
         }
         if (!unread.isEmpty()) {
             unread.forEach(
                     (host, why) -> report.node(host, application + " unknown").line(host + ": " + why));
             return report.advice("Check its running command in the inventory.")
-                    .as(WARNING, "The state of %s is unknown.".formatted(application));
+                    .build(WARNING, "The state of %s is unknown.".formatted(application));
         }
         if (stoppedOn.isEmpty()) {
             return report.advice("No run stopped it. Start it by hand.")
-                    .as(WARNING, "%s is not running on any reachable host.".formatted(application));
+                    .build(WARNING, "%s is not running on any reachable host.".formatted(application));
         }
         stoppedOn.forEach(host -> report.node(host, application + " stopped"));
-        return report.remedy(restart).advice("Start it.").as(WARNING, application + " is stopped.");
+        return report.remedy(restart).advice("Start it.").build(WARNING, application + " is stopped.");
     }
 }

@@ -7,7 +7,7 @@ import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
-import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
@@ -53,7 +53,7 @@ final class CheckApplications implements Step {
         Cluster cluster = context.cluster();
         boolean all = "all".equals(context.inputs().get("which"));
 
-        Remedy restart = new Remedy(RestartRemedy.of(context), null);
+        Remedy restart = new Remedy(RestartRemedy.runbookId(context), null);
         List<CheckResult> found = new ArrayList<>();
         for (Application application : cluster.applications()) {
             List<String> halted = stopped.nodesToStart(cluster.name(), application.name());
@@ -62,11 +62,11 @@ final class CheckApplications implements Step {
                     .filter(halted::contains)
                     .toList();
             if (all || !stoppedOn.isEmpty()) {
-                found.add(ApplicationResult.of(
+                found.add(ApplicationResult.evaluate(
                         cluster.name(), application.name(), stoppedOn, ask(context, application), restart));
             }
         }
-        results.keep(context.runId(), found);
+        results.save(context.runId(), found);
         return Outcome.done();
     }
 
@@ -77,7 +77,9 @@ final class CheckApplications implements Step {
         if (!hosts.isEmpty()) {
             Applications applications = new Applications(context.runner());
             context.fanOut()
-                    .over(Target.listOf(context.cluster().name(), hosts), host -> applications.runs(host, application))
+                    .runOnEach(
+                            Target.listOf(context.cluster().name(), hosts),
+                            host -> applications.isRunning(host, application))
                     .forEach((host, answer) -> answers.put(host.node(), answer));
         }
         return answers;

@@ -6,7 +6,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
@@ -80,7 +80,7 @@ final class CheckHosts implements Step {
     @Override
     public Outcome run(StepContext context) {
         Cluster cluster = context.cluster();
-        Set<String> shutDown = seen.shutDown(cluster.name());
+        Set<String> shutDown = seen.findShutDown(cluster.name());
         List<String> serving =
                 RunScope.of(context).selectedNodes(context.inputs().getOrDefault("serving", ""));
         HostResults hosts = new HostResults(
@@ -88,17 +88,17 @@ final class CheckHosts implements Step {
                 sightings(context),
                 shutDown,
                 serving.isEmpty() ? cluster.nodeNames() : serving,
-                RestartRemedy.of(context),
+                RestartRemedy.runbookId(context),
                 context.inputs().getOrDefault("startNode", ""));
         // Answering hosts were stored when they answered. Storing them again could overwrite a shutdown that another
         // run has recorded since.
         Stream.concat(hosts.off().stream(), hosts.silent().stream())
                 .forEach(host -> seen.saw(new Target(cluster.name(), host), hosts.presence(host)));
-        absent.keep(context.runId(), hosts.off(), hosts.silent());
+        absent.save(context.runId(), hosts.off(), hosts.silent());
         if (hosts.isShutDownAsPlanned()) {
-            absent.keepShutDown(context.runId(), hosts.off());
+            absent.saveShutDown(context.runId(), hosts.off());
         }
-        results.keep(context.runId(), hosts.all());
+        results.save(context.runId(), hosts.all());
         openChanges.refresh(context, absent.answering(context));
         reboots.take(context, absent.answering(context));
         return Outcome.done(Map.of("hostsAnswer", hosts.anyServingHostAnswers()));

@@ -82,26 +82,26 @@ record HostResults(
     List<CheckResult> all() {
         List<CheckResult> results = new ArrayList<>();
         if (!off().isEmpty()) {
-            results.add(ofOff(off()));
+            results.add(poweredOffResult(off()));
         }
         if (!silent().isEmpty()) {
-            results.add(ofSilent(silent()));
+            results.add(unreachableResult(silent()));
         }
         String allAnswer = hosts.size() == 1 ? "The host answers." : "All %d hosts answer.".formatted(hosts.size());
         return results.isEmpty() ? List.of(CheckResult.of(SSH, cluster, OK, allAnswer)) : results;
     }
 
-    private CheckResult ofOff(List<String> off) {
+    private CheckResult poweredOffResult(List<String> off) {
         CheckReport report = new CheckReport(POWER, cluster)
                 .remedy(remedy(off))
                 .advice(Naming.verb(off.size(), "Power it on.", "Power them on."));
         off.forEach(host -> report.node(host, "off"));
-        return report.as(
+        return report.build(
                 off.containsAll(serving) ? CRITICAL : WARNING,
                 named(off) + Naming.verb(off.size(), " is off.", " are off."));
     }
 
-    private CheckResult ofSilent(List<String> silent) {
+    private CheckResult unreachableResult(List<String> silent) {
         CheckReport report = new CheckReport(SSH, cluster).advice("Check power, network and the SSH login.");
         silent.forEach(host ->
                 report.node(host, "no answer").line(host + ": " + sighting(host).silence()));
@@ -115,7 +115,7 @@ record HostResults(
         String sentence = silent.size() == hosts.size()
                 ? "No host answers on SSH."
                 : named(silent) + Naming.verb(silent.size(), " does", " do") + " not answer on SSH.";
-        return report.as(anyServingHostAnswers() ? WARNING : UNKNOWN, sentence);
+        return report.build(anyServingHostAnswers() ? WARNING : UNKNOWN, sentence);
     }
 
     private Remedy remedy(List<String> down) {

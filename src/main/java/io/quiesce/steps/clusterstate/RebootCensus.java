@@ -39,29 +39,29 @@ public final class RebootCensus {
             return;
         }
         Map<String, Boolean> answers = new TreeMap<>();
-        RebootNeeded.of(
+        RebootNeeded.probe(
                         context,
                         Target.listOf(
                                 cluster.name(),
                                 asked.stream().filter(answering::contains).toList()))
                 .forEach((target, answer) ->
                         answer.asOptional().ifPresent(need -> answers.put(target.node(), need.isNeeded())));
-        values.keep(
+        values.save(
                 context.runId(),
                 NEEDED,
                 asked.stream().filter(host -> answers.getOrDefault(host, false)).toList());
-        values.keep(context.runId(), ANSWERED, List.copyOf(answers.keySet()));
-        values.keep(context.runId(), ASKED, asked);
+        values.save(context.runId(), ANSWERED, List.copyOf(answers.keySet()));
+        values.save(context.runId(), ASKED, asked);
     }
 
     /** Returns empty if the run has asked no host. */
-    public Optional<DueReboots> of(String runId) {
-        List<String> asked = values.kept(runId, ASKED);
-        List<String> answered = values.kept(runId, ANSWERED);
+    public Optional<DueReboots> findByRun(String runId) {
+        List<String> asked = values.find(runId, ASKED);
+        List<String> answered = values.find(runId, ANSWERED);
         return asked.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new DueReboots(
-                        values.kept(runId, NEEDED),
+                        values.find(runId, NEEDED),
                         asked.stream().filter(host -> !answered.contains(host)).toList()));
     }
 }

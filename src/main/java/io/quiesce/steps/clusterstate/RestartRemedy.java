@@ -23,7 +23,7 @@ final class RestartRemedy {
 
     private RestartRemedy() {}
 
-    static String of(StepContext context) {
+    static String runbookId(StepContext context) {
         String given = context.inputs().getOrDefault("restart", "");
         return given.isEmpty() ? context.cluster().stack().id() + "-restart" : given;
     }

@@ -23,13 +23,13 @@ final class HealthBaselines {
 
     /** Returns an empty list if no baseline has been saved for the group. */
     List<CheckResult> find(String runId, List<String> group) {
-        return values.kept(runId, key(group)).stream()
+        return values.find(runId, key(group)).stream()
                 .map(json -> Json.read("the health of a host", json, CheckResult.class))
                 .toList();
     }
 
     void save(StepContext context, List<String> group, List<CheckResult> health) {
-        values.keep(
+        values.save(
                 context.runId(), key(group), health.stream().map(Json::write).toList());
         health.stream()
                 .filter(result -> result.status() != CheckStatus.OK)

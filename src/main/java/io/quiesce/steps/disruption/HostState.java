@@ -34,7 +34,7 @@ record HostState(String node, Optional<String> silence, Set<String> running, Opt
         }
         Set<String> running = scope.remainingApplications().stream()
                 .filter(application -> new Applications(runner)
-                        .runs(target, application)
+                        .isRunning(target, application)
                         .asOptional()
                         .orElse(false))
                 .map(Application::name)
@@ -44,7 +44,8 @@ record HostState(String node, Optional<String> silence, Set<String> running, Opt
                 .health()
                 .filter(line -> withHealth)
                 .map(line -> runner.runProbe(
-                        target, Command.read("check", line, SpareChecks.TIMEOUT).fromUser()))
+                        target,
+                        Command.readOnly("check", line, MayStopChecks.TIMEOUT).fromUser()))
                 .map(result -> new CheckOutput(RemainingHosts.HEALTH, scope.cluster()).read(node, node, result));
         return new HostState(node, Optional.empty(), running, health);
     }

@@ -7,7 +7,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.SentCommands;
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lock.Battery;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Failure;
@@ -16,7 +16,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.release.RunbookVersions;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.DrawnDisruption;
@@ -53,7 +53,7 @@ final class LiveMayStop implements MayStop {
             "Retry only once the power is back: a retry continues even if nobody has reported that.";
 
     private final List<StackSupport> stacks;
-    private final SpareChecks checks;
+    private final MayStopChecks checks;
     private final RefusedNodes refused;
     private final Plans plans;
     private final DeployedDiagram diagrams;
@@ -68,7 +68,7 @@ final class LiveMayStop implements MayStop {
 
     LiveMayStop(
             List<StackSupport> stacks,
-            SpareChecks checks,
+            MayStopChecks checks,
             RefusedNodes refused,
             Plans plans,
             DeployedDiagram diagrams,
@@ -189,16 +189,16 @@ final class LiveMayStop implements MayStop {
 
     private boolean isHeldByBattery(StepContext context, List<String> nodes) {
         RunScope scope = RunScope.of(context);
-        return battery.since(scope.cluster().name())
+        return battery.onBatterySince(scope.cluster().name())
                 .filter(failure -> !refused.isBatteryOverruled(context.runId(), failure))
                 .map(failure -> outages(context))
                 .filter(outages ->
-                        DrawnDisruption.reboots(outages.acts()) || !outages.isWholeShutdown(outages.groupOf(nodes)))
+                        DrawnDisruption.reboots(outages.actions()) || !outages.isWholeShutdown(outages.groupOf(nodes)))
                 .isPresent();
     }
 
     private Outcome refusalOnBattery(StepContext context, String step, List<String> nodes, String advice) {
-        refused.keepForBattery(context, nodes);
+        refused.saveBatteryRefusal(context, nodes);
         return refusal(context, StepFailureReason.ON_BATTERY, step, nodes, "It runs on battery. " + advice);
     }
 
@@ -233,7 +233,7 @@ final class LiveMayStop implements MayStop {
         if (!patches.isEmpty() || outages.isWholeShutdown(group)) {
             return new StopObstacles(patches);
         }
-        Optional<StoredPlan> approved = plans.of(context.runId()).filter(plan -> plan.approvedBy() != null);
+        Optional<StoredPlan> approved = plans.find(context.runId()).filter(plan -> plan.approvedBy() != null);
         StopObstacles ofStack = javaStack(outages.scope())
                 .map(stack -> stack.findObstaclesToStopping(context, going))
                 .map(found ->
@@ -254,12 +254,12 @@ final class LiveMayStop implements MayStop {
 
     private Outages outages(StepContext context) {
         RunScope scope = RunScope.of(context);
-        return new Outages(diagrams.of(context.runId()).acts(), scope, () -> shutdownOf(scope.cluster()));
+        return new Outages(diagrams.readForRun(context.runId()).actions(), scope, () -> shutdownOf(scope.cluster()));
     }
 
-    private List<DrawnAct> shutdownOf(Cluster cluster) {
+    private List<DrawnAction> shutdownOf(Cluster cluster) {
         return versions.forStart(cluster.name(), cluster.stack().shutdownRunbook())
-                .map(runbook -> runbook.outline().acts())
+                .map(runbook -> runbook.outline().actions())
                 .orElse(List.of());
     }
 
@@ -271,11 +271,11 @@ final class LiveMayStop implements MayStop {
 
     private Outcome refusal(StepContext context, FailureReason reason, String step, List<String> nodes, String why) {
         waits.end(context, WAIT);
-        refused.keep(context, nodes);
+        refused.save(context, nodes);
         String names = Naming.firstFew(nodes, MAX_NAMED);
         return Outcome.failed(Failure.of(reason, step, "The cluster cannot spare %s now. %s".formatted(names, why))
                 .onNodes(nodes)
-                .skippedBy(
+                .withSkipMeaning(
                         "%s is not taken down. A reboot runbook then starts again what it has stopped there; a stop runbook leaves that stopped."
                                 .formatted(names)));
     }

@@ -13,8 +13,8 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
 import io.quiesce.runbooks.files.ScriptFiles;
-import io.quiesce.runbooks.files.UnusableScript;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.files.UnusableScriptException;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.DeployedScripts;
 import io.quiesce.steps.drawn.RunScripts;
 import io.quiesce.steps.support.RunScope;
@@ -45,13 +45,13 @@ final class MayStopScript {
     boolean exists(StepContext context) {
         try {
             return find(context).isPresent();
-        } catch (UnusableScript unusable) {
+        } catch (UnusableScriptException unusable) {
             return true;
         }
     }
 
     private Optional<Script> find(StepContext context) {
-        return diagrams.of(context.runId())
+        return diagrams.readForRun(context.runId())
                 .runbook()
                 .stackFiles()
                 .mayStop(context.cluster().stack().id());
@@ -60,11 +60,12 @@ final class MayStopScript {
     /** Returns empty if the stack has no such script. */
     Optional<Answer> ask(StepContext context, Collection<String> going) {
         RunScope scope = RunScope.of(context);
-        Drawn drawn = diagrams.of(context.runId());
+        Drawn drawn = diagrams.readForRun(context.runId());
         try {
             return find(context)
-                    .map(script -> run(context, script, going, scope.targets(candidates(drawn.acts(), scope, going))));
-        } catch (UnusableScript unusable) {
+                    .map(script ->
+                            run(context, script, going, scope.targets(candidates(drawn.actions(), scope, going))));
+        } catch (UnusableScriptException unusable) {
             String why = unusable.getMessage() + " " + unusable.remedy();
             return Optional.of(
                     new Answer("", CheckResult.of(NAME, scope.cluster().name(), CheckStatus.UNKNOWN, why)));
@@ -72,12 +73,12 @@ final class MayStopScript {
     }
 
     private Answer run(StepContext context, Script script, Collection<String> going, List<Target> candidates) {
-        String line = FilledLine.of(script.name() + " {{node}}").with(Map.of("node", List.copyOf(going)));
-        Command check = Command.read("may-stop", line, SpareChecks.TIMEOUT);
-        RunScripts sender = scripts.of(context, ScriptFiles.of(script.files()));
+        String line = FilledLine.of(script.name() + " {{node}}").fill(Map.of("node", List.copyOf(going)));
+        Command check = Command.readOnly("may-stop", line, MayStopChecks.TIMEOUT);
+        RunScripts sender = scripts.forStep(context, ScriptFiles.of(script.files()));
         Map<Target, CommandResult> answers = sender.firstAnswer(
                 line, candidates, target -> sender.runner().runProbe(target, check), CheckOutput::isAnswer);
-        return new Answer(line, new CheckOutput(NAME, context.cluster()).ofCluster(answers));
+        return new Answer(line, new CheckOutput(NAME, context.cluster()).readForCluster(answers));
     }
 
     /**
@@ -85,12 +86,12 @@ final class MayStopScript {
      * other cluster-wide scripts, because a client might answer for a different cluster. If all of those are going
      * down, it uses every node.
      */
-    static List<String> candidates(List<DrawnAct> acts, RunScope scope, Collection<String> going) {
-        List<String> drawn = acts.stream()
-                .filter(act -> act.script("command").isPresent())
-                .filter(act ->
-                        act.input("ask").equals("first") || act.input("atOnce").equals(CommandSpec.ANY))
-                .flatMap(act -> scope.remainingNodes(act.input("nodes")).stream())
+    static List<String> candidates(List<DrawnAction> actions, RunScope scope, Collection<String> going) {
+        List<String> drawn = actions.stream()
+                .filter(action -> action.script("command").isPresent())
+                .filter(action -> action.input("ask").equals("first")
+                        || action.input("atOnce").equals(CommandSpec.ANY))
+                .flatMap(action -> scope.remainingNodes(action.input("nodes")).stream())
                 .distinct()
                 .toList();
         return (going.containsAll(drawn) ? scope.remainingNodes("all") : drawn)

@@ -2,7 +2,7 @@ package io.quiesce.steps.disruption;
 
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RunScope;
 import java.util.Collection;
@@ -19,21 +19,24 @@ import java.util.stream.Stream;
  *
  * @param shutdownOfStack the steps of the stack's own shutdown; none if it has no such runbook
  */
-record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shutdownOfStack) {
+record Outages(List<DrawnAction> actions, RunScope scope, Supplier<List<DrawnAction>> shutdownOfStack) {
 
     private static final String CLEAN_UP = "cleanUpRun";
 
     /** Returns the nodes of each disruption, with those that the diagram has powered off before it. */
     List<List<String>> groups() {
-        return acts.stream()
-                .filter(act -> !disruptedBy(act).isEmpty())
+        return actions.stream()
+                .filter(action -> !disruptedBy(action).isEmpty())
                 .map(this::outAfter)
                 .distinct()
                 .toList();
     }
 
     List<String> poweredOff() {
-        return powerOffs(acts).flatMap(act -> nodesOf(act).stream()).distinct().toList();
+        return powerOffs(actions)
+                .flatMap(action -> nodesOf(action).stream())
+                .distinct()
+                .toList();
     }
 
     /**
@@ -50,56 +53,56 @@ record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shu
     /** Returns the nodes on which a change may drain the group: its members, and others such as a load balancer. */
     Set<String> drainedThrough(List<String> group) {
         Set<String> nodes = new LinkedHashSet<>(group);
-        acts.stream()
-                .filter(act -> !Collections.disjoint(disruptedBy(act), group))
-                .forEach(act -> nodes.addAll(nodesOf(act)));
+        actions.stream()
+                .filter(action -> !Collections.disjoint(disruptedBy(action), group))
+                .forEach(action -> nodes.addAll(nodesOf(action)));
         return nodes;
     }
 
     /** Whether the group goes down as part of a shutdown of the whole cluster, which has its own preconditions. */
     boolean isWholeShutdown(Collection<String> group) {
-        if (scope.lease().settings().containsKey(NodeSelector.NODE)) {
+        if (scope.lock().settings().containsKey(NodeSelector.NODE)) {
             return false;
         }
         if (group.containsAll(scope.remainingNodes(NodeSelector.ALL))) {
             return true;
         }
-        return !DrawnDisruption.reboots(acts)
-                && acts.stream().noneMatch(DrawnDisruption::isMarked)
+        return !DrawnDisruption.reboots(actions)
+                && actions.stream().noneMatch(DrawnDisruption::isMarked)
                 && !powersOffOnlySome();
     }
 
     private boolean powersOffOnlySome() {
-        if (powerOffs(acts).findAny().isEmpty()
-                || scope.lease().runbook().equals(scope.cluster().stack().shutdownRunbook())) {
+        if (powerOffs(actions).findAny().isEmpty()
+                || scope.lock().runbook().equals(scope.cluster().stack().shutdownRunbook())) {
             return false;
         }
-        List<DrawnAct> shutdown = shutdownOfStack.get();
-        List<String> servers = serversOf(shutdown);
+        List<DrawnAction> shutdown = shutdownOfStack.get();
+        List<String> requiredNodes = requiredNodesOf(shutdown);
         // the steps of a stack in Java take their nodes from a plan for the whole cluster
-        return Collections.disjoint(javaSteps(acts), javaSteps(shutdown))
-                && powerOffs(acts).noneMatch(act -> outAfter(act).containsAll(servers));
+        return Collections.disjoint(javaSteps(actions), javaSteps(shutdown))
+                && powerOffs(actions).noneMatch(action -> outAfter(action).containsAll(requiredNodes));
     }
 
     /**
      * Returns the nodes that a whole shutdown must power off. That need not be all: a shutdown may leave clients on,
      * and a runbook copied from an earlier release lacks the optional roles.
      */
-    private List<String> serversOf(List<DrawnAct> shutdown) {
-        List<String> servers = powerOffs(shutdown)
-                .flatMap(act -> scope.remainingNodes(NodeSelector.withoutOptional(act.input("nodes"))).stream())
+    private List<String> requiredNodesOf(List<DrawnAction> shutdown) {
+        List<String> requiredNodes = powerOffs(shutdown)
+                .flatMap(action -> scope.remainingNodes(NodeSelector.withoutOptional(action.input("nodes"))).stream())
                 .toList();
-        return servers.isEmpty() ? scope.remainingNodes(NodeSelector.ALL) : servers;
+        return requiredNodes.isEmpty() ? scope.remainingNodes(NodeSelector.ALL) : requiredNodes;
     }
 
     /**
      * Returns the nodes that are out of service after this action. An earlier power-off or power-on counts only if it
      * lies on every path to the action.
      */
-    private List<String> outAfter(DrawnAct act) {
+    private List<String> outAfter(DrawnAction action) {
         Set<String> out = new LinkedHashSet<>();
-        for (DrawnAct earlier : acts.subList(0, acts.indexOf(act))) {
-            if (act.placement().when().containsAll(earlier.placement().when())) {
+        for (DrawnAction earlier : actions.subList(0, actions.indexOf(action))) {
+            if (action.placement().when().containsAll(earlier.placement().when())) {
                 if (earlier.bean().equals(SharedSteps.SHUT_DOWN_HOSTS)) {
                     out.addAll(nodesOf(earlier));
                 } else if (earlier.bean().equals(SharedSteps.SWITCH_ON_HOSTS)) {
@@ -107,25 +110,25 @@ record Outages(List<DrawnAct> acts, RunScope scope, Supplier<List<DrawnAct>> shu
                 }
             }
         }
-        out.addAll(disruptedBy(act));
+        out.addAll(disruptedBy(action));
         return List.copyOf(out);
     }
 
-    private List<String> disruptedBy(DrawnAct act) {
-        return DrawnDisruption.selectorOf(act).map(scope::remainingNodes).orElse(List.of());
+    private List<String> disruptedBy(DrawnAction action) {
+        return DrawnDisruption.selectorOf(action).map(scope::remainingNodes).orElse(List.of());
     }
 
-    private List<String> nodesOf(DrawnAct act) {
-        return scope.remainingNodes(act.input("nodes"));
+    private List<String> nodesOf(DrawnAction action) {
+        return scope.remainingNodes(action.input("nodes"));
     }
 
-    private static Stream<DrawnAct> powerOffs(List<DrawnAct> steps) {
-        return steps.stream().filter(act -> act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS));
+    private static Stream<DrawnAction> powerOffs(List<DrawnAction> steps) {
+        return steps.stream().filter(action -> action.bean().equals(SharedSteps.SHUT_DOWN_HOSTS));
     }
 
-    private static List<String> javaSteps(List<DrawnAct> steps) {
+    private static List<String> javaSteps(List<DrawnAction> steps) {
         return steps.stream()
-                .map(DrawnAct::bean)
+                .map(DrawnAction::bean)
                 .filter(bean -> !SharedSteps.isDrawnStep(bean) && !bean.equals(CLEAN_UP))
                 .toList();
     }

@@ -34,20 +34,20 @@ public final class RefusedNodes {
      * Records a refusal, but never overwrites one that was answered with a skip. Otherwise a retry at a later step
      * would take the node down without the skipped step.
      */
-    void keep(StepContext context, List<String> going) {
+    void save(StepContext context, List<String> going) {
         going.stream()
                 .filter(node -> !wasSkipped(context.runId(), node))
-                .forEach(node -> keep(context, KEY + node, going));
+                .forEach(node -> save(context, KEY + node, going));
     }
 
     /** Notes that the reason was a power failure. */
-    void keepForBattery(StepContext context, List<String> going) {
-        keep(context, FOR_BATTERY, going);
+    void saveBatteryRefusal(StepContext context, List<String> going) {
+        save(context, FOR_BATTERY, going);
     }
 
-    private void keep(StepContext context, String key, List<String> going) {
+    private void save(StepContext context, String key, List<String> going) {
         Instant now = context.now().truncatedTo(ChronoUnit.MILLIS);
-        values.keepFailedTry(context.runId(), key, Optional.of(new FailedTry(now, going, CommandProgress.from(now))));
+        values.saveFailedTry(context.runId(), key, Optional.of(new FailedTry(now, going, CommandProgress.from(now))));
     }
 
     /** Whether the answer to a refusal of the node was to skip it. */
@@ -76,6 +76,6 @@ public final class RefusedNodes {
     }
 
     private Optional<Decision> answerTo(String runId, FailedTry refusal) {
-        return decisions.of(runId).stream().filter(refusal::isAnsweredBy).findFirst();
+        return decisions.findByRun(runId).stream().filter(refusal::isAnsweredBy).findFirst();
     }
 }

@@ -7,8 +7,8 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
@@ -64,7 +64,7 @@ final class RemainingHostsProbe {
     }
 
     /** Probes only the hosts whose turn in the series is done. The stack's script judges their health. */
-    RemainingHosts done(StepContext context, Collection<String> going) {
+    RemainingHosts probeCompletedHosts(StepContext context, Collection<String> going) {
         return ask(context, going, List.of(), false);
     }
 
@@ -100,10 +100,10 @@ final class RemainingHostsProbe {
      */
     private List<String> putBackByThen(String runId, Collection<String> going) {
         return nodesOf(children
-                .of(runId)
+                .find(runId)
                 .filter(ChildRun::planOnly)
-                .flatMap(child -> seriesStore.of(child.parentId()))
-                .filter(not(Series::ofSite))
+                .flatMap(child -> seriesStore.find(child.parentId()))
+                .filter(not(Series::coversSite))
                 .stream()
                 .flatMap(series -> series.turns(TurnState.WAITING).stream())
                 .takeWhile(turn -> Collections.disjoint(turn.turn().nodes(), going)));
@@ -111,18 +111,18 @@ final class RemainingHostsProbe {
 
     private RemainingHosts ask(StepContext context, Collection<String> going, List<Finding> found, boolean isDefault) {
         RunScope scope = RunScope.of(context);
-        Optional<ChildRun> child = children.of(context.runId());
-        Neighbours neighbours = neighbours(scope, going, child.flatMap(one -> seriesStore.of(one.parentId())));
+        Optional<ChildRun> child = children.find(context.runId());
+        Neighbours neighbours = neighbours(scope, going, child.flatMap(one -> seriesStore.find(one.parentId())));
         List<Target> asked = scope.targets(isDefault ? neighbours.around(going) : neighbours.doneBefore(going));
         List<HostState> hosts = asked.isEmpty()
                 ? List.of()
                 : List.copyOf(context.fanOut()
-                        .over(asked, target -> HostState.read(target, scope, isDefault, context.runner()))
+                        .runOnEach(asked, target -> HostState.read(target, scope, isDefault, context.runner()))
                         .values());
 
         List<Finding> earlier = new ArrayList<>(found);
         child.filter(one -> !one.planOnly() && !hosts.isEmpty())
-                .flatMap(one -> plans.of(one.parentId()))
+                .flatMap(one -> plans.find(one.parentId()))
                 .ifPresent(ofSeries -> earlier.addAll(ofSeries.findings()));
         return new RemainingHosts(scope.cluster().name(), hosts, planned(scope, going, earlier));
     }
@@ -132,7 +132,7 @@ final class RemainingHostsProbe {
      * run has stopped on other hosts.
      */
     private Map<String, Set<String>> planned(RunScope scope, Collection<String> going, List<Finding> findings) {
-        Set<String> halted = new HashSet<>(values.drained(scope.lease().runId()));
+        Set<String> halted = new HashSet<>(values.drained(scope.lock().runId()));
         if (halted.containsAll(scope.remainingNodes("all"))) {
             return Map.of();
         }
@@ -148,11 +148,11 @@ final class RemainingHostsProbe {
 
     private Neighbours neighbours(RunScope scope, Collection<String> going, Optional<Series> series) {
         List<TurnProgress> turns =
-                series.filter(one -> !one.ofSite()).map(Series::turns).orElse(List.of());
+                series.filter(one -> !one.coversSite()).map(Series::turns).orElse(List.of());
         Set<String> order = new LinkedHashSet<>(nodesOf(turns.stream()));
         order.addAll(scope.cluster().nodeNames());
         order.retainAll(new HashSet<>(scope.remainingNodes("all")));
-        values.off(scope.lease().runId()).stream().filter(not(going::contains)).forEach(order::remove);
+        values.off(scope.lock().runId()).stream().filter(not(going::contains)).forEach(order::remove);
         Set<String> sharing = scope.remainingApplications().stream()
                 .filter(application -> going.stream().anyMatch(application::mayRunOn))
                 .flatMap(application -> application.nodes().stream().flatMap(Collection::stream))

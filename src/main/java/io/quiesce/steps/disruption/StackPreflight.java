@@ -4,15 +4,15 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.FilledLine;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckHint;
-import io.quiesce.core.facts.CheckOrder;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.yaml.StackFile.Preflight;
 import io.quiesce.remote.hosts.CheckOutput;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.files.StackFiles;
@@ -55,7 +55,7 @@ final class StackPreflight {
 
     /** @param groups the nodes that go together while the cluster keeps working */
     void plan(StepContext context, Outages outages, List<List<String>> groups) {
-        List<Preflight> listed = diagrams.of(context.runId())
+        List<Preflight> listed = diagrams.readForRun(context.runId())
                 .runbook()
                 .stackFiles()
                 .preflight(outages.scope().cluster().stack().id());
@@ -82,22 +82,22 @@ final class StackPreflight {
     private RecordedCheck run(StepContext context, Outages outages, String id, Preflight check, Occasion occasion) {
         RunScope scope = outages.scope();
         String script = StackFiles.folderOf(scope.cluster().stack().id()) + check.script();
-        String line = FilledLine.of(script + " " + occasion.arguments()).with(Map.of("node", occasion.going()));
-        boolean onBattery = battery.drives(context.runId());
-        Command command = Command.read("check", line, onBattery ? TIMEOUT_ON_BATTERY : TIMEOUT);
-        RunScripts sender = scripts.of(context);
+        String line = FilledLine.of(script + " " + occasion.arguments()).fill(Map.of("node", occasion.going()));
+        boolean onBattery = battery.isBatteryShutdown(context.runId());
+        Command command = Command.readOnly("check", line, onBattery ? TIMEOUT_ON_BATTERY : TIMEOUT);
+        RunScripts sender = scripts.forStep(context);
         Function<Target, CommandResult> ask = target -> onBattery
                 ? sender.runner().run(target, command)
                 : sender.runner().runProbe(target, command);
         CheckOutput output = new CheckOutput(check.name(), scope.cluster());
         List<CheckResult> found = check.asksEvery()
-                ? output.ofEach(context.fanOut().over(scope.targets(occasion.going()), ask))
-                : List.of(output.ofCluster(sender.firstAnswer(
+                ? output.readPerNode(context.fanOut().runOnEach(scope.targets(occasion.going()), ask))
+                : List.of(output.readForCluster(sender.firstAnswer(
                         line,
-                        scope.targets(MayStopScript.candidates(outages.acts(), scope, occasion.going())),
+                        scope.targets(MayStopScript.candidates(outages.actions(), scope, occasion.going())),
                         ask,
                         StackPreflight::isFinal)));
-        CheckOrder order = new CheckOrder("", check.asksEvery(), "", Duration.ZERO, true, occasion.worst());
+        CheckDefinition order = new CheckDefinition("", check.asksEvery(), "", Duration.ZERO, true, occasion.worst());
         return new RecordedCheck(
                 id,
                 check.name(),

@@ -5,7 +5,7 @@ import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import java.util.Set;
 
 /** Enforces the two-person rule at the start of each step that forces something, such as a hard power-off. */
@@ -16,14 +16,14 @@ public final class ConfirmedForce {
     /**
      * Returns the objects that two people agreed to force. The step must leave all others alone.
      *
-     * @throws StepRefused unless one person made this choice and another confirmed it
+     * @throws StepRefusedException unless one person made this choice and another confirmed it
      */
     public static Set<String> objects(Decisions decisions, StepContext context, String choice) {
         String text = "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice);
         return decisions
-                .confirmed(context.runId(), choice)
-                .orElseThrow(() -> new StepRefused(
-                        Failure.of(NOT_CONFIRMED, context.step(), text).skippedBy("Nothing is forced.")))
+                .findConfirmed(context.runId(), choice)
+                .orElseThrow(() -> new StepRefusedException(
+                        Failure.of(NOT_CONFIRMED, context.step(), text).withSkipMeaning("Nothing is forced.")))
                 .objects();
     }
 }

@@ -4,7 +4,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.ListedObject;
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
@@ -75,18 +75,18 @@ public final class Drains {
      * @param drain the name of the drain within the run
      * @param rows one row for each thing that is left; empty when the drain is finished
      */
-    public Outcome sampled(StepContext context, String drain, String unit, List<DrainRow> rows) {
-        return sampled(context, drain, unit, rows, 0, false);
+    public Outcome recordSample(StepContext context, String drain, String unit, List<DrainRow> rows) {
+        return recordSample(context, drain, unit, rows, 0, false);
     }
 
     /**
      * @param planned how many things the plan has counted; some may be done before the first sample
      * @param isHopeless whether waiting cannot help. The drain is then stuck at once, unless a person chose to wait
      */
-    public Outcome sampled(
+    public Outcome recordSample(
             StepContext context, String drain, String unit, List<DrainRow> rows, long planned, boolean isHopeless) {
-        list(context, drain, rows, DrainRow::key);
-        DrainProgress progress = progress(context, keep(context, drain, unit, rows.size(), planned, rows, ""));
+        saveList(context, drain, rows, DrainRow::key);
+        DrainProgress progress = progress(context, saveSample(context, drain, unit, rows.size(), planned, rows, ""));
         return outcome(drain, "", stuckIf(isHopeless, context, progress), byAmount(progress), rows);
     }
 
@@ -97,36 +97,36 @@ public final class Drains {
     }
 
     /**
-     * Like {@link #sampled}, for the phase <i>Wait until</i>, whose command may count items without naming them all. A
+     * Like {@link #recordSample}, for the phase <i>Wait until</i>, whose command may count items without naming them all. A
      * decision therefore applies to such a wait as a whole.
      *
      * @param sentence what a check said; empty if there is none. A new sentence counts as progress
      */
-    public Outcome polled(
+    public Outcome recordPoll(
             StepContext context, String unit, long left, List<DrainRow> rows, String sentence, boolean isHopeless) {
-        String drain = GivenByCall.phaseOf(context);
-        list(context, drain, rows, row -> "");
-        DrainProgress progress = progress(context, keep(context, drain, unit, left, 0, rows, sentence));
+        String drain = CallActivityInputs.phaseOf(context);
+        saveList(context, drain, rows, row -> "");
+        DrainProgress progress = progress(context, saveSample(context, drain, unit, left, 0, rows, sentence));
         boolean moving = progress.forecast().isPresent() || hasChanged(progress.recent(), Sample::sentence);
         return outcome(
                 drain,
-                GivenByCall.labelOf(context),
+                CallActivityInputs.labelOf(context),
                 stuckIf(isHopeless, context, progress.rebasedAt(lastChange(progress.samples(), Sample::sentence))),
                 new Outlook(progress.forecast(), moving && !isHopeless),
                 rows);
     }
 
     /**
-     * Like {@link #sampled}, for slow items whose rows show their own progress. A changed row counts as progress too,
+     * Like {@link #recordSample}, for slow items whose rows show their own progress. A changed row counts as progress too,
      * and the forecast comes from the percentages.
      */
-    public Outcome sampledWithProgress(StepContext context, String drain, String unit, List<DrainRow> rows) {
-        DrainProgress progress = progress(context, keep(context, drain, unit, rows));
+    public Outcome recordSampleWithProgress(StepContext context, String drain, String unit, List<DrainRow> rows) {
+        DrainProgress progress = progress(context, saveSample(context, drain, unit, rows));
         Instant changed = lastChange(progress.samples(), Sample::rest);
-        List<SampledRows> looks = progress.recent().stream()
+        List<SampledRows> recentRows = progress.recent().stream()
                 .map(sample -> new SampledRows(sample.at(), read(sample)))
                 .toList();
-        return outcome(drain, "", progress.rebasedAt(changed), byPercent(progress, looks), rows);
+        return outcome(drain, "", progress.rebasedAt(changed), byPercent(progress, recentRows), rows);
     }
 
     private static boolean hasChanged(List<Sample> samples, Function<Sample, String> part) {
@@ -147,9 +147,9 @@ public final class Drains {
         return new Outlook(progress.forecast(), progress.forecast().isPresent());
     }
 
-    /** @param looks the rows of the recent samples */
-    static Outlook byPercent(DrainProgress progress, List<SampledRows> looks) {
-        return new Outlook(PercentForecast.of(looks), hasChanged(progress.recent(), Sample::rest));
+    /** @param recentRows the rows of the recent samples */
+    static Outlook byPercent(DrainProgress progress, List<SampledRows> recentRows) {
+        return new Outlook(PercentForecast.estimate(recentRows), hasChanged(progress.recent(), Sample::rest));
     }
 
     /** Returns the rows stored with a sample, at most {@link #MAX_ROWS}. */
@@ -168,19 +168,19 @@ public final class Drains {
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */
-    public List<Sample> keep(StepContext context, String drain, String unit, List<DrainRow> rows) {
-        list(context, drain, rows, DrainRow::key);
-        return keep(context, drain, unit, rows.size(), 0, rows, "");
+    public List<Sample> saveSample(StepContext context, String drain, String unit, List<DrainRow> rows) {
+        saveList(context, drain, rows, DrainRow::key);
+        return saveSample(context, drain, unit, rows.size(), 0, rows, "");
     }
 
-    private void list(StepContext context, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
+    private void saveList(StepContext context, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
         transcript.recordList(
                 context.workId(),
                 drain,
                 rows.stream().map(row -> ListedObject.of(key.apply(row), row)).toList());
     }
 
-    private List<Sample> keep(
+    private List<Sample> saveSample(
             StepContext context,
             String drain,
             String unit,

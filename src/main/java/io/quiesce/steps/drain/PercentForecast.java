@@ -14,13 +14,13 @@ final class PercentForecast {
     /**
      * Returns the time remaining after the last sample.
      *
-     * @param looks the samples, oldest first; at least one
+     * @param samples the samples, oldest first; at least one
      * @return empty if a remaining item has no percentage or has made no progress
      */
-    static Optional<Duration> of(List<SampledRows> looks) {
+    static Optional<Duration> estimate(List<SampledRows> samples) {
         Duration longest = Duration.ZERO;
-        for (DrainRow row : looks.get(looks.size() - 1).rows()) {
-            Optional<Duration> left = timeLeft(row.what(), looks);
+        for (DrainRow row : samples.get(samples.size() - 1).rows()) {
+            Optional<Duration> left = timeLeft(row.what(), samples);
             if (left.isEmpty()) {
                 return Optional.empty();
             }
@@ -29,21 +29,21 @@ final class PercentForecast {
         return Optional.of(longest);
     }
 
-    private static Optional<Duration> timeLeft(String what, List<SampledRows> looks) {
-        SampledRows last = looks.get(looks.size() - 1);
+    private static Optional<Duration> timeLeft(String what, List<SampledRows> samples) {
+        SampledRows last = samples.get(samples.size() - 1);
         Double now = last.percent(what);
         if (now == null) {
             return Optional.empty();
         }
         SampledRows begin = last;
         double before = now;
-        for (int i = looks.size() - 2; i >= 0; i--) {
-            Double then = looks.get(i).percent(what);
+        for (int i = samples.size() - 2; i >= 0; i--) {
+            Double then = samples.get(i).percent(what);
             // a drop in the percentage means a restart, so only the later samples count
             if (then == null || then > before) {
                 break;
             }
-            begin = looks.get(i);
+            begin = samples.get(i);
             before = then;
         }
         double seconds = Duration.between(begin.at(), last.at()).toMillis() / 1000.0;

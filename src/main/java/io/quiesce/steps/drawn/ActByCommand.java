@@ -1,6 +1,6 @@
 package io.quiesce.steps.drawn;
 
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
         name = "Run the command",
         internal = true,
         text = "Runs the command that is set on the call activity.",
-        check = CommandInputs.OfAct.class,
+        check = CommandInputs.ChangeByDefault.class,
         inputsOfCall = true,
         inputs = {
             @Described.Input(
@@ -114,9 +114,9 @@ import org.springframework.stereotype.Component;
                     text = "text: all that it prints. lines: each line is a value. code: the exit code. "
                             + "/name/of/field: a field of the JSON document that it prints; a list has several values.",
                     kind = InputKind.TEXT,
-                    pattern = AnswerForm.PATTERN,
+                    pattern = AnswerFormat.PATTERN,
                     message = "is neither text, lines, code nor the path to a field such as /a/b",
-                    defaultValue = AnswerForm.TEXT),
+                    defaultValue = AnswerFormat.TEXT),
             @Described.Input(
                     name = "keepAs",
                     label = "Keep the answer as",
@@ -126,7 +126,7 @@ import org.springframework.stereotype.Component;
                                     + "nodes have to give the same answer. It is empty if the command fails.",
                     kind = InputKind.NAME)
         },
-        sets = @Described.Sets(name = GivenByCall.ANSWER, text = "the answer, if the call keeps it"),
+        sets = @Described.Sets(name = CallActivityInputs.ANSWER, text = "the answer, if the call keeps it"),
         destructive = true)
 @Component
 public final class ActByCommand implements Step {
@@ -143,6 +143,6 @@ public final class ActByCommand implements Step {
     public Outcome run(StepContext context) {
         Map<String, String> given = new TreeMap<>(context.inputs());
         given.replace("onFailure", ASK, "raise");
-        return command.run(context.with(given), SharedSteps.ACT_BY_COMMAND, name -> GivenByCall.ANSWER);
+        return command.run(context.with(given), SharedSteps.ACT_BY_COMMAND, name -> CallActivityInputs.ANSWER);
     }
 }

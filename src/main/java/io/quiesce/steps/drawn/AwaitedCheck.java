@@ -49,7 +49,7 @@ record AwaitedCheck(List<CheckResult> results, boolean ofEachNode) {
         String all = open().stream()
                 .map(result -> (results.size() > 1 ? result.subject() + ": " : "") + result.sentence())
                 .collect(joining(" "));
-        return Excerpt.of(all, MAX_SENTENCE);
+        return Excerpt.truncate(all, MAX_SENTENCE);
     }
 
     /** Whether a check says that waiting cannot help. */

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Runs the checks before and after a command of a diagram. Each method returns the nodes whose check does not hold. */
-record CommandChecks(CommandOrder order, RunScripts scripts, FanOut fanOut) {
+record CommandChecks(ParsedCommand order, RunScripts scripts, FanOut fanOut) {
 
     /** @param isSilence whether the check failed because no node answered */
     record FailedCheck(String why, boolean isSilence) {}
@@ -38,7 +38,7 @@ record CommandChecks(CommandOrder order, RunScripts scripts, FanOut fanOut) {
     private Map<Target, FailedCheck> check(String when, Optional<String> line, Collection<Target> about) {
         Map<Target, FailedCheck> refused = new TreeMap<>();
         if (line.isPresent() && !about.isEmpty()) {
-            fanOut.over(about, target -> check(when, line.get(), target))
+            fanOut.runOnEach(about, target -> check(when, line.get(), target))
                     .forEach((target, answer) -> answer.ifPresent(failed -> refused.put(target, failed)));
         }
         return refused;

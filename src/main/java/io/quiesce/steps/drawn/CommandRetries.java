@@ -9,7 +9,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.run.execution.HeldActs;
+import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandProgress;
@@ -41,17 +41,17 @@ final class CommandRetries {
     private static final Duration POLL = Duration.ofSeconds(3);
 
     private final RunValues values;
-    private final HeldActs held;
+    private final HeldJobs held;
     private final Decisions decisions;
 
-    CommandRetries(RunValues values, HeldActs held, Decisions decisions) {
+    CommandRetries(RunValues values, HeldJobs held, Decisions decisions) {
         this.values = values;
         this.held = held;
         this.decisions = decisions;
     }
 
     /** Returns the progress of this work item. A retry begins where the failed try ended. */
-    CommandProgress progress(StepContext context, CommandOrder order, CommandChecks checks) {
+    CommandProgress progress(StepContext context, ParsedCommand order, CommandChecks checks) {
         return values.progress(context)
                 .or(() -> values.failedTry(context.runId(), key(context, order))
                         .flatMap(failed -> resume(context, order, checks, failed)))
@@ -59,15 +59,15 @@ final class CommandRetries {
     }
 
     private Optional<CommandProgress> resume(
-            StepContext context, CommandOrder order, CommandChecks checks, FailedTry failed) {
-        Optional<Decision> decision = decisions.latest(context.runId(), failed::isAnsweredBy);
+            StepContext context, ParsedCommand order, CommandChecks checks, FailedTry failed) {
+        Optional<Decision> decision = decisions.findLatest(context.runId(), failed::isAnsweredBy);
         if (decision.filter(made -> made.is(Decision.SKIP)).isPresent()) {
             return Optional.empty();
         }
         CommandProgress progress = decision.filter(made -> made.is(WAIT)).isPresent()
                 ? failed.progress().retried(context.since(), List.of(), failed.nodes())
                 : failed.progress().retried(context.since(), withoutEffect(order, checks, failed), List.of());
-        values.keep(context, progress);
+        values.save(context, progress);
         List<String> finished = Stream.concat(progress.done().stream(), progress.exited().keySet().stream())
                 .sorted()
                 .toList();
@@ -79,7 +79,7 @@ final class CommandRetries {
     }
 
     /** Returns the failed nodes where the command ended as expected, but its {@code after} check still fails. */
-    private static List<String> withoutEffect(CommandOrder order, CommandChecks checks, FailedTry failed) {
+    private static List<String> withoutEffect(ParsedCommand order, CommandChecks checks, FailedTry failed) {
         List<Target> doubtful = order.targets().stream()
                 .filter(target -> failed.nodes().contains(target.node()))
                 .filter(target -> failed.progress().exited().containsKey(target.node()))
@@ -92,9 +92,9 @@ final class CommandRetries {
 
     /** Returns the result that an earlier try supplies for the node; empty if the command is to be sent there. */
     Optional<CommandResult> earlierResult(
-            StepContext context, CommandOrder order, CommandProgress progress, Target target) {
+            StepContext context, ParsedCommand order, CommandProgress progress, Target target) {
         Optional<CommandResult> earlier = held.awaitEarlier(context, target, order.line(), POLL);
-        if (earlier.filter(result -> !HeldActs.hasEnded(result)).isPresent()) {
+        if (earlier.filter(result -> !HeldJobs.hasEnded(result)).isPresent()) {
             return earlier;
         }
         // a skipped job with other placeholder values is awaited, but its result does not count for this command
@@ -113,14 +113,14 @@ final class CommandRetries {
     }
 
     /** Starts or polls the change, so that a later try can find it. */
-    CommandResult send(StepContext context, CommandOrder order, Target target, Duration waited) {
+    CommandResult send(StepContext context, ParsedCommand order, Target target, Duration waited) {
         return held.run(context, target, order.line(), order.command(target, waited));
     }
 
     /** Stores a failed try for the next one, or forgets the last failure once the command is over. */
-    void ended(StepContext context, CommandOrder order, CommandProgress progress, Optional<Failure> failure) {
+    void ended(StepContext context, ParsedCommand order, CommandProgress progress, Optional<Failure> failure) {
         Instant now = context.now().truncatedTo(ChronoUnit.MILLIS);
-        values.keepFailedTry(
+        values.saveFailedTry(
                 context.runId(),
                 key(context, order),
                 failure.map(failed -> new FailedTry(now, failed.objects(), progress)));
@@ -130,10 +130,10 @@ final class CommandRetries {
      * Identifies a command across attempts. All calls of a phase share one task id, so the key also covers the nodes
      * and their command lines.
      */
-    private static String key(StepContext context, CommandOrder order) {
+    private static String key(StepContext context, ParsedCommand order) {
         List<String> lines = order.targets().stream()
                 .map(target -> target.node() + " " + order.filled(order.line(), target))
                 .toList();
-        return Sha256.of(context.step() + "\n" + String.join("\n", lines));
+        return Sha256.hex(context.step() + "\n" + String.join("\n", lines));
     }
 }

@@ -3,7 +3,7 @@ package io.quiesce.steps.drawn;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.run.changes.ChangeProperties;
-import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.LeaveOut;
@@ -35,9 +35,9 @@ final class CommandTargets {
      * Returns the command with only the nodes that should get it. Nodes that died during the run stay in the list;
      * {@link CommandTurns} skips them.
      */
-    CommandOrder narrow(StepContext context, CommandOrder selected) {
-        RunParticipants run = participants.in(context.runId());
-        CommandOrder order = selected.without(new LeaveOut(run.absentFor(Absence.LEFT_OUT)))
+    ParsedCommand narrow(StepContext context, ParsedCommand selected) {
+        RunParticipants run = participants.forRun(context.runId());
+        ParsedCommand order = selected.without(new LeaveOut(run.absentFor(Absence.LEFT_OUT)))
                 .withoutSkipped(run.absentFor(Absence.NOT_UP));
         Map<Boolean, List<Target>> byLine =
                 order.targets().stream().collect(Collectors.partitioningBy(order::hasLineFor));
@@ -54,11 +54,11 @@ final class CommandTargets {
         ChangeProperties.lastByCheck(context)
                 .map(check -> nodesNamedBy(check, context.runId()))
                 .ifPresent(last -> targets.sort(Comparator.comparing(target -> last.contains(target.node()))));
-        return order.on(targets);
+        return order.withTargets(targets);
     }
 
     private Set<String> nodesNamedBy(String check, String runId) {
-        return checks.recorded(runId).stream()
+        return checks.findChecks(runId).stream()
                 .filter(recorded -> recorded.name().equals(check))
                 .flatMap(recorded -> recorded.results().stream())
                 .flatMap(result -> result.nodes().stream())

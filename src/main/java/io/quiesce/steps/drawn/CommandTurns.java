@@ -70,15 +70,15 @@ final class CommandTurns {
             return new Round(Optional.empty(), Optional.of(failure), Map.of());
         }
 
-        private static Round over(CommandProgress progress) {
+        private static Round finished(CommandProgress progress) {
             return new Round(Optional.empty(), Optional.empty(), progress.answers());
         }
     }
 
-    Round next(StepContext context, CommandOrder order, RunScripts scripts) {
+    Round next(StepContext context, ParsedCommand order, RunScripts scripts) {
         CurrentTurn turn = new CurrentTurn(context.with(scripts.runner()), order, scripts);
         Round round = turn.take();
-        if (order.acts() && round.again().isEmpty()) {
+        if (order.isChange() && round.again().isEmpty()) {
             retries.ended(context, order, turn.progress, round.failure());
         }
         return round;
@@ -88,15 +88,15 @@ final class CommandTurns {
     private final class CurrentTurn {
 
         private final StepContext context;
-        private final CommandOrder order;
+        private final ParsedCommand order;
         private final RunScripts scripts;
         private final CommandChecks checks;
         private CommandProgress progress;
 
-        CurrentTurn(StepContext context, CommandOrder order, RunScripts scripts) {
+        CurrentTurn(StepContext context, ParsedCommand order, RunScripts scripts) {
             this.scripts = scripts;
             this.context = context;
-            Set<String> lost = participants.in(context.runId()).absentFor(Absence.LOST);
+            Set<String> lost = participants.forRun(context.runId()).absentFor(Absence.LOST);
             this.order = order.withoutSkipped(lost);
             List<String> remaining = names(this.order.targets());
             this.checks = new CommandChecks(this.order, scripts, context.fanOut());
@@ -112,9 +112,9 @@ final class CommandTurns {
             CommandPace pace = order.pace();
             List<Target> turn = pace.turn(order.targets(), progress);
             if (turn.isEmpty()) {
-                return Round.over(progress);
+                return Round.finished(progress);
             }
-            Map<Target, CommandResult> known = order.acts() ? withoutSending(turn) : Map.of();
+            Map<Target, CommandResult> known = order.isChange() ? withoutSending(turn) : Map.of();
             List<Target> open = pace.isAny() && !known.isEmpty() ? List.of() : without(turn, names(known.keySet()));
             Map<Target, FailedCheck> refused = checks.before(without(open, progress.begun()));
             List<Target> allowed = without(open, names(refused.keySet()));
@@ -130,26 +130,26 @@ final class CommandTurns {
         private Map<Target, CommandResult> withoutSending(List<Target> turn) {
             Map<Target, CommandResult> known = new LinkedHashMap<>();
             List<Target> unfinished = without(turn, progress.exited().keySet());
-            over(
+            onEachNode(
                             without(unfinished, progress.begun()),
                             target -> retries.earlierResult(context, order, progress, target))
                     .forEach((target, earlier) -> earlier.ifPresent(result -> known.put(target, result)));
-            keepExits(known);
+            saveExits(known);
             Exited asExpected = new Exited(Collections.min(order.expected().exitCodes()), Output.EMPTY, Output.EMPTY);
             without(turn, names(unfinished)).forEach(target -> known.put(target, asExpected));
             return known;
         }
 
         /** Stores where a change has ended as expected, so that neither a poll nor a retry needs these nodes again. */
-        private void keepExits(Map<Target, CommandResult> results) {
+        private void saveExits(Map<Target, CommandResult> results) {
             Map<Target, CommandResult> good = new LinkedHashMap<>(results);
-            good.values().removeIf(result -> !order.acts() || !order.isExpected(result));
-            keep(progress.withExited(answers(good, new HashMap<>())));
+            good.values().removeIf(result -> !order.isChange() || !order.isExpected(result));
+            saveProgress(progress.withExited(answers(good, new HashMap<>())));
         }
 
-        private void keep(CommandProgress changed) {
+        private void saveProgress(CommandProgress changed) {
             if (!changed.equals(progress)) {
-                values.keep(context, changed);
+                values.save(context, changed);
                 progress = changed;
             }
         }
@@ -174,16 +174,16 @@ final class CommandTurns {
             boolean isPoll = order.pace().isAny() && !progress.begun().isEmpty();
             Map<Target, CommandResult> results = new LinkedHashMap<>(known);
             results.putAll(order.pace().isAny() ? sendUntilOneAnswers(allowed, waited) : send(allowed, waited));
-            keepExits(results);
+            saveExits(results);
             if (isPoll
                     && progress.begun().isEmpty()
                     && order.targets().size() > 1
-                    && waited.compareTo(order.within()) < 0) {
+                    && waited.compareTo(order.timeout()) < 0) {
                 // the polled script has declined with exit code 69, so try the other nodes in the next round
                 return Round.again(Duration.ZERO);
             }
-            if (order.isOpen(results, waited)) {
-                return Round.again(CommandOrder.pause(waited));
+            if (order.needsAnotherRound(results, waited)) {
+                return Round.again(ParsedCommand.pause(waited));
             }
             return order.expected().raises() && !order.problems(results).isEmpty()
                     ? failed(results.keySet(), order.failure(results))
@@ -194,13 +194,13 @@ final class CommandTurns {
          * Handles a failed {@code before} check. A negative answer is final; no answer is retried until the timeout.
          */
         private Round heldBack(Map<Target, FailedCheck> refused, Duration waited) {
-            if (waited.compareTo(order.within()) < 0
+            if (waited.compareTo(order.timeout()) < 0
                     && refused.values().stream().anyMatch(FailedCheck::isSilence)) {
-                return Round.again(CommandOrder.pause(waited));
+                return Round.again(ParsedCommand.pause(waited));
             }
             if (order.expected().raises()) {
                 return Round.failed(
-                        order.failureOn(CHECK_BEFORE_FAILED, reasons(refused)).skippedBy(LEFT_ALONE));
+                        order.failureOn(CHECK_BEFORE_FAILED, reasons(refused)).withSkipMeaning(LEFT_ALONE));
             }
             note("was not sent", reasons(refused));
             return endTurn(refused.keySet(), Map.of());
@@ -211,8 +211,8 @@ final class CommandTurns {
             Map<Target, CommandResult> good = new LinkedHashMap<>(results);
             good.keySet().removeAll(bad.keySet());
             Map<Target, String> unclear = reasons(checks.after(good.keySet()));
-            if (!unclear.isEmpty() && waited.compareTo(order.within()) < 0) {
-                return Round.again(CommandOrder.pause(waited));
+            if (!unclear.isEmpty() && waited.compareTo(order.timeout()) < 0) {
+                return Round.again(ParsedCommand.pause(waited));
             }
             FailureReason reason = unclear.isEmpty() ? UNREADABLE_ANSWER : CHECK_AFTER_FAILED;
             good.keySet().removeAll(unclear.keySet());
@@ -230,7 +230,8 @@ final class CommandTurns {
         private Round failed(Collection<Target> turn, Failure failure) {
             CommandProgress after = progress.ended(progress.since(), names(turn), Map.of());
             boolean isLast = order.pace().turn(order.targets(), after).isEmpty();
-            return Round.failed(isLast ? failure : failure.skippedBy(failure.whatSkipMeans() + NOT_SENT_TO_OTHERS));
+            return Round.failed(
+                    isLast ? failure : failure.withSkipMeaning(failure.whatSkipMeans() + NOT_SENT_TO_OTHERS));
         }
 
         private void note(String what, Map<Target, String> why) {
@@ -242,9 +243,9 @@ final class CommandTurns {
         private Round endTurn(Collection<Target> nodes, Map<String, List<String>> answers) {
             CommandProgress after = progress.ended(context.now(), names(nodes), answers);
             if (order.pace().turn(order.targets(), after).isEmpty()) {
-                return Round.over(after);
+                return Round.finished(after);
             }
-            keep(after);
+            saveProgress(after);
             return Round.again(Duration.ZERO);
         }
 
@@ -256,9 +257,9 @@ final class CommandTurns {
         }
 
         private Map<Target, CommandResult> send(List<Target> targets, Duration waited) {
-            return order.acts()
+            return order.isChange()
                     ? sendChange(targets, waited)
-                    : over(targets, target -> context.runner().run(target, order.command(target, waited)));
+                    : onEachNode(targets, target -> context.runner().run(target, order.command(target, waited)));
         }
 
         /** Records a change as begun before sending it, because the engine may be killed at any moment. */
@@ -267,8 +268,9 @@ final class CommandTurns {
             List<String> begun = new ArrayList<>(earlier);
             begun.addAll(names(without(targets, earlier)));
             changes.beforeSending(context, order, without(targets, earlier));
-            keep(progress.withBegun(begun));
-            Map<Target, CommandResult> results = over(targets, target -> retries.send(context, order, target, waited));
+            saveProgress(progress.withBegun(begun));
+            Map<Target, CommandResult> results =
+                    onEachNode(targets, target -> retries.send(context, order, target, waited));
             // an unsent poll counts as a lost connection, because the change itself was sent in an earlier round
             results.replaceAll(
                     (target, result) -> earlier.contains(target.node()) && result instanceof NotStarted silent
@@ -280,12 +282,12 @@ final class CommandTurns {
             targets.stream()
                     .filter(target -> results.get(target) instanceof NotStarted)
                     .forEach(idle -> begun.remove(idle.node()));
-            keep(progress.withBegun(begun));
+            saveProgress(progress.withBegun(begun));
             return results;
         }
 
-        private <T> Map<Target, T> over(List<Target> targets, Function<Target, T> work) {
-            return targets.isEmpty() ? new LinkedHashMap<>() : context.fanOut().over(targets, work);
+        private <T> Map<Target, T> onEachNode(List<Target> targets, Function<Target, T> work) {
+            return targets.isEmpty() ? new LinkedHashMap<>() : context.fanOut().runOnEach(targets, work);
         }
     }
 

@@ -1,10 +1,10 @@
 package io.quiesce.steps.drawn;
 
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lock.Battery;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.files.ScriptFiles;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunValues;
@@ -28,36 +28,36 @@ public final class DeployedScripts {
         this.participants = participants;
     }
 
-    public RunScripts of(StepContext context) {
-        return of(context, diagrams.of(context.runId()).runbook().scripts());
+    public RunScripts forStep(StepContext context) {
+        return forStep(context, diagrams.readForRun(context.runId()).runbook().scripts());
     }
 
-    /** Like {@link #of(StepContext)}, for scripts that no diagram names. */
-    public RunScripts of(StepContext context, ScriptFiles scripts) {
+    /** Like {@link #forStep(StepContext)}, for scripts that no diagram names. */
+    public RunScripts forStep(StepContext context, ScriptFiles scripts) {
         return new RunScripts(context, scripts, () -> environment(context), values, stepName(context));
     }
 
     /** Returns the name that the plan has for the step; empty if that is not clear. */
     private String stepName(StepContext context) {
-        List<String> names = diagrams.of(context.runId()).acts().stream()
-                .filter(act -> act.element().equals(context.step()))
-                .filter(act -> act.input("command")
+        List<String> names = diagrams.readForRun(context.runId()).actions().stream()
+                .filter(action -> action.element().equals(context.step()))
+                .filter(action -> action.input("command")
                         .equals(context.inputs().getOrDefault("command", "").strip()))
-                .map(DrawnAct::name)
+                .map(DrawnAction::name)
                 .distinct()
                 .toList();
         return names.size() == 1 ? names.get(0).replaceAll("\\s+", " ") : "";
     }
 
     private Map<String, String> environment(StepContext context) {
-        Map<String, String> variables = ScriptEnvironment.of(
+        Map<String, String> variables = ScriptEnvironment.sharedVariables(
                 context.cluster(),
                 context.runId(),
-                participants.in(context.runId()).exemptFrom(RunPart.COMMANDS));
-        if (battery.drives(context.runId())) {
+                participants.forRun(context.runId()).exemptFrom(RunPart.COMMANDS));
+        if (battery.isBatteryShutdown(context.runId())) {
             variables.put(ScriptEnvironment.ON_BATTERY, "yes");
         }
-        if (battery.goesOn(context.runId())) {
+        if (battery.hasGoOnPolicy(context.runId())) {
             variables.put(ScriptEnvironment.GO_ON, "yes");
         }
         return variables;

@@ -39,7 +39,7 @@ public final class DrawnChanges {
         this.participants = participants;
     }
 
-    void beforeSending(StepContext context, CommandOrder order, Collection<Target> targets) {
+    void beforeSending(StepContext context, ParsedCommand order, Collection<Target> targets) {
         for (String phrase : ChangeProperties.leaves(context)) {
             for (String node : subjects(context, order, targets)) {
                 OpenChange change = OpenChange.of(node, OpenChange.DRAWN, phrase, phrase);
@@ -60,7 +60,7 @@ public final class DrawnChanges {
     /** Returns the nodes that have one of the open changes listed in the step's {@code clears} property. */
     Set<String> nodesToClear(StepContext context) {
         List<String> phrases = ChangeProperties.clears(context);
-        return changes.of(context.lease().cluster()).stream()
+        return changes.findByCluster(context.lock().cluster()).stream()
                 .filter(change -> change.is(OpenChange.DRAWN) && phrases.contains(change.phrase()))
                 .map(OpenChange::node)
                 .collect(Collectors.toSet());
@@ -73,14 +73,14 @@ public final class DrawnChanges {
             return List.of();
         }
         List<String> nodes = new ArrayList<>(context.cluster().nodeNames());
-        changes.openSince(context.lease().cluster(), context.lease().takenAt()).stream()
+        changes.findOpenSince(context.lock().cluster(), context.lock().takenAt()).stream()
                 .filter(change -> change.is(OpenChange.DRAWN) && phrases.contains(change.phrase()))
                 .forEach(change -> nodes.remove(change.node()));
         return nodes;
     }
 
     /** @param targets the nodes where the command has ended as expected, and passed its check */
-    void succeeded(StepContext context, CommandOrder order, Collection<Target> targets) {
+    void succeeded(StepContext context, ParsedCommand order, Collection<Target> targets) {
         clear(context, node -> subjects(context, order, targets).contains(node));
     }
 
@@ -108,7 +108,7 @@ public final class DrawnChanges {
         List<String> phrases = ChangeProperties.clears(context);
         if (!phrases.isEmpty()) {
             // a script succeeds without touching skipped nodes, so their changes stay open
-            Set<String> leftAlone = participants.in(context.runId()).exemptFrom(RunPart.COMMANDS);
+            Set<String> leftAlone = participants.forRun(context.runId()).exemptFrom(RunPart.COMMANDS);
             changes.closeIf(
                     context,
                     change -> change.is(OpenChange.DRAWN)
@@ -118,14 +118,14 @@ public final class DrawnChanges {
         }
     }
 
-    private static List<String> subjects(StepContext context, CommandOrder order, Collection<Target> targets) {
+    private static List<String> subjects(StepContext context, ParsedCommand order, Collection<Target> targets) {
         return order.pace().isAny() && !targets.isEmpty()
                 ? nodesOfRun(context).orElse(List.of(WHOLE_CLUSTER))
                 : targets.stream().map(Target::node).toList();
     }
 
     private static Optional<List<String>> nodesOfRun(StepContext context) {
-        return Optional.ofNullable(context.lease().settings().get(NodeSelector.NODE))
+        return Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn);
     }
 }

@@ -13,7 +13,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.CommandProgress;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.MayStop;
@@ -75,7 +75,7 @@ public final class DrawnCommand {
     }
 
     /** Repeats the change of an earlier step on these nodes in parallel, on behalf of the step {@code stopAgain}. */
-    public Outcome repeat(StepContext context, DrawnAct change, List<Target> nodes) {
+    public Outcome repeat(StepContext context, DrawnAction change, List<Target> nodes) {
         Map<String, String> inputs = new HashMap<>(change.inputs());
         inputs.keySet().retainAll(Set.of("command", "within", "exitCodes"));
         if (!change.input("onFailure").equals("note")) {
@@ -94,9 +94,9 @@ public final class DrawnCommand {
 
     /** Returns the nodes that the property {@code disrupts} of the step names. */
     private List<Target> disrupted(StepContext context) {
-        List<DrawnAct> marked = diagrams.of(context.runId()).acts().stream()
-                .filter(act -> act.element().equals(context.step()))
-                .filter(act -> DrawnDisruption.selectorOf(act).isPresent())
+        List<DrawnAction> marked = diagrams.readForRun(context.runId()).actions().stream()
+                .filter(action -> action.element().equals(context.step()))
+                .filter(action -> DrawnDisruption.selectorOf(action).isPresent())
                 .toList();
         if (marked.isEmpty()) {
             return List.of();
@@ -105,8 +105,8 @@ public final class DrawnCommand {
         String command = context.inputs().getOrDefault("command", "").strip();
         List<String> path = steps.pathOf(context.workId());
         return marked.stream()
-                .filter(act -> act.path().equals(path))
-                .flatMap(act -> DrawnDisruption.selectorOf(act).stream())
+                .filter(action -> action.path().equals(path))
+                .flatMap(action -> DrawnDisruption.selectorOf(action).stream())
                 .flatMap(selector -> scope.targets(scope.remainingNodes(selector)).stream())
                 .filter(target -> !RebootSettings.isHook(command)
                         || scope.cluster()
@@ -129,13 +129,14 @@ public final class DrawnCommand {
 
     private Outcome send(StepContext context, String bean, UnaryOperator<String> variable, Runnable requirePlanned) {
         RunScope scope = RunScope.of(context);
-        CommandOrder order = targets.narrow(
+        ParsedCommand order = targets.narrow(
                 context,
-                CommandOrderReader.read(context, CommandSpec.of(bean, context.inputs()), scope, values.of(scope)));
+                CommandInputParser.read(
+                        context, CommandSpec.of(bean, context.inputs()), scope, values.placeholders(scope)));
         if (order.targets().isEmpty()) {
             return keepAnswer(context, order, variable, List.of());
         }
-        if (order.acts()) {
+        if (order.isChange()) {
             requirePlanned.run();
         }
         if (order.line().equals(RebootSettings.AFTER_HOOK) && !hasBegun(context)) {
@@ -149,16 +150,16 @@ public final class DrawnCommand {
      * Starts {@code reboot.after}. Its timeout counts from the first round that passed the {@link HookGate}, even if
      * that round sent nothing.
      */
-    private Outcome beginHook(StepContext context, CommandOrder order, UnaryOperator<String> variable) {
+    private Outcome beginHook(StepContext context, ParsedCommand order, UnaryOperator<String> variable) {
         Outcome outcome = takeTurn(context, order, variable);
         if (values.progress(context).isEmpty()) {
-            values.keep(context, CommandProgress.from(context.since()));
+            values.save(context, CommandProgress.from(context.since()));
         }
         return outcome;
     }
 
-    private Outcome takeTurn(StepContext context, CommandOrder order, UnaryOperator<String> variable) {
-        CommandTurns.Round round = turns.next(context, order, scripts.of(context));
+    private Outcome takeTurn(StepContext context, ParsedCommand order, UnaryOperator<String> variable) {
+        CommandTurns.Round round = turns.next(context, order, scripts.forStep(context));
         if (round.again().isPresent()) {
             return Outcome.again(round.again().get());
         }
@@ -173,22 +174,22 @@ public final class DrawnCommand {
                 context, order, variable, different.stream().findFirst().orElse(List.of()));
     }
 
-    private Outcome failed(StepContext context, CommandOrder order, UnaryOperator<String> variable, Failure failure) {
+    private Outcome failed(StepContext context, ParsedCommand order, UnaryOperator<String> variable, Failure failure) {
         return Outcome.failed(failure, keepAnswer(context, order, variable, List.of()));
     }
 
     /** Stores the answer for later commands and the diagram. Even an empty answer must replace the previous one. */
     private Outcome.Done keepAnswer(
-            StepContext context, CommandOrder order, UnaryOperator<String> variable, List<String> answer) {
+            StepContext context, ParsedCommand order, UnaryOperator<String> variable, List<String> answer) {
         Optional<String> name = order.expected().keepAs();
         if (name.isEmpty()) {
             return new Outcome.Done(Map.of(), Map.of());
         }
-        values.keep(context.runId(), name.get(), answer);
+        values.save(context.runId(), name.get(), answer);
         return new Outcome.Done(Map.of(variable.apply(name.get()), String.join(" ", answer)), Map.of());
     }
 
-    private static Failure disagreement(CommandOrder order, Map<String, List<String>> answers) {
+    private static Failure disagreement(ParsedCommand order, Map<String, List<String>> answers) {
         Map<Target, String> problems = new TreeMap<>();
         for (Target target : order.targets()) {
             List<String> answer = answers.get(target.node());

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param raises whether any other result fails the step; if false, the result is only noted
  * @param keepAs the name under which the answer is stored, if it is stored
  */
-record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerForm answer, Optional<String> keepAs) {
+record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerFormat answer, Optional<String> keepAs) {
 
     /** The capacity of an engine variable, in characters. */
     private static final int MAX_ANSWER = 4000;
@@ -29,7 +29,7 @@ record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerForm answer,
         if (keepAs.isEmpty()) {
             return List.of();
         }
-        List<String> values = answer.of(exited).values();
+        List<String> values = answer.extract(exited).values();
         if (values.stream().anyMatch(value -> value.indexOf(NOT_UTF_8) >= 0)) {
             throw new IllegalArgumentException("its answer is not UTF-8, so a later command would get another text");
         }

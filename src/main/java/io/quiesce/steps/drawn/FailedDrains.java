@@ -3,7 +3,7 @@ package io.quiesce.steps.drawn;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
@@ -34,27 +34,27 @@ final class FailedDrains {
      * Defers the failure if the next step is always a patch or reboot. Otherwise returns false, and the wait must ask a
      * person itself, because other steps may depend on it.
      */
-    boolean passOn(StepContext context) {
+    boolean deferToReboot(StepContext context) {
         List<String> path = steps.pathOf(context.workId());
-        boolean isPassedOn =
-                DrawnDisruption.leadsToReboot(path, diagrams.of(context.runId()).acts());
+        boolean isPassedOn = DrawnDisruption.leadsToReboot(
+                path, diagrams.readForRun(context.runId()).actions());
         if (isPassedOn) {
-            values.keep(context.runId(), KEY, path);
+            values.save(context.runId(), KEY, path);
         }
         return isPassedOn;
     }
 
     /** Returns the deferred wait, unless it has finished since. */
-    Optional<DrawnAct> find(String runId) {
-        List<String> path = values.kept(runId, KEY);
+    Optional<DrawnAction> find(String runId) {
+        List<String> path = values.find(runId, KEY);
         return path.isEmpty()
                 ? Optional.empty()
-                : diagrams.of(runId).acts().stream()
-                        .filter(act -> act.path().equals(path))
+                : diagrams.readForRun(runId).actions().stream()
+                        .filter(action -> action.path().equals(path))
                         .findFirst();
     }
 
     void close(String runId) {
-        values.keep(runId, KEY, List.of());
+        values.save(runId, KEY, List.of());
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.ShellLine;
-import io.quiesce.steps.drawn.AnswerForm.CommandAnswer;
+import io.quiesce.steps.drawn.AnswerFormat.CommandAnswer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -33,12 +33,12 @@ record OutstandingWork(long number, List<String> names) {
     /**
      * Parses the result of a wait command.
      *
-     * @param how as for {@link AnswerForm}
+     * @param how as for {@link AnswerFormat}
      * @return empty if the command failed, so that it tells nothing
      * @throws IllegalArgumentException if the answer is unreadable; the message ends a sentence
      */
     static Optional<OutstandingWork> of(String how, String line, Exited exited) {
-        if (how.equals(AnswerForm.CODE) && !exited.ok()) {
+        if (how.equals(AnswerFormat.CODE) && !exited.ok()) {
             // even an exit by timeout(1) means "not yet"; a failure to run does not
             return exited.hasRun()
                     ? Optional.of(new OutstandingWork(1, List.of(Reading.endingText(exited))))
@@ -48,8 +48,9 @@ record OutstandingWork(long number, List<String> names) {
             return foundNothing(how, line, exited) ? Optional.of(NONE) : Optional.empty();
         }
         boolean isEmptyList =
-                how.equals(AnswerForm.LINES) && exited.out().text().matches("\\s*(\\[\\s*]|\\{\\s*})\\s*");
-        return Optional.of(how.equals(AnswerForm.CODE) || isEmptyList ? NONE : count(new AnswerForm(how).of(exited)));
+                how.equals(AnswerFormat.LINES) && exited.out().text().matches("\\s*(\\[\\s*]|\\{\\s*})\\s*");
+        return Optional.of(
+                how.equals(AnswerFormat.CODE) || isEmptyList ? NONE : count(new AnswerFormat(how).extract(exited)));
     }
 
     /**
@@ -65,7 +66,7 @@ record OutstandingWork(long number, List<String> names) {
         boolean isSearch = SEARCHES.contains(shell.lastProgram())
                 && shell.commands().stream().noneMatch(command -> TESTS.contains(command.get(0)));
         // grep -c prints file:0 for each of several files
-        return (how.equals(AnswerForm.TEXT) && printed.equals("0"))
+        return (how.equals(AnswerFormat.TEXT) && printed.equals("0"))
                 || (isSearch && printed.lines().allMatch(count -> count.matches("(.*:)?0")));
     }
 
@@ -81,12 +82,12 @@ record OutstandingWork(long number, List<String> names) {
         if (!text.startsWith("[") && !text.startsWith("{")) {
             throw new IllegalArgumentException("it answered '%s', expected a number or a list".formatted(text));
         }
-        JsonNode several = AnswerForm.document(text);
+        JsonNode several = AnswerFormat.document(text);
         List<String> names = new ArrayList<>();
         if (several.isObject()) {
             several.fieldNames().forEachRemaining(names::add);
         } else {
-            several.forEach(one -> names.add(AnswerForm.text(one)));
+            several.forEach(one -> names.add(AnswerFormat.text(one)));
         }
         return named(names);
     }

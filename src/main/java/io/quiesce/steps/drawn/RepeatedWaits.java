@@ -8,9 +8,9 @@ import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RunScope;
@@ -58,10 +58,11 @@ public final class RepeatedWaits {
      *
      * @param going the nodes that got the change again. A failure is about all of them, whichever node has answered
      */
-    public Outcome await(StepContext context, DrawnAct change, List<String> going) {
+    public Outcome await(StepContext context, DrawnAction change, List<String> going) {
         return await(
                 context,
-                DrawnDisruption.waitsAfter(change, diagrams.of(context.runId()).acts()),
+                DrawnDisruption.waitsAfter(
+                        change, diagrams.readForRun(context.runId()).actions()),
                 going);
     }
 
@@ -79,7 +80,7 @@ public final class RepeatedWaits {
         return outcome;
     }
 
-    private Outcome await(StepContext context, List<DrawnAct> drawn, List<String> going) {
+    private Outcome await(StepContext context, List<DrawnAction> drawn, List<String> going) {
         List<String> passedOver = new ArrayList<>(RunScope.of(context).selectedNodes(context.input("nodes")));
         passedOver.removeAll(going);
         Outcome outcome = drawn.stream()
@@ -93,19 +94,19 @@ public final class RepeatedWaits {
         }
         return outcome instanceof Outcome.Failed failed
                 ? new Outcome.Failed(
-                        failed.failure().onNodes(going).skippedBy(SKIPPING), failed.mayPass(), failed.learned())
+                        failed.failure().onNodes(going).withSkipMeaning(SKIPPING), failed.mayPass(), failed.learned())
                 : outcome;
     }
 
     /** Whether two people have decided to continue past this wait. That covers its repetitions too. */
-    private boolean wasOverridden(String runId, DrawnAct wait) {
+    private boolean wasOverridden(String runId, DrawnAction wait) {
         List<String> calls = wait.path().subList(0, wait.path().size() - 1);
-        return decisions.of(runId).stream()
+        return decisions.findByRun(runId).stream()
                 .filter(decision -> decision.isConfirmed(Decision.PROCEED) || decision.isConfirmed(Decision.SKIP))
                 .anyMatch(decision -> steps.callsToTask(decision.taskId()).equals(calls));
     }
 
-    private Outcome poll(StepContext context, DrawnAct wait, List<String> passedOver) {
+    private Outcome poll(StepContext context, DrawnAction wait, List<String> passedOver) {
         try {
             return sampler.sample(
                     context.with(wait.inputs()),
@@ -119,12 +120,12 @@ public final class RepeatedWaits {
                                             ? "Left: %d %s.".formatted(left, Naming.unit(left, unit))
                                             : sentence,
                                     isHopeless));
-        } catch (StepRefused refused) {
+        } catch (StepRefusedException refused) {
             return Outcome.failed(refused.failure());
         }
     }
 
-    private Outcome unfinished(StepContext context, DrawnAct wait, String sentence, boolean isHopeless) {
+    private Outcome unfinished(StepContext context, DrawnAction wait, String sentence, boolean isHopeless) {
         if (isHopeless) {
             return Outcome.failed(Failure.of(StepFailureReason.DRAIN_FAILED, wait.name(), sentence));
         }

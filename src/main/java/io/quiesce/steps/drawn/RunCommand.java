@@ -128,9 +128,9 @@ import org.springframework.stereotype.Component;
                             + "/name/of/field: a field of the JSON document that it prints; a list has several "
                             + "values.",
                     kind = InputKind.TEXT,
-                    pattern = AnswerForm.PATTERN,
+                    pattern = AnswerFormat.PATTERN,
                     message = "is neither text, lines, code nor the path to a field such as /a/b",
-                    defaultValue = AnswerForm.TEXT),
+                    defaultValue = AnswerFormat.TEXT),
             @Described.Input(
                     name = "keepAs",
                     label = "Keep the answer as",

@@ -75,7 +75,7 @@ public final class RunScripts {
             CommandResult result = unlessDeclined(line, ask.apply(node));
             if (!isDeclined(result) && isAnswer.test(result)) {
                 if (isScript && !results.isEmpty()) {
-                    values.answered(context.runId(), node.node());
+                    values.saveLastToAnswer(context.runId(), node.node());
                 }
                 return Map.of(node, result);
             }
@@ -110,7 +110,8 @@ public final class RunScripts {
         Command whole = scripts.calledBy(command.line())
                 .map(script -> command.withScript(call(script, target)))
                 .orElse(command);
-        boolean isUndescribed = whole.kind().isAct() && whole.purpose().text().isEmpty();
+        boolean isUndescribed =
+                whole.kind().isChange() && whole.purpose().text().isEmpty();
         return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
     }
 }

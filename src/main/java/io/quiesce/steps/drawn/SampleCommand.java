@@ -25,7 +25,7 @@ import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.support.Absence;
@@ -97,7 +97,7 @@ import org.springframework.stereotype.Component;
                                     + "pgrep that finds nothing.",
                     kind = InputKind.TEXT,
                     variable = true,
-                    pattern = AwaitedCheck.FORM + "|" + AnswerForm.PATTERN,
+                    pattern = AwaitedCheck.FORM + "|" + AnswerFormat.PATTERN,
                     message = "is neither check, code, text, lines nor the path to a field such as /a/b",
                     defaultValue = "code",
                     ofCall = true),
@@ -165,8 +165,8 @@ final class SampleCommand implements Step {
     @Override
     public Outcome run(StepContext context) {
         return sample(context, changes.nodesToPassOver(context), (unit, left, rows, sentence, isHopeless) -> {
-            Outcome polled = drains.polled(context, unit, left, rows, sentence, isHopeless);
-            if (isHopeless && failedDrains.passOn(context)) {
+            Outcome polled = drains.recordPoll(context, unit, left, rows, sentence, isHopeless);
+            if (isHopeless && failedDrains.deferToReboot(context)) {
                 context.note("The drain has failed, so the reboot is held back. " + sentence);
                 return Outcome.done(Map.of("drained", true));
             }
@@ -174,26 +174,27 @@ final class SampleCommand implements Step {
         });
     }
 
-    /** Turns what is left into the outcome of the step, like {@link Drains#polled}. */
+    /** Turns what is left into the outcome of the step, like {@link Drains#recordPoll}. */
     @FunctionalInterface
     interface Verdict {
-        Outcome of(String unit, long left, List<DrainRow> rows, String sentence, boolean isHopeless);
+        Outcome decide(String unit, long left, List<DrainRow> rows, String sentence, boolean isHopeless);
     }
 
     /** @param passedOver nodes that count as skipped */
     Outcome sample(StepContext context, Collection<String> passedOver, Verdict verdict) {
         RunScope scope = RunScope.of(context);
-        List<Target> remaining = nodes.of(context, scope);
+        List<Target> remaining = nodes.select(context, scope);
         List<Target> chosen = remaining.isEmpty()
                 ? scope.remainingOrLost(
-                        context.input("nodes"), participants.in(context.runId()).absentFor(Absence.LOST))
+                        context.input("nodes"),
+                        participants.forRun(context.runId()).absentFor(Absence.LOST))
                 : remaining;
         String line = specOf(context).command();
         if (chosen.isEmpty()) {
             throw refusal(line, "All nodes that could answer were left out when the run was started.");
         }
-        Map<String, List<String>> placeholders = values.of(scope);
-        RunScripts scripts = deployed.of(context);
+        Map<String, List<String>> placeholders = values.placeholders(scope);
+        RunScripts scripts = deployed.forStep(context);
         Function<Target, CommandResult> ask =
                 target -> scripts.runner().run(target, command(line, target, placeholders));
         CommandInputs.valueFault(line, scope, placeholders).ifPresent(fault -> {
@@ -202,14 +203,14 @@ final class SampleCommand implements Step {
         // a line that cannot be filled in is refused here, and not in the threads that ask the nodes
         chosen.forEach(target -> command(line, target, placeholders));
         Poll poll = new Poll(context, new CheckOutput(PHASE_NAME, scope.cluster()), placeholders);
-        Set<String> skipped = participants.in(context.runId()).absentFor(Absence.NOT_UP);
+        Set<String> skipped = participants.forRun(context.runId()).absentFor(Absence.NOT_UP);
         skipped.addAll(passedOver);
         if (poll.asksEvery() && !chosen.isEmpty()) {
             List<Target> targets = SkippedHosts.without(skipped, chosen);
             if (targets.isEmpty()) {
-                return verdict.of(poll.unit(), 0, List.of(), "", false);
+                return verdict.decide(poll.unit(), 0, List.of(), "", false);
             }
-            context.fanOut().over(targets, ask).forEach(poll::add);
+            context.fanOut().runOnEach(targets, ask).forEach(poll::add);
         } else {
             scripts.firstAnswer(line, SkippedHosts.candidates(skipped, chosen), ask, poll::isAnswer)
                     .forEach(poll::add);
@@ -224,16 +225,16 @@ final class SampleCommand implements Step {
     private static Command command(String line, Target target, Map<String, List<String>> placeholders) {
 
         try {
-            return Command.read("wait-until", FilledLine.of(line).forNode(target.node(), placeholders), DEADLINE);
+            return Command.readOnly("wait-until", FilledLine.of(line).forNode(target.node(), placeholders), DEADLINE);
         } catch (IllegalArgumentException unusable) {
             throw refusal(line, CommandInputs.lineFault(line, unusable));
         }
     }
 
-    private static StepRefused refusal(String line, String why) {
-        return new StepRefused(Failure.of(INVALID_INPUT, PHASE_NAME, "Nothing was sent. " + why)
+    private static StepRefusedException refusal(String line, String why) {
+        return new StepRefusedException(Failure.of(INVALID_INPUT, PHASE_NAME, "Nothing was sent. " + why)
                 .withCommand(line, "")
-                .skippedBy(SKIPPING));
+                .withSkipMeaning(SKIPPING));
     }
 
     /** Collects the answers of one poll. Diagrams of earlier releases lack {@code ask} and {@code errorOutput}. */
@@ -278,7 +279,7 @@ final class SampleCommand implements Step {
         }
 
         private Optional<OutstandingWork> work(Exited exited) {
-            return OutstandingWork.of(context.inputs().getOrDefault("left", AnswerForm.CODE), line(), exited);
+            return OutstandingWork.of(context.inputs().getOrDefault("left", AnswerFormat.CODE), line(), exited);
         }
 
         void add(Target target, CommandResult result) {
@@ -318,29 +319,29 @@ final class SampleCommand implements Step {
             try {
                 return work(exited);
             } catch (IllegalArgumentException unreadable) {
-                throw new StepRefused(
+                throw new StepRefusedException(
                         failure(UNREADABLE_ANSWER, Map.of(target, String.valueOf(unreadable.getMessage()))));
             }
         }
 
         Outcome outcome(int nodeCount, Verdict verdict) {
             if ((left.isEmpty() && checked.isEmpty()) || (asksEvery() && !silent.isEmpty())) {
-                return Outcome.disturbed(failure(NO_ANSWER, silent));
+                return Outcome.transientFailure(failure(NO_ANSWER, silent));
             }
             if (awaitsCheck()) {
                 changes.checked(context, checked.values(), asksEvery());
                 AwaitedCheck check = new AwaitedCheck(List.copyOf(checked.values()), asksEvery());
-                return verdict.of(unit(), check.left(), check.rows(), check.sentence(), check.isHopeless());
+                return verdict.decide(unit(), check.left(), check.rows(), check.sentence(), check.isHopeless());
             }
             long total =
                     left.values().stream().mapToLong(OutstandingWork::number).sum();
             if (total == 0 && !withErrorOutput.isEmpty() && context.inputs().containsKey("errorOutput")) {
-                return Outcome.disturbed(failure(ERROR_OUTPUT, withErrorOutput));
+                return Outcome.transientFailure(failure(ERROR_OUTPUT, withErrorOutput));
             }
             if (total == 0) {
                 noteDoubts(nodeCount);
             }
-            return verdict.of(unit(), total, rows(), "", false);
+            return verdict.decide(unit(), total, rows(), "", false);
         }
 
         private List<DrainRow> rows() {
@@ -366,7 +367,7 @@ final class SampleCommand implements Step {
 
         private void note(Target target, String why, String field) {
             context.note("%s, in the wait for '%s': %s. The call of Wait until does not fill in the field '%s'."
-                    .formatted(target.node(), Excerpt.of(line(), MAX_LINE_IN_NOTE), why, field));
+                    .formatted(target.node(), Excerpt.truncate(line(), MAX_LINE_IN_NOTE), why, field));
         }
 
         private Failure failure(FailureReason reason, Map<Target, String> why) {

@@ -24,7 +24,7 @@ final class ScriptEnvironment {
      *
      * @param skipped the names that people skipped or left out; only those of nodes are passed on
      */
-    static Map<String, String> of(Cluster cluster, String runId, Set<String> skipped) {
+    static Map<String, String> sharedVariables(Cluster cluster, String runId, Set<String> skipped) {
         Map<String, String> variables = new TreeMap<>();
         variables.put("QUIESCE_CLUSTER", cluster.name());
         variables.put("QUIESCE_RUN", runId);

@@ -21,7 +21,7 @@ final class FinalCheckResults {
 
     private FinalCheckResults() {}
 
-    static FinalCheck ofEarlierRelease(Instant now) {
+    static FinalCheck withoutSnapshot(Instant now) {
         return new FinalCheck(
                 "The final check has nothing to compare with, because an earlier release made the plan.",
                 null,
@@ -39,11 +39,11 @@ final class FinalCheckResults {
                 Verdict.unknown,
                 "the cluster could not be checked",
                 "Check the cluster by hand.");
-        return of(List.of(row), null, Snapshot.EMPTY, now);
+        return summarize(List.of(row), null, Snapshot.EMPTY, now);
     }
 
     /** @param beforeRun null if no run has recorded the state before the outage */
-    static FinalCheck of(List<Compared> rows, @Nullable String beforeRun, Snapshot after, Instant now) {
+    static FinalCheck summarize(List<Compared> rows, @Nullable String beforeRun, Snapshot after, Instant now) {
         return new FinalCheck(Finding.abridged(sentence(rows, beforeRun != null, after)), beforeRun, now, rows);
     }
 

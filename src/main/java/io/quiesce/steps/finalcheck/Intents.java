@@ -52,7 +52,7 @@ final class Intents {
                 .map(stack -> stack.intent(
                         context,
                         run.purpose(),
-                        plans.of(run.runId()).orElseThrow().findings(),
+                        plans.find(run.runId()).orElseThrow().findings(),
                         after))
                 .orElse(Intent.NONE);
         Set<String> nodes = new HashSet<>(ofStack.nodes());
@@ -60,7 +60,7 @@ final class Intents {
         Set<Instance> instances = new HashSet<>(ofStack.instances());
 
         Stream.concat(
-                        participants.in(context.runId()).leftOut().stream(),
+                        participants.forRun(context.runId()).leftOut().stream(),
                         decisions.objects(run.runId(), Decision::skipsWork).stream())
                 .forEach(name -> (cluster.node(name).isPresent() ? nodes : names).add(name));
         run.reviewed().forEach(row -> instances.add(new Instance(row.name(), row.node())));
@@ -71,11 +71,11 @@ final class Intents {
         }
         // other approved runs may have shut down more nodes since the run that this one undoes
         if (run.purpose() == RunPurpose.BRING_BACK) {
-            seen.shutDown(cluster.name()).stream()
+            seen.findShutDown(cluster.name()).stream()
                     .filter(node -> !run.nodes().contains(node))
                     .forEach(nodes::add);
         }
-        for (OpenChange change : changes.of(cluster.name())) {
+        for (OpenChange change : changes.findByCluster(cluster.name())) {
             if (!change.node().isEmpty()
                     && !run.nodes().contains(change.node())
                     && !change.is(OpenChange.FAILED_PATCH)) {

@@ -3,22 +3,22 @@ package io.quiesce.steps.finalcheck;
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.core.api.FinalCheck.Compared;
 import io.quiesce.core.basics.Durations;
-import io.quiesce.core.facts.DebtKind;
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.record.transcript.Debts;
+import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.finalcheck.BeforeAndAfter;
 import io.quiesce.run.finalcheck.FinalCheckRecord;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.finalcheck.Snapshot;
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.finalcheck.SnapshotComparison;
+import io.quiesce.run.lock.Battery;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.check.StatusChecks;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class MakeFinalCheck implements Step {
     private final OpenChanges changes;
     private final OpenChangeProbe changeProbe;
     private final SeenNodes seen;
-    private final Debts debts;
+    private final OutstandingItems outstandingItems;
     private final Battery battery;
     private final FinalCheckSettings settings;
 
@@ -56,7 +56,7 @@ final class MakeFinalCheck implements Step {
             OpenChanges changes,
             OpenChangeProbe changeProbe,
             SeenNodes seen,
-            Debts debts,
+            OutstandingItems outstandingItems,
             Battery battery,
             FinalCheckSettings settings) {
         this.records = records;
@@ -66,7 +66,7 @@ final class MakeFinalCheck implements Step {
         this.changes = changes;
         this.changeProbe = changeProbe;
         this.seen = seen;
-        this.debts = debts;
+        this.outstandingItems = outstandingItems;
         this.battery = battery;
         this.settings = settings;
     }
@@ -78,7 +78,7 @@ final class MakeFinalCheck implements Step {
 
     /** Leaves the jobs of skipped steps running. The end of the run reports them. */
     @Override
-    public boolean endsOvertaken() {
+    public boolean handlesOrphanedJobs() {
         return true;
     }
 
@@ -89,7 +89,7 @@ final class MakeFinalCheck implements Step {
         // the first probe of a large cluster can outlast the timeout, but a transient fault deserves a second one
         Duration polled = context.round() == 0 ? Duration.ZERO : context.waited();
         boolean mayWait = polled.compareTo(settings.timeout()) < 0
-                && battery.since(context.lease().cluster()).isEmpty();
+                && battery.onBatterySince(context.lock().cluster()).isEmpty();
         if (!result.problems().isEmpty() && mayWait) {
             if (context.round() == 0) {
                 context.note(
@@ -99,7 +99,7 @@ final class MakeFinalCheck implements Step {
             return Outcome.again(Collections.min(List.of(PAUSE, settings.timeout())));
         }
         records.save(run.withResult(result));
-        debts.keep(context.runId(), DebtKind.FINAL_CHECK, result.problems());
+        outstandingItems.save(context.runId(), OutstandingKind.FINAL_CHECK, result.problems());
         if (!result.problems().isEmpty() || result.beforeRun() == null) {
             context.note(result.sentence());
         }
@@ -109,7 +109,7 @@ final class MakeFinalCheck implements Step {
     private FinalCheck check(StepContext context, FinalCheckRecord run) {
         Snapshot own = run.before();
         if (own == null) {
-            return FinalCheckResults.ofEarlierRelease(context.now());
+            return FinalCheckResults.withoutSnapshot(context.now());
         }
         if (context.findCluster().isEmpty()) {
             return FinalCheckResults.cannotTell(context.now(), "The cluster is no longer in the inventory.");
@@ -123,12 +123,12 @@ final class MakeFinalCheck implements Step {
         try {
             List<String> scope = probe.scope(cluster, run.nodes());
             Snapshot after = probeNow(context, run, before, scope);
-            return FinalCheckResults.of(
+            return FinalCheckResults.summarize(
                     compare(context, run, before, after, scope),
                     origin.map(FinalCheckRecord::runId).orElse(null),
                     after,
                     context.now());
-        } catch (StepRefused refused) {
+        } catch (StepRefusedException refused) {
             return FinalCheckResults.cannotTell(context.now(), refused.failure().summary());
         }
     }
@@ -143,10 +143,10 @@ final class MakeFinalCheck implements Step {
     private List<Compared> compare(
             StepContext context, FinalCheckRecord run, Snapshot before, Snapshot after, List<String> scope) {
         Cluster cluster = context.cluster();
-        List<OpenChange> notPutBack = changes.of(cluster.name()).stream()
+        List<OpenChange> notPutBack = changes.findByCluster(cluster.name()).stream()
                 .filter(change -> mustPutBack(run, cluster, change))
                 .toList();
-        List<Compared> rows = new ArrayList<>(new BeforeAndAfter(
+        List<Compared> rows = new ArrayList<>(new SnapshotComparison(
                         before,
                         after,
                         Set.copyOf(scope),
@@ -165,7 +165,7 @@ final class MakeFinalCheck implements Step {
     private Snapshot probeNow(StepContext context, FinalCheckRecord run, Snapshot before, List<String> scope) {
         boolean bringsBack = run.purpose() == RunPurpose.BRING_BACK;
         // each host that is known to be off would cost a timeout
-        Set<String> absent = new HashSet<>(seen.shutDown(context.lease().cluster()));
+        Set<String> absent = new HashSet<>(seen.findShutDown(context.lock().cluster()));
         Set<String> answered = before.hosts();
         Snapshot services = probe.take(
                 context,

@@ -7,10 +7,10 @@ import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.finalcheck.FinalCheckRecord;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.finalcheck.Snapshot;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.ReadOnlyRuns;
-import io.quiesce.run.step.AfterSurvey;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ReadOnlyRuns;
+import io.quiesce.run.step.PreflightListener;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.check.StatusChecks;
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Stores what is in service when a run makes its plan. Thread-safe. */
 @Component
-final class SnapshotAtPlan implements AfterSurvey {
+final class SnapshotAtPlan implements PreflightListener {
 
     private final FinalChecks records;
     private final SnapshotProbe probe;
@@ -47,19 +47,19 @@ final class SnapshotAtPlan implements AfterSurvey {
     }
 
     @Override
-    public void surveyed(StepContext context, PlanSurvey survey) {
+    public void afterPreflight(StepContext context, PreflightStep preflight) {
         String runId = context.runId();
-        RunPurpose purpose = readOnly.contains(runId) ? RunPurpose.OTHER : survey.purpose(runId);
+        RunPurpose purpose = readOnly.contains(runId) ? RunPurpose.OTHER : preflight.purpose(runId);
         if (purpose == RunPurpose.OTHER) {
             return;
         }
         Cluster cluster = context.cluster();
-        List<String> own = Optional.ofNullable(context.lease().settings().get(NodeSelector.NODE))
+        List<String> own = Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn)
                 .orElse(cluster.nodeNames());
         // a shutdown on battery has no time to spare; its restart compares with the checks of its plan
-        boolean isUrgent =
-                purpose == RunPurpose.SHUT_DOWN && battery.since(cluster.name()).isPresent();
+        boolean isUrgent = purpose == RunPurpose.SHUT_DOWN
+                && battery.onBatterySince(cluster.name()).isPresent();
         records.save(new FinalCheckRecord(
                 runId, purpose, own, isUrgent ? Snapshot.EMPTY : take(context, purpose, own), List.of(), null));
     }
@@ -67,7 +67,7 @@ final class SnapshotAtPlan implements AfterSurvey {
     private Snapshot take(StepContext context, RunPurpose purpose, List<String> own) {
         Cluster cluster = context.cluster();
         // skip the nodes that have just failed to answer the pre-flight checks
-        Set<String> absent = seen.all().stream()
+        Set<String> absent = seen.findAll().stream()
                 .filter(last -> last.target().cluster().equals(cluster.name()) && last.presence() != NodePresence.UP)
                 .map(last -> last.target().node())
                 .collect(Collectors.toSet());

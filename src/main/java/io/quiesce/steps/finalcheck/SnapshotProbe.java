@@ -10,7 +10,7 @@ import io.quiesce.run.finalcheck.Services.Instance;
 import io.quiesce.run.finalcheck.Services.Placement;
 import io.quiesce.run.finalcheck.Snapshot;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.applications.CopiesSeen;
+import io.quiesce.steps.applications.ApplicationInstances;
 import io.quiesce.steps.disruption.Neighbours;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
@@ -93,7 +93,7 @@ final class SnapshotProbe {
         List<Instance> running = new ArrayList<>();
         Map<String, String> unread = new HashMap<>();
         for (Application application : scope.remainingApplications()) {
-            CopiesSeen copies = CopiesSeen.on(context, application, answering::contains);
+            ApplicationInstances copies = ApplicationInstances.probe(context, application, answering::contains);
             copies.running().forEach(node -> running.add(new Instance(application.name(), node)));
             copies.unknown().forEach((target, why) -> unread.put(target.node(), why));
         }

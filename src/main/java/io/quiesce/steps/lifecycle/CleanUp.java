@@ -69,16 +69,16 @@ final class CleanUp {
         String runId = context.runId();
         List<Target> targets = new ArrayList<>(nodesThatMayBeOn(runId));
         // the run of a site only probes the nodes of its clusters, so it has no jobs there
-        targets.removeIf(target -> !target.cluster().equals(context.lease().cluster()));
+        targets.removeIf(target -> !target.cluster().equals(context.lock().cluster()));
         // stopping the run's jobs would kill the patch, and no other job can run alongside a patch
         targets.removeIf(target -> openChanges.hasOwnPatch(context, target));
         if (targets.isEmpty()) {
             return List.of();
         }
         Map<String, Instant> askedToGoOff = transcript.powerOffRequests(runId);
-        Set<Target> unended = transcript.nodesWithOpenActs(runId);
+        Set<Target> unended = transcript.findNodesWithOpenJobs(runId);
         Map<Target, CommandResult> results =
-                everywhere.over(targets, target -> context.runner().stop(target, Origin.runPrefix(runId)));
+                everywhere.runOnEach(targets, target -> context.runner().stop(target, Origin.runPrefix(runId)));
         // a silent node may be powered off
         Map<Target, CommandResult> silent = new HashMap<>(results);
         silent.values().removeIf(result -> !Sighting.mayBeOff(result));

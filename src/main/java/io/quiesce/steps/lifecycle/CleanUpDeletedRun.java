@@ -1,6 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
@@ -20,24 +20,24 @@ final class CleanUpDeletedRun implements Step {
 
     private final Step cleanUp;
     private final Step reportNodeStates;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final List<StackSupport> stacks;
-    private final KeepDebts debts;
+    private final OutstandingItemRecorder outstandingItems;
     private final StillInEffect stillInEffect;
 
     CleanUpDeletedRun(
             @Qualifier("cleanUpRun") Step cleanUp,
             @Qualifier("reportNodeStates") Step reportNodeStates,
-            Leases leases,
+            ClusterLocks locks,
             List<StackSupport> stacks,
-            KeepDebts debts,
+            OutstandingItemRecorder outstandingItems,
             StillInEffect stillInEffect) {
         this.stillInEffect = stillInEffect;
         this.cleanUp = cleanUp;
         this.reportNodeStates = reportNodeStates;
-        this.leases = leases;
+        this.locks = locks;
         this.stacks = stacks;
-        this.debts = debts;
+        this.outstandingItems = outstandingItems;
     }
 
     @Override
@@ -47,7 +47,7 @@ final class CleanUpDeletedRun implements Step {
                 .flatMap(stack -> stack.pointOfNoReturnOf(runId).stream())
                 .findFirst();
         if (noWayBack.isPresent()) {
-            leases.keepAsEffectUnknown(runId);
+            locks.keepAsEffectUnknown(runId);
             String kept = ": nothing was stopped, and the cluster stays locked until an administrator has checked it.";
             context.note(noWayBack.get() + kept);
             return Outcome.done();
@@ -56,12 +56,12 @@ final class CleanUpDeletedRun implements Step {
             context.note("Quiesce is stopping its remote commands and removing what it created.");
         }
         Outcome outcome = cleanUp.run(context);
-        debts.over(runId);
+        outstandingItems.onRunEnded(runId);
         if (outcome instanceof Outcome.Done) {
             reportNodeStates.run(context);
-            stillInEffect.over(runId);
-            if (!leases.isEffectUnknown(runId)) {
-                leases.release(runId);
+            stillInEffect.onRunEnded(runId);
+            if (!locks.isEffectUnknown(runId)) {
+                locks.release(runId);
             }
         }
         return outcome;

@@ -37,7 +37,7 @@ record CleanUpReport(List<String> done, List<String> left, List<String> unknown,
 
     private void addUnasked(ProcessStop stop) {
         String why = "was not checked, because it is no longer in the inventory";
-        if (stop.hasOpenAct()) {
+        if (stop.hasOpenJob()) {
             addLeft(stop, why + "; a command of this run may still be running there");
         } else {
             done.add(stop.node() + ": " + why + "; no command of this run was running there");
@@ -46,7 +46,7 @@ record CleanUpReport(List<String> done, List<String> left, List<String> unknown,
 
     private void addLeft(ProcessStop stop, String text) {
         left.add(stop.node() + ": " + text);
-        if (stop.hasOpenAct()) {
+        if (stop.hasOpenJob()) {
             unknown.add(stop.node());
         }
     }

@@ -1,8 +1,8 @@
 package io.quiesce.steps.lifecycle;
 
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Described;
@@ -34,22 +34,23 @@ final class CleanUpRun implements Step {
 
     private final CleanUp cleanUp;
     private final Plans plans;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Transcript transcript;
-    private final Children children;
+    private final ChildRunControl childRunControl;
 
-    CleanUpRun(CleanUp cleanUp, Plans plans, Leases leases, Transcript transcript, Children children) {
+    CleanUpRun(
+            CleanUp cleanUp, Plans plans, ClusterLocks locks, Transcript transcript, ChildRunControl childRunControl) {
         this.cleanUp = cleanUp;
         this.plans = plans;
-        this.leases = leases;
-        this.children = children;
+        this.locks = locks;
+        this.childRunControl = childRunControl;
         this.transcript = transcript;
     }
 
     @Override
     public Outcome run(StepContext context) {
         String runId = context.runId();
-        List<ChildRun> active = children.abortAll(context);
+        List<ChildRun> active = childRunControl.abortAll(context);
         if (!active.isEmpty()) {
             if (context.round() == 0) {
                 active.forEach(child -> context.note(
@@ -67,9 +68,9 @@ final class CleanUpRun implements Step {
         }
         report.done().forEach(context::note);
         report.left().forEach(sentence -> context.note("Left behind: " + sentence));
-        actsThatStay(runId).ifPresent(context::note);
+        describeRemainingChanges(runId).ifPresent(context::note);
         if (!report.unknown().isEmpty()) {
-            leases.keepAsEffectUnknown(runId);
+            locks.keepAsEffectUnknown(runId);
             context.note(
                     "Commands of this run on %s may still be running: the cluster stays locked until an administrator has checked it."
                             .formatted(String.join(", ", report.unknown())));
@@ -77,10 +78,10 @@ final class CleanUpRun implements Step {
         return Outcome.done();
     }
 
-    private Optional<String> actsThatStay(String runId) {
+    private Optional<String> describeRemainingChanges(String runId) {
         Optional<List<DrawnRow>> rows =
-                plans.of(runId).map(kept -> kept.document().rows());
-        return ActsThatStay.sentence(rows.orElse(List.of()), transcript.actLines(runId));
+                plans.find(runId).map(kept -> kept.document().rows());
+        return RemainingChanges.sentence(rows.orElse(List.of()), transcript.findChangeLines(runId));
     }
 
     /** A shutdown cannot be cancelled. Waiting keeps the next run from finding nodes that are about to go down. */
@@ -94,7 +95,7 @@ final class CleanUpRun implements Step {
     }
 
     @Override
-    public boolean endsOvertaken() {
+    public boolean handlesOrphanedJobs() {
         return true;
     }
 }

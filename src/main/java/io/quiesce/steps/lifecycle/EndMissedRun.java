@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Outcome;
@@ -27,12 +27,12 @@ final class EndMissedRun implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        Optional<WaitingRun> early = timed.of(context.runId()).filter(run -> !run.isMissed(context.now()));
+        Optional<WaitingRun> early = timed.findWaiting(context.runId()).filter(run -> !run.isMissed(context.now()));
         if (early.isPresent()) {
             return Outcome.again(Duration.between(context.now(), early.get().missedAt()));
         }
         try {
-            timed.miss(context.runId(), this::why);
+            timed.endAsMissed(context.runId(), this::why);
             return Outcome.done();
         } catch (ProcessEngineException e) {
             if (TransientErrors.isRace(e)) {
@@ -44,7 +44,7 @@ final class EndMissedRun implements Step {
 
     private String why(WaitingRun run) {
         String late = "It had not begun by %s.".formatted(TimeFormat.text(run.missedAt()));
-        if (plans.of(run.lease().runId()).map(StoredPlan::approvedBy).isEmpty()) {
+        if (plans.find(run.lock().runId()).map(StoredPlan::approvedBy).isEmpty()) {
             return late
                     + (run.hasLock()
                             ? " Its plan had changed, and nobody approved the new one."

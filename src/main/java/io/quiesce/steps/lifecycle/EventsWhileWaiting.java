@@ -4,12 +4,12 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.ReadOnlyRuns;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ReadOnlyRuns;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.steps.support.RunScope;
@@ -56,22 +56,22 @@ final class EventsWhileWaiting {
     }
 
     /** Call it once the plan has been made again. */
-    List<PlanChange> of(WaitingRun run) {
-        Lease lease = run.lease();
+    List<PlanChange> find(WaitingRun run) {
+        ClusterLock lock = run.lock();
         List<PlanChange> events = new ArrayList<>();
-        if (diagrams.isSuperseded(lease.runId())) {
-            events.add(new PlanChange("new version", lease.runbook(), SUPERSEDED));
+        if (diagrams.isSuperseded(lock.runId())) {
+            events.add(new PlanChange("new version", lock.runbook(), SUPERSEDED));
         }
-        for (String cluster : siteClusters.of(lease)) {
+        for (String cluster : siteClusters.findAffected(lock)) {
             battery.lastReport(cluster)
-                    .filter(lease.takenAt()::isBefore)
+                    .filter(lock.takenAt()::isBefore)
                     .ifPresent(time -> events.add(new PlanChange(
                             "power failure",
                             cluster,
                             "A power failure was reported at %s.".formatted(TimeFormat.text(time)))));
             Optional<Repair> repair = repairOf(run, inventory.require(cluster));
             changes.entries(cluster).stream()
-                    .filter(entry -> entry.since().isAfter(lease.takenAt()))
+                    .filter(entry -> entry.since().isAfter(lock.takenAt()))
                     .map(OpenChanges.Entry::change)
                     .filter(change -> repair.filter(its -> its.putsBack(change)).isEmpty())
                     .forEach(
@@ -82,18 +82,19 @@ final class EventsWhileWaiting {
 
     /** In a site, the cluster's latest plan-only run shows what will be done there. */
     private Optional<Repair> repairOf(WaitingRun run, Cluster cluster) {
-        String runId = run.lease().runId();
-        if (run.lease().cluster().equals(cluster.name())) {
+        String runId = run.lock().runId();
+        if (run.lock().cluster().equals(cluster.name())) {
             return Optional.of(new Repair(
-                    new RunScope(run.lease(), cluster), diagrams.of(runId).acts()));
+                    new RunScope(run.lock(), cluster),
+                    diagrams.readForRun(runId).actions()));
         }
-        return children.ofParent(runId).stream()
+        return children.findByParent(runId).stream()
                 .filter(child -> child.cluster().equals(cluster.name()))
                 .max(Comparator.comparing(ChildRun::startedAt))
                 .flatMap(child -> readOnlyRuns
-                        .of(child.id())
+                        .find(child.id())
                         .map(planned -> new Repair(
-                                new RunScope(planned.lease(), cluster),
-                                diagrams.ofVersion(child.definitionId()).acts())));
+                                new RunScope(planned.lock(), cluster),
+                                diagrams.readVersion(child.definitionId()).actions())));
     }
 }

@@ -54,7 +54,7 @@ final class FailureQuestions {
 
     /** False if the form has extra fields, or if a retry needs a second person. */
     boolean offersRetry(String task) {
-        Optional<TaskQuestion> question = questions.of(task, "", List.of());
+        Optional<TaskQuestion> question = questions.findByTask(task, "", List.of());
         return question.isPresent()
                 && question.get().fields().isEmpty()
                 && question.get().choices().stream()
@@ -63,10 +63,10 @@ final class FailureQuestions {
 
     /** Counts the automatic retries of the step that this failure came from. */
     long automaticRetries(String runId, Failure failure) {
-        String step = failures.scopeOf(runId, Json.treeOf(failure))
+        String step = failures.findScope(runId, Json.treeOf(failure))
                 .map(DecisionScope::step)
                 .orElse("");
-        return decisions.of(runId).stream()
+        return decisions.findByRun(runId).stream()
                 .filter(decision -> decision.is(RETRY) && decision.person().equals(ITSELF))
                 .filter(decision -> decision.step().equals(step))
                 .count();

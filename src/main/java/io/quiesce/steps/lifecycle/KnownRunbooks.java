@@ -4,7 +4,7 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
@@ -50,17 +50,17 @@ public final class KnownRunbooks implements Originals {
     }
 
     @Override
-    public Optional<String> of(String runbook) {
+    public Optional<String> findOriginal(String runbook) {
         return runbook.equals(Stack.GENERIC_STATUS) || isOfStackWithoutSupport(runbook)
                 ? Optional.of(runbook)
-                : Originals.super.of(runbook);
+                : Originals.super.findOriginal(runbook);
     }
 
     private boolean isOfStackWithoutSupport(String runbook) {
         return inventory.isSiteRunbook(runbook)
                 || inventory.clusters().stream()
                         .map(Cluster::stack)
-                        .anyMatch(stack -> stack.isOf(runbook) && !supported.contains(stack));
+                        .anyMatch(stack -> stack.ownsRunbook(runbook) && !supported.contains(stack));
     }
 
     @Override
@@ -116,7 +116,7 @@ public final class KnownRunbooks implements Originals {
     }
 
     private Optional<Map<String, StartSetting>> settingsOf(String runbook) {
-        return of(runbook)
+        return findOriginal(runbook)
                 .map(original -> settings.getOrDefault(original, inventory.isSiteRunbook(original) ? OF_SITE : USUAL));
     }
 }

@@ -1,8 +1,8 @@
 package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.command.FilledLine;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
@@ -67,12 +67,12 @@ final class NotifyPeople implements Step {
             return Outcome.done();
         }
         RunScope scope = RunScope.of(context);
-        Lease lease = scope.lease();
+        ClusterLock lock = scope.lock();
         List<String> groups = List.of(context.input("groups").strip().split(" *, *"));
-        String text = FilledLine.of(context.input("text")).asText(values.of(scope));
+        String text = FilledLine.of(context.input("text")).asText(values.placeholders(scope));
         String id = "message-" + context.workId();
-        messenger.take(
-                new RunbookMessage(id, lease.runId(), lease.cluster(), lease.person(), lease.reason(), groups, text));
+        messenger.enqueue(
+                new RunbookMessage(id, lock.runId(), lock.cluster(), lock.person(), lock.reason(), groups, text));
         return Outcome.done();
     }
 }

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sighting the result of a probe; null unless the node was silent
  * @param askedToGoOff when the run asked the node to shut down; null if it never did
- * @param hasUnendedAct whether the end of a job on this node is unknown
+ * @param hasUnfinishedJob whether the end of a job on this node is unknown
  */
 record ProcessStop(
         String node,
         CommandResult result,
         @Nullable Sighting sighting,
         @Nullable Instant askedToGoOff,
-        boolean hasUnendedAct) {
+        boolean hasUnfinishedJob) {
 
     enum ProcessVerdict {
         NOT_IN_INVENTORY,
@@ -51,8 +51,8 @@ record ProcessStop(
     }
 
     /** Whether a job may still have an effect. A shutdown request counts too, since it may take effect later. */
-    boolean hasOpenAct() {
-        return hasUnendedAct || askedToGoOff != null;
+    boolean hasOpenJob() {
+        return hasUnfinishedJob || askedToGoOff != null;
     }
 
     /** Returns the number of remaining processes as the node printed it; empty if the stop failed. */

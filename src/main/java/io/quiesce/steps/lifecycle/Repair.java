@@ -4,7 +4,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.changes.ChangeProperties;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RunScope;
@@ -14,33 +14,34 @@ import java.util.List;
  * Decides which open changes a run will undo. A run that takes nodes out of service counts as undoing none, because it
  * would take them out while the change is still in effect. Pure.
  */
-record Repair(RunScope scope, List<DrawnAct> acts) {
+record Repair(RunScope scope, List<DrawnAction> actions) {
 
     boolean putsBack(OpenChange change) {
         if (!isInScope(change.node())
-                || acts.stream().anyMatch(act -> DrawnDisruption.selectorOf(act).isPresent())) {
+                || actions.stream()
+                        .anyMatch(action -> DrawnDisruption.selectorOf(action).isPresent())) {
             return false;
         }
         return switch (change.kind()) {
             case OpenChange.APPLICATION ->
                 !scope.leaveOut().has(change.name())
-                        && acts.stream()
-                                .filter(act -> act.bean().equals(SharedSteps.START_APPLICATIONS))
-                                .anyMatch(act ->
-                                        scope.remainingNodes(act.input("nodes")).contains(change.node()));
+                        && actions.stream()
+                                .filter(action -> action.bean().equals(SharedSteps.START_APPLICATIONS))
+                                .anyMatch(action -> scope.remainingNodes(action.input("nodes"))
+                                        .contains(change.node()));
             case OpenChange.DRAWN ->
-                acts.stream().anyMatch(act -> ChangeProperties.clears(act.properties())
+                actions.stream().anyMatch(action -> ChangeProperties.clears(action.properties())
                         .contains(change.phrase()));
             default ->
                 change.remedy() != null
-                        && Originals.isOf(
-                                scope.lease().runbook(), change.remedy().runbook());
+                        && Originals.isOriginalOrCopy(
+                                scope.lock().runbook(), change.remedy().runbook());
         };
     }
 
     /** @param node empty for the whole cluster */
     private boolean isInScope(String node) {
-        return scope.lease().settings().containsKey(NodeSelector.NODE)
+        return scope.lock().settings().containsKey(NodeSelector.NODE)
                 ? scope.remainingNodes(NodeSelector.NODE).contains(node)
                 : !scope.leaveOut().has(node);
     }

@@ -2,11 +2,11 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.record.transcript.Debts;
+import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -35,29 +35,29 @@ import org.springframework.stereotype.Component;
 @Component
 final class ReportNodeStates implements Step {
 
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Inventory inventory;
     private final Transcript transcript;
     private final PresenceProbe presenceProbe;
     private final List<StackSupport> stacks;
-    private final Debts debts;
+    private final OutstandingItems outstandingItems;
     private final OpenChangeProbe openChanges;
 
     ReportNodeStates(
-            Leases leases,
+            ClusterLocks locks,
             Inventory inventory,
             Transcript transcript,
             PresenceProbe presenceProbe,
             List<StackSupport> stacks,
-            Debts debts,
+            OutstandingItems outstandingItems,
             OpenChangeProbe openChanges) {
         this.openChanges = openChanges;
-        this.leases = leases;
+        this.locks = locks;
         this.inventory = inventory;
         this.transcript = transcript;
         this.presenceProbe = presenceProbe;
         this.stacks = stacks;
-        this.debts = debts;
+        this.outstandingItems = outstandingItems;
     }
 
     @Override
@@ -72,7 +72,7 @@ final class ReportNodeStates implements Step {
         states.forEach((node, state) -> context.note(node + " is " + state));
         Map<String, NodePresence> presences = new TreeMap<>();
         seen.forEach((target, sighting) -> presences.put(target.node(), presence(sighting)));
-        keepDebts(context, presences);
+        saveOutstandingItems(context, presences);
         if (!presences.isEmpty()) {
             openChanges.refresh(context, nodesThatAre(NodePresence.UP, presences));
         }
@@ -82,18 +82,19 @@ final class ReportNodeStates implements Step {
         return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
     }
 
-    private void keepDebts(StepContext context, Map<String, NodePresence> presences) {
-        debts.keep(context.runId(), DebtKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
-        debts.keep(context.runId(), DebtKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
-        List<String> machinesOff = new ArrayList<>();
-        stacks.forEach(stack -> machinesOff.addAll(stack.findGuestsThatAreOff(context, presences)));
-        debts.keep(context.runId(), DebtKind.MACHINES_OFF, machinesOff);
+    private void saveOutstandingItems(StepContext context, Map<String, NodePresence> presences) {
+        outstandingItems.save(context.runId(), OutstandingKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
+        outstandingItems.save(
+                context.runId(), OutstandingKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
+        List<String> guestsOff = new ArrayList<>();
+        stacks.forEach(stack -> guestsOff.addAll(stack.findGuestsThatAreOff(context, presences)));
+        outstandingItems.save(context.runId(), OutstandingKind.MACHINES_OFF, guestsOff);
     }
 
     /** Returns an empty map if the run never took the cluster lock, or if its cluster has left the inventory. */
     private Map<Target, Sighting> probe(StepContext context) {
-        List<Target> targets = leases.ofRunIfAny(context.runId())
-                .flatMap(lease -> inventory.cluster(lease.cluster()))
+        List<Target> targets = locks.findHeldByRun(context.runId())
+                .flatMap(lock -> inventory.cluster(lock.cluster()))
                 .map(RunScope::allTargets)
                 .orElse(List.of());
         return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, context.runner());

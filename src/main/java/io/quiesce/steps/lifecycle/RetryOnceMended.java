@@ -4,10 +4,10 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.facts.Naming;
-import io.quiesce.record.transcript.Superseded;
+import io.quiesce.record.transcript.SupersededException;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -42,19 +42,19 @@ final class RetryOnceMended implements Step {
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     private final FailureQuestions questions;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final PresenceProbe presenceProbe;
     private final Transcript transcript;
     private final DrainSettings settings;
 
     RetryOnceMended(
             FailureQuestions questions,
-            Leases leases,
+            ClusterLocks locks,
             PresenceProbe presenceProbe,
             Transcript transcript,
             DrainSettings settings) {
         this.questions = questions;
-        this.leases = leases;
+        this.locks = locks;
         this.presenceProbe = presenceProbe;
         this.transcript = transcript;
         this.settings = settings;
@@ -65,7 +65,7 @@ final class RetryOnceMended implements Step {
         try {
             return probe(context);
         } catch (RuntimeException e) {
-            if (e instanceof Superseded || DatabaseTrouble.of(e).isPresent()) {
+            if (e instanceof SupersededException || DatabaseTrouble.explain(e).isPresent()) {
                 throw e;
             }
             log.warn("run {}: a person has to answer, since Quiesce could not: {}", context.runId(), e.toString());
@@ -76,9 +76,9 @@ final class RetryOnceMended implements Step {
     private Outcome probe(StepContext context) {
         String task = context.input("task");
         Failure failure = Json.read("a failure", context.input("failure"), Failure.class);
-        Optional<Lease> lease = leases.ofRunIfAny(context.runId());
+        Optional<ClusterLock> lock = locks.findHeldByRun(context.runId());
         Duration waited = context.waited();
-        if (lease.isEmpty()
+        if (lock.isEmpty()
                 || waited.compareTo(MAX_WAIT) > 0
                 || !questions.offersRetry(task)
                 || questions.automaticRetries(context.runId(), failure) >= MAX_RETRIES) {
@@ -87,10 +87,10 @@ final class RetryOnceMended implements Step {
         if (context.round() == 0 || questions.isClaimed(task)) {
             return Outcome.again(settings.lookEvery());
         }
-        return retryIfMended(context, task, failure, lease.get().cluster());
+        return retryIfFixed(context, task, failure, lock.get().cluster());
     }
 
-    private Outcome retryIfMended(StepContext context, String task, Failure failure, String cluster) {
+    private Outcome retryIfFixed(StepContext context, String task, Failure failure, String cluster) {
         List<Target> nodes = Stream.concat(failure.silent().stream(), failure.notDown().stream())
                 .map(node -> new Target(cluster, node))
                 .toList();
@@ -100,14 +100,14 @@ final class RetryOnceMended implements Step {
             // a BMC may lock the account after repeated failed logins
             return Outcome.done();
         }
-        if (!isMended(failure, seen)) {
+        if (!isFixed(failure, seen)) {
             return Outcome.again(settings.lookEvery());
         }
         transcript.write(() -> questions.retry(task, retryComment(failure)));
         return Outcome.done();
     }
 
-    static boolean isMended(Failure failure, Collection<Sighting> seen) {
+    static boolean isFixed(Failure failure, Collection<Sighting> seen) {
         return seen.stream().allMatch(failure.notDown().isEmpty() ? Sighting::answers : Sighting::isProvedOff);
     }
 

@@ -30,12 +30,12 @@ final class SecondPersonStart {
 
     /** @throws RequestRefused if the run could not do its work under the rule */
     void checkStart(ProcessDefinition runbook, String cluster, boolean isReadOnly, Respondent starter) {
-        if (!rules.of(cluster).secondPerson()) {
+        if (!rules.find(cluster).secondPerson()) {
             return;
         }
         Optional<String> refusal = isReadOnly ? Optional.empty() : whyNoApproval(runbook.getId(), cluster, starter);
         refusal.or(() -> terms.unreleased(runbook.getId(), cluster)).ifPresent(why -> {
-            throw RequestRefused.wrong(why).ofStart(runbook.getName(), cluster);
+            throw RequestRefused.wrong(why).forStart(runbook.getName(), cluster);
         });
         versions.rememberIfShipped(runbook.getId());
     }
@@ -49,7 +49,8 @@ final class SecondPersonStart {
     }
 
     static boolean changesHosts(Outline outline) {
-        return outline.acts().stream()
-                .anyMatch(act -> !act.bean().equals(CLEAN_UP) && act.spec().kind() == StepKind.change);
+        return outline.actions().stream()
+                .anyMatch(action ->
+                        !action.bean().equals(CLEAN_UP) && action.spec().kind() == StepKind.change);
     }
 }

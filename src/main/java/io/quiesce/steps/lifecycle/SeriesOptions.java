@@ -99,7 +99,7 @@ public record SeriesOptions(Map<String, String> settings) {
     }
 
     /** Returns a child's start variables, except cluster and reason: its nodes, and the settings of the stack. */
-    public Map<String, String> ofChild(List<String> nodes) {
+    public Map<String, String> childVariables(List<String> nodes) {
         Map<String, String> passed = new TreeMap<>(settings);
         passed.keySet().removeAll(SETTINGS.keySet());
         // a runbook that neither patches nor reboots does not know these variables

@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.List;
@@ -24,14 +24,14 @@ final class SiteClusters {
     }
 
     /** Returns the run's own cluster, or those of its site that are not left out and have the runbook. */
-    List<String> of(Lease lease) {
-        LeaveOut leaveOut = LeaveOut.of(lease);
+    List<String> findAffected(ClusterLock lock) {
+        LeaveOut leaveOut = LeaveOut.of(lock);
         return inventory
-                .site(lease.cluster())
+                .site(lock.cluster())
                 .map(site -> site.clusters().stream()
-                        .filter(name -> !leaveOut.has(name) && mayHaveRunbook(name, lease.runbook()))
+                        .filter(name -> !leaveOut.has(name) && mayHaveRunbook(name, lock.runbook()))
                         .toList())
-                .orElse(List.of(lease.cluster()));
+                .orElse(List.of(lock.cluster()));
     }
 
     /** Always true for a user's own site runbook, because only its diagram says which runbook a cluster needs. */

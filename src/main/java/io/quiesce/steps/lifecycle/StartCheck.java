@@ -3,8 +3,8 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.runbooks.deploy.DeployedStart;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import io.quiesce.steps.planning.LateStart;
@@ -54,7 +54,7 @@ final class StartCheck {
         String runbook = definition.getKey();
         Map<String, @Nullable Object> given =
                 inventory.isSiteRunbook(runbook) ? SiteStart.withCluster(variables) : variables;
-        StartConditions conditions = deployed.of(definition);
+        StartConditions conditions = deployed.conditionsFor(definition);
         Map<String, @Nullable Object> further = runbooks.furtherFields(runbook, given, conditions.fields());
         Map<String, StartSetting> ofSteps = new TreeMap<>(RebootOption.settingsFor(conditions.steps()));
         ofSteps.putAll(SeriesOptions.settingsFor(conditions.steps()));
@@ -67,7 +67,7 @@ final class StartCheck {
                 .or(() -> missingPlan(definition, start))
                 .or(() -> window.flatMap(any -> cannotWait(definition, conditions)));
         if (refusal.isPresent()) {
-            throw RequestRefused.wrong(refusal.get()).ofStart(definition.getName(), start.cluster());
+            throw RequestRefused.wrong(refusal.get()).forStart(definition.getName(), start.cluster());
         }
         Optional<ReadOnlyRun.Kind> readOnly = readOnlyKind(runbook, start);
         return new CheckedStart(start, further, readOnly, window.filter(any -> readOnly.isEmpty()));
@@ -123,7 +123,7 @@ final class StartCheck {
             return Optional.of("There is no cluster '%s'; the inventory has %s.".formatted(start.cluster(), clusters));
         }
         Cluster cluster = inventory.require(start.cluster());
-        if (!cluster.stack().isOf(runbook) && !cluster.stack().isStatusRunbook(runbook)) {
+        if (!cluster.stack().ownsRunbook(runbook) && !cluster.stack().isStatusRunbook(runbook)) {
             return Optional.of("The cluster '%s' runs %s, and the runbook '%s' is not for that stack."
                     .formatted(cluster.name(), cluster.stack().id(), runbook));
         }

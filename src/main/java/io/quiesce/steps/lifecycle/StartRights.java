@@ -8,10 +8,10 @@ import io.quiesce.run.approval.ApprovalRules;
 import io.quiesce.run.approval.ClusterRules;
 import io.quiesce.run.approval.Hold;
 import io.quiesce.run.approval.Holds;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.ReadOnlyRun;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.runbooks.questions.Respondent;
 import java.util.Collection;
 import java.util.List;
@@ -29,14 +29,14 @@ final class StartRights {
     private final ClusterRules rules;
     private final Holds holds;
     private final Inventory inventory;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final SiteClusters siteClusters;
 
-    StartRights(ClusterRules rules, Holds holds, Inventory inventory, Leases leases, SiteClusters siteClusters) {
+    StartRights(ClusterRules rules, Holds holds, Inventory inventory, ClusterLocks locks, SiteClusters siteClusters) {
         this.rules = rules;
         this.holds = holds;
         this.inventory = inventory;
-        this.leases = leases;
+        this.locks = locks;
         this.siteClusters = siteClusters;
     }
 
@@ -44,16 +44,16 @@ final class StartRights {
     void require(
             Respondent starter,
             ProcessDefinition runbook,
-            Lease lease,
+            ClusterLock lock,
             Optional<ReadOnlyRun.Kind> readOnly,
             Optional<ChildRun> child) {
         if (starter.groups().contains(Starter.EDITOR_PLAN)) {
             // the diagram may have replaced the cluster that the editor asked for
             Optional<String> refusal = readOnly.equals(Optional.of(ReadOnlyRun.Kind.PLAN_ONLY))
-                    ? rules.of(lease.cluster()).editorPlanRefusal(lease.cluster())
+                    ? rules.find(lock.cluster()).editorPlanRefusal(lock.cluster())
                     : Optional.of("Editors may start only plan-only runs.");
             refusal.ifPresent(why -> {
-                throw RequestRefused.notAllowed(why).ofStart(runbook.getName(), lease.cluster());
+                throw RequestRefused.notAllowed(why).forStart(runbook.getName(), lock.cluster());
             });
             return;
         }
@@ -64,17 +64,17 @@ final class StartRights {
                 && !starter.name().equals(Starter.QUIESCE)) {
             Collection<String> groups =
                     starter.name().equals(Starter.TIMER) ? ApprovalRules.TIMER_GROUPS : starter.groups();
-            rules.of(lease.cluster()).refusal(ClusterRight.START, groups).ifPresent(why -> {
-                throw RequestRefused.notAllowed(why).ofStart(runbook.getName(), lease.cluster());
+            rules.find(lock.cluster()).refusal(ClusterRight.START, groups).ifPresent(why -> {
+                throw RequestRefused.notAllowed(why).forStart(runbook.getName(), lock.cluster());
             });
         }
     }
 
     /** @throws RequestRefused if a cluster that the run would lock is on hold */
-    void requireNoHold(Collection<String> groupsOfStarter, Lease lease, Optional<ChildRun> child) {
+    void requireNoHold(Collection<String> groupsOfStarter, ClusterLock lock, Optional<ChildRun> child) {
         if (!groupsOfStarter.contains(Starter.POWER_FAILURE)
                 && child.filter(this::mustGoOn).isEmpty()) {
-            firstHold(lease).ifPresent(hold -> {
+            firstHold(lock).ifPresent(hold -> {
                 throw new RequestRefused(RequestRefused.Kind.LOCKED, hold.refusal());
             });
         }
@@ -84,14 +84,14 @@ final class StartRights {
      * Whether the child ignores holds. A site run or shutdown is not stopped halfway: a power failure may rely on it.
      */
     private boolean mustGoOn(ChildRun child) {
-        Lease parent = leases.ofRun(child.parentId());
+        ClusterLock parent = locks.requireByRun(child.parentId());
         return inventory.site(parent.cluster()).isPresent()
                 || inventory.require(parent.cluster()).stack().shutdownRunbook().equals(parent.runbook());
     }
 
-    private Optional<Hold> firstHold(Lease lease) {
-        List<String> clusters = siteClusters.of(lease);
-        return holds.all().values().stream()
+    private Optional<Hold> firstHold(ClusterLock lock) {
+        List<String> clusters = siteClusters.findAffected(lock);
+        return holds.findAll().values().stream()
                 .filter(hold -> clusters.contains(hold.cluster()))
                 .findFirst();
     }

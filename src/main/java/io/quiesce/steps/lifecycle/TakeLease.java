@@ -6,13 +6,13 @@ import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.reload.InventoryInForce;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
@@ -133,7 +133,7 @@ import org.springframework.stereotype.Component;
 final class TakeLease implements JavaDelegate {
 
     private final StartCheck check;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final RunValues values;
     private final Transcript transcript;
     private final ObjectProvider<IdentityService> identity;
@@ -144,12 +144,12 @@ final class TakeLease implements JavaDelegate {
     private final SecondPersonStart secondPerson;
     private final StartRights rights;
     private final AuditLog audit;
-    private final ClusterLock lock;
+    private final ClusterLocker locker;
     private final TimedStart timed;
 
     TakeLease(
             StartCheck check,
-            Leases leases,
+            ClusterLocks locks,
             RunValues values,
             Transcript transcript,
             ObjectProvider<IdentityService> identity,
@@ -160,10 +160,10 @@ final class TakeLease implements JavaDelegate {
             SecondPersonStart secondPerson,
             StartRights rights,
             AuditLog audit,
-            ClusterLock lock,
+            ClusterLocker locker,
             TimedStart timed) {
         this.check = check;
-        this.leases = leases;
+        this.locks = locks;
         this.values = values;
         this.transcript = transcript;
         this.identity = identity;
@@ -174,7 +174,7 @@ final class TakeLease implements JavaDelegate {
         this.secondPerson = secondPerson;
         this.rights = rights;
         this.audit = audit;
-        this.lock = lock;
+        this.locker = locker;
         this.timed = timed;
     }
 
@@ -183,7 +183,7 @@ final class TakeLease implements JavaDelegate {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         if (!runId.equals(execution.getProcessInstanceId())) {
             // throws if the calling run holds no cluster lock
-            leases.ofRun(runId);
+            locks.requireByRun(runId);
             return;
         }
         // apply any inventory change that was deferred until the previous run ended
@@ -196,7 +196,7 @@ final class TakeLease implements JavaDelegate {
                 start.readOnly().isPresent(),
                 Respondent.current(execution.getProcessEngineServices()));
         take(execution, definition, start.variables(), start.readOnly(), start.window());
-        values.keepStart(runId, start.furtherFields());
+        values.saveStartFields(runId, start.furtherFields());
     }
 
     /**
@@ -223,22 +223,22 @@ final class TakeLease implements JavaDelegate {
             Optional<TimeWindow> window) {
         String runId = execution.getProcessInstanceId();
         String cluster = start.cluster();
-        Lease lease = new Lease(
+        ClusterLock lock = new ClusterLock(
                 cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock));
-        Optional<ChildRun> child = children.claim(lease, runbook.getId());
+        Optional<ChildRun> child = children.claim(lock, runbook.getId());
         Respondent starter = Respondent.current(execution.getProcessEngineServices());
-        rights.require(starter, runbook, lease, readOnly, child);
-        boolean routine = readOnly.filter(kind -> child.isPresent() || isRoutine(lease, kind))
+        rights.require(starter, runbook, lock, readOnly, child);
+        boolean routine = readOnly.filter(kind -> child.isPresent() || isRoutine(lock, kind))
                 .isPresent();
         if (readOnly.isPresent()) {
-            readOnlyRuns.begin(lease, readOnly.get(), routine);
+            readOnlyRuns.begin(lock, readOnly.get(), routine);
         } else if (window.isPresent()) {
-            timed.schedule(lease, window.get());
+            timed.schedule(lock, window.get());
         } else {
-            lock(lease, runbook, child, starter);
+            acquireLock(lock, runbook, child, starter);
         }
         if (!routine) {
-            audit.record(started(lease, runbook, start)
+            audit.record(started(lock, runbook, start)
                     .with(
                             WaitingRun.NOT_BEFORE,
                             window.map(its -> its.notBefore().toString()).orElse(""))
@@ -249,18 +249,18 @@ final class TakeLease implements JavaDelegate {
         setVariables(execution.getProcessInstance(), start);
     }
 
-    private static AuditEvent started(Lease lease, ProcessDefinition runbook, StartVariables start) {
+    private static AuditEvent started(ClusterLock lock, ProcessDefinition runbook, StartVariables start) {
         String name = Objects.requireNonNullElse(runbook.getName(), runbook.getKey());
         String text = (start.planOnly() ? "Started a plan-only run of '%s'" : "Started '%s'").formatted(name);
-        return AuditEvent.of(AuditKind.RUN_STARTED, lease.person(), text)
-                .withRun(lease.runId())
-                .withRunbook(lease.runbook())
-                .withCluster(lease.cluster())
+        return AuditEvent.of(AuditKind.RUN_STARTED, lock.person(), text)
+                .withRun(lock.runId())
+                .withRunbook(lock.runbook())
+                .withCluster(lock.cluster())
                 .withNode(start.nodes().size() == 1 ? start.nodes().get(0) : "")
-                .withComment(lease.reason())
+                .withComment(lock.reason())
                 .with("version", runbook.getVersion())
                 .with("planOnly", start.planOnly())
-                .with("leaveOut", lease.settings().getOrDefault(Lease.LEAVE_OUT, ""));
+                .with("leaveOut", lock.settings().getOrDefault(ClusterLock.LEAVE_OUT, ""));
     }
 
     private static void setVariables(DelegateExecution execution, StartVariables start) {
@@ -268,16 +268,17 @@ final class TakeLease implements JavaDelegate {
         execution.setVariable("planOnly", start.planOnly());
     }
 
-    private void lock(Lease lease, ProcessDefinition runbook, Optional<ChildRun> child, Respondent starter) {
+    private void acquireLock(
+            ClusterLock lock, ProcessDefinition runbook, Optional<ChildRun> child, Respondent starter) {
         try {
-            lock.take(lease, child, starter.groups());
+            locker.take(lock, child, starter.groups());
         } catch (RequestRefused refused) {
-            throw refused.ofStart(runbook.getName(), lease.cluster());
+            throw refused.forStart(runbook.getName(), lock.cluster());
         }
     }
 
-    private static boolean isRoutine(Lease lease, ReadOnlyRun.Kind kind) {
-        return kind == ReadOnlyRun.Kind.STATUS || Starter.isAutomatic(lease.person());
+    private static boolean isRoutine(ClusterLock lock, ReadOnlyRun.Kind kind) {
+        return kind == ReadOnlyRun.Kind.STATUS || Starter.isAutomatic(lock.person());
     }
 
     /** Converts "true" and "false" to booleans, which gateway conditions need. */

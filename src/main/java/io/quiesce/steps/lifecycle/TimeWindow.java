@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.steps.support.StartFields;
 import java.time.DateTimeException;
 import java.time.Duration;

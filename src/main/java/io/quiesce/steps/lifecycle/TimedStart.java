@@ -9,9 +9,9 @@ import io.quiesce.record.transcript.RecordedAbort;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.Work;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.WaitingRun;
-import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.WaitingRun;
+import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.step.Messenger;
 import io.quiesce.run.step.Outcome;
@@ -37,7 +37,7 @@ final class TimedStart implements LateStart {
     private static final List<String> NOTIFIED = List.of("operator", "approver");
 
     private final WaitingRuns waiting;
-    private final ClusterLock lock;
+    private final ClusterLocker locker;
     private final EventsWhileWaiting events;
     private final Inventory inventory;
     private final Approvers approvers;
@@ -50,7 +50,7 @@ final class TimedStart implements LateStart {
 
     TimedStart(
             WaitingRuns waiting,
-            ClusterLock lock,
+            ClusterLocker locker,
             EventsWhileWaiting events,
             Inventory inventory,
             Approvers approvers,
@@ -61,7 +61,7 @@ final class TimedStart implements LateStart {
             ObjectProvider<UndrawnAbort> aborts,
             TransactionTemplate transaction) {
         this.waiting = waiting;
-        this.lock = lock;
+        this.locker = locker;
         this.events = events;
         this.inventory = inventory;
         this.approvers = approvers;
@@ -74,14 +74,14 @@ final class TimedStart implements LateStart {
     }
 
     /** Call it in the transaction that starts the run. */
-    void schedule(Lease lease, TimeWindow window) {
-        waiting.add(lease, window.notBefore(), window.missedAt());
-        work.getObject().beginBeside(lease.runId(), lease.runbook(), WaitingRun.WATCH, lease.person());
+    void schedule(ClusterLock lock, TimeWindow window) {
+        waiting.add(lock, window.notBefore(), window.missedAt());
+        work.getObject().beginBeside(lock.runId(), lock.runbook(), WaitingRun.WATCH, lock.person());
     }
 
     @Override
-    public Optional<WaitingRun> of(String runId) {
-        return waiting.of(runId);
+    public Optional<WaitingRun> findWaiting(String runId) {
+        return waiting.find(runId);
     }
 
     @Override
@@ -96,10 +96,10 @@ final class TimedStart implements LateStart {
     }
 
     private boolean tryToLock(WaitingRun run, Instant now) {
-        String runId = run.lease().runId();
+        String runId = run.lock().runId();
         Optional<String> lapsed = approvers.whyApprovalHasLapsed(runId);
         if (lapsed.isPresent()) {
-            miss(runId, any -> lapsed.get());
+            endAsMissed(runId, any -> lapsed.get());
             return false;
         }
         try {
@@ -107,7 +107,7 @@ final class TimedStart implements LateStart {
         } catch (RequestRefused refused) {
             String why = String.valueOf(refused.getMessage());
             if (!Finding.abridged(why).equals(run.obstacle())) {
-                waiting.keepObstacle(runId, why);
+                waiting.saveObstacle(runId, why);
                 transcript.note(
                         runId,
                         "The run waits until %s at the latest. %s".formatted(TimeFormat.text(run.missedAt()), why));
@@ -117,13 +117,13 @@ final class TimedStart implements LateStart {
     }
 
     private boolean lockIfStillWaiting(String runId, Instant now) {
-        Optional<WaitingRun> current = waiting.forUpdate(runId);
-        current.filter(run -> !run.hasLock()).map(WaitingRun::lease).ifPresent(started -> {
+        Optional<WaitingRun> current = waiting.findForUpdate(runId);
+        current.filter(run -> !run.hasLock()).map(WaitingRun::lock).ifPresent(started -> {
             if (inventory.clusterOrSite(started.cluster()).isEmpty()) {
                 throw RequestRefused.notNow("The inventory no longer has %s.".formatted(started.cluster()));
             }
-            lock.take(
-                    new Lease(
+            locker.take(
+                    new ClusterLock(
                             started.cluster(),
                             runId,
                             started.runbook(),
@@ -133,7 +133,7 @@ final class TimedStart implements LateStart {
                             now),
                     Optional.empty(),
                     List.of());
-            waiting.keepLocked(runId);
+            waiting.markLocked(runId);
             memos.renew(runId);
         });
         return current.isPresent();
@@ -141,7 +141,7 @@ final class TimedStart implements LateStart {
 
     @Override
     public List<PlanChange> eventsSinceStart(WaitingRun run) {
-        return events.of(run);
+        return events.find(run);
     }
 
     @Override
@@ -150,15 +150,15 @@ final class TimedStart implements LateStart {
     }
 
     /** Ends the run and tells people, unless it has begun or ended meanwhile. */
-    void miss(String runId, Function<WaitingRun, String> why) {
-        transaction.executeWithoutResult(status -> waiting.forUpdate(runId).ifPresent(run -> {
-            Lease lease = run.lease();
+    void endAsMissed(String runId, Function<WaitingRun, String> why) {
+        transaction.executeWithoutResult(status -> waiting.findForUpdate(runId).ifPresent(run -> {
+            ClusterLock lock = run.lock();
             String reason = Finding.abridged(why.apply(run));
             transcript.note(runId, "The run has missed its start window, and has changed nothing. " + reason);
             String text = "The run for %s was missed\n%s Nothing was changed."
                     .formatted(TimeFormat.text(run.notBefore()), reason);
-            messenger.take(new RunbookMessage(
-                    "missed-" + runId, runId, lease.cluster(), lease.person(), lease.reason(), NOTIFIED, text));
+            messenger.enqueue(new RunbookMessage(
+                    "missed-" + runId, runId, lock.cluster(), lock.person(), lock.reason(), NOTIFIED, text));
             aborts.getObject().abort(runId, new RecordedAbort(Starter.SCHEDULE, reason));
         }));
     }

@@ -4,18 +4,18 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.remote.hosts.IdentityCode;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Originals;
-import io.quiesce.steps.applications.HostByHost;
+import io.quiesce.steps.applications.IndependentShutdown;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.BatteryCode;
 import io.quiesce.steps.support.PresenceProbe;
@@ -31,12 +31,12 @@ import org.springframework.stereotype.Component;
 
 /** Adapts a shutdown plan to a power failure, and reports in the next plan what was accepted. Thread-safe. */
 @Component
-public final class BatteryPlans implements HostByHost {
+public final class BatteryPlans implements IndependentShutdown {
 
     private static final String PLAIN_HOSTS = "hosts";
 
     private final Battery battery;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
     private final SeriesStore series;
     private final PresenceProbe presence;
@@ -47,7 +47,7 @@ public final class BatteryPlans implements HostByHost {
 
     BatteryPlans(
             Battery battery,
-            Leases leases,
+            ClusterLocks locks,
             Plans plans,
             SeriesStore series,
             PresenceProbe presence,
@@ -56,7 +56,7 @@ public final class BatteryPlans implements HostByHost {
             DeployedDiagram diagrams,
             Clock clock) {
         this.battery = battery;
-        this.leases = leases;
+        this.locks = locks;
         this.plans = plans;
         this.series = series;
         this.presence = presence;
@@ -72,14 +72,14 @@ public final class BatteryPlans implements HostByHost {
      */
     public void leaveOutAbsent(StepContext context) {
         if (!battery.leavesOutAbsent(context.runId())
-                || plans.of(context.runId()).isPresent()) {
+                || plans.find(context.runId()).isPresent()) {
             return;
         }
         RunScope scope = RunScope.of(context);
         List<Target> nodes = RunScope.allTargets(scope.cluster());
         Set<String> absent = new TreeSet<>();
         // at first, a node whose sshd throttles us blocks the plan instead; the plan is remade every minute
-        boolean awaitsThrottled = battery.since(scope.cluster().name())
+        boolean awaitsThrottled = battery.onBatterySince(scope.cluster().name())
                 .filter(failed -> clock.instant().isBefore(failed.plus(Sighting.THROTTLE_TIMEOUT)))
                 .isPresent();
         presence.silentNodes(nodes, context.runner()).forEach((target, seen) -> {
@@ -93,13 +93,13 @@ public final class BatteryPlans implements HostByHost {
         if (absent.size() == nodes.size()) {
             return;
         }
-        if (!battery.isOutlook(context.runId())) {
-            leftOut.keep(context.runId(), scope.cluster().name(), absent);
+        if (!battery.isShutdownPreview(context.runId())) {
+            leftOut.save(context.runId(), scope.cluster().name(), absent);
         }
         if (!absent.isEmpty()) {
             context.note("Left out, as was approved in advance: %s.".formatted(String.join(", ", absent)));
             absent.addAll(scope.leaveOut().names());
-            leases.leaveOut(scope.lease(), absent);
+            locks.leaveOut(scope.lock(), absent);
         }
     }
 
@@ -114,16 +114,16 @@ public final class BatteryPlans implements HostByHost {
     /** Only for plain hosts. In another stack, an idle host may provide storage to an application that still runs. */
     @Override
     public boolean appliesTo(StepContext context) {
-        if (!context.cluster().stack().id().equals(PLAIN_HOSTS) || !battery.goesOn(context.runId())) {
+        if (!context.cluster().stack().id().equals(PLAIN_HOSTS) || !battery.hasGoOnPolicy(context.runId())) {
             return false;
         }
-        List<DrawnAct> acts = diagrams.of(context.runId()).acts().stream()
-                .dropWhile(act -> !act.bean().equals(SharedSteps.HALT_APPLICATIONS))
+        List<DrawnAction> actions = diagrams.readForRun(context.runId()).actions().stream()
+                .dropWhile(action -> !action.bean().equals(SharedSteps.HALT_APPLICATIONS))
                 .toList();
-        return acts.size() > 1
-                && acts.get(1).bean().equals(SharedSteps.SHUT_DOWN_HOSTS)
-                && acts.get(1).input("nodes").equals(acts.get(0).input("nodes"))
-                && acts.stream().skip(1).noneMatch(act -> act.bean().equals(SharedSteps.HALT_APPLICATIONS));
+        return actions.size() > 1
+                && actions.get(1).bean().equals(SharedSteps.SHUT_DOWN_HOSTS)
+                && actions.get(1).input("nodes").equals(actions.get(0).input("nodes"))
+                && actions.stream().skip(1).noneMatch(action -> action.bean().equals(SharedSteps.HALT_APPLICATIONS));
     }
 
     /**
@@ -131,11 +131,12 @@ public final class BatteryPlans implements HostByHost {
      * battery, where one node must not keep all others on.
      */
     Finding withoutPrivilege(RunScope scope, String node) {
-        Lease lease = scope.lease();
-        boolean isOnBattery = battery.since(lease.cluster()).isPresent() || battery.isOutlook(lease.runId());
+        ClusterLock lock = scope.lock();
+        boolean isOnBattery =
+                battery.onBatterySince(lock.cluster()).isPresent() || battery.isShutdownPreview(lock.runId());
         return isOnBattery
-                        && Originals.isOf(
-                                lease.runbook(), scope.cluster().stack().shutdownRunbook())
+                        && Originals.isOriginalOrCopy(
+                                lock.runbook(), scope.cluster().stack().shutdownRunbook())
                 ? Finding.needsConsent(node, BatteryCode.STAYS_ON)
                 : Finding.blocks(node, HostCode.MAY_NOT_SHUT_DOWN);
     }
@@ -151,16 +152,16 @@ public final class BatteryPlans implements HostByHost {
     }
 
     /** Returns a note for each thing that the last shutdown accepted or skipped, if it ran for a power failure. */
-    public List<Finding> ofLastShutdown(Lease lease) {
+    public List<Finding> lastShutdownFindings(ClusterLock lock) {
         List<Finding> notes = new ArrayList<>();
-        plans.lastApproved(lease.cluster(), lease.runId())
-                .filter(last -> battery.hasDriven(last.runId()))
+        plans.findLastApproved(lock.cluster(), lock.runId())
+                .filter(last -> battery.wasBatteryShutdown(last.runId()))
                 .ifPresent(last -> {
                     last.findings().stream()
                             .filter(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
                             .forEach(warning -> notes.add(Finding.informs(
                                     warning.subject(), BatteryCode.ACCEPTED, last.runId(), warning.text())));
-                    series.of(last.runId()).stream()
+                    series.find(last.runId()).stream()
                             .flatMap(site -> site.turns(TurnState.SKIPPED).stream())
                             .forEach(
                                     turn -> notes.add(Finding.informs(turn.name(), BatteryCode.SKIPPED, last.runId())));

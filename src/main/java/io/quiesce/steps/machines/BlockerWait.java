@@ -51,7 +51,7 @@ public final class BlockerWait {
         Map<Target, String> busy = new TreeMap<>();
         if (!targets.isEmpty()) {
             context.fanOut()
-                    .over(targets, target -> probe.apply(target, context.runner()))
+                    .runOnEach(targets, target -> probe.apply(target, context.runner()))
                     .forEach((target, reading) -> reading.asOptional()
                             .filter(blockers -> !blockers.isEmpty())
                             .ifPresent(blockers -> busy.put(target, Blocker.text(blockers))));
@@ -74,7 +74,8 @@ public final class BlockerWait {
             return Optional.of(Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE)));
         }
         return Optional.of(Outcome.failed(Failures.onNodes(NODE_BUSY, step, busy, skipping)
-                .adding("Quiesce does not interrupt that. Let it finish, or end it yourself. A retry waits again.")));
+                .withSentence(
+                        "Quiesce does not interrupt that. Let it finish, or end it yourself. A retry waits again.")));
     }
 
     private Duration timeout(StepContext context, Target target) {

@@ -15,9 +15,9 @@ import io.quiesce.remote.hosts.Identity;
 import io.quiesce.remote.power.Power;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.remote.power.SystemUuid;
-import io.quiesce.run.lease.Controllers;
-import io.quiesce.run.lease.Controllers.StoredNodeIdentity;
-import io.quiesce.run.lease.ProvedController;
+import io.quiesce.run.lock.BmcIdentities;
+import io.quiesce.run.lock.BmcIdentities.StoredNodeIdentity;
+import io.quiesce.run.lock.VerifiedBmc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,42 +43,42 @@ final class BmcProbe {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /** Only root may read the UUID. */
-    private static final String WHO = Identity.READ_ID
+    private static final String READ_IDENTITY = Identity.READ_ID
             + """
             uuid=$(cat /sys/class/dmi/id/product_uuid 2>/dev/null || dmidecode -s system-uuid 2>/dev/null)
             printf '%s\\n' "$id" "$uuid"
             """;
 
-    private final Controllers controllers;
+    private final BmcIdentities bmcs;
     private final Inventory inventory;
     private final FanOut fanOut;
 
-    BmcProbe(Controllers controllers, Inventory inventory, FanOut fanOut) {
-        this.controllers = controllers;
+    BmcProbe(BmcIdentities bmcs, Inventory inventory, FanOut fanOut) {
+        this.bmcs = bmcs;
         this.inventory = inventory;
         this.fanOut = fanOut;
     }
 
     /** The current answers of one node and its BMC. */
-    private record NodeAndController(CommandResult host, Optional<ControllerAnswer> controller) {}
+    private record NodeAndBmc(CommandResult host, Optional<BmcReading> bmc) {}
 
     /**
      * Probes the given nodes.
      *
      * @return all nodes of the inventory; those that were not asked carry only stored facts
      */
-    List<ControlledNode> at(Collection<Target> asked, CommandRunner runner) {
-        Map<Target, NodeAndController> answers = fanOut.over(asked, target -> ask(target, runner));
-        answers.forEach((target, each) -> keepIdentity(target, each.host()));
+    List<BmcObservation> probe(Collection<Target> asked, CommandRunner runner) {
+        Map<Target, NodeAndBmc> answers = fanOut.runOnEach(asked, target -> ask(target, runner));
+        answers.forEach((target, each) -> saveIdentity(target, each.host()));
         Map<Target, StoredNodeIdentity> known = new HashMap<>();
-        controllers.all().forEach(each -> known.put(new Target(each.cluster(), each.node()), each));
-        List<ControlledNode> nodes = new ArrayList<>();
+        bmcs.findAll().forEach(each -> known.put(new Target(each.cluster(), each.node()), each));
+        List<BmcObservation> nodes = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
             for (Node node : cluster.nodes()) {
                 Target target = new Target(cluster.name(), node.name());
                 StoredNodeIdentity stored = known.get(target);
-                boolean isSameAddress = stored != null && stored.address().equals(machine(node));
-                nodes.add(controlledNode(target, node, answers.get(target), isSameAddress ? stored : null));
+                boolean isSameAddress = stored != null && stored.address().equals(sshEndpoint(node));
+                nodes.add(observation(target, node, answers.get(target), isSameAddress ? stored : null));
             }
         }
         return nodes;
@@ -86,16 +86,16 @@ final class BmcProbe {
 
     /** Stores the identity of each node that answers, without asking any BMC. */
     void remember(Collection<Target> asked, CommandRunner runner) {
-        fanOut.over(asked, target -> askIdentity(target, runner)).forEach(this::keepIdentity);
+        fanOut.runOnEach(asked, target -> askIdentity(target, runner)).forEach(this::saveIdentity);
     }
 
     private static CommandResult askIdentity(Target target, CommandRunner runner) {
-        return runner.run(target, Command.read("which-system", WHO, DEADLINE));
+        return runner.run(target, Command.readOnly("which-system", READ_IDENTITY, DEADLINE));
     }
 
-    private NodeAndController ask(Target target, CommandRunner runner) {
+    private NodeAndBmc ask(Target target, CommandRunner runner) {
         if (!node(target).canShowItsPower()) {
-            return new NodeAndController(askIdentity(target, runner), Optional.empty());
+            return new NodeAndBmc(askIdentity(target, runner), Optional.empty());
         }
         Power control = new Power(runner);
         PowerState power = control.read(target);
@@ -105,38 +105,37 @@ final class BmcProbe {
             // the node may have come up between the two queries
             power = control.read(target);
         }
-        return new NodeAndController(host, Optional.of(new ControllerAnswer(power, shown)));
+        return new NodeAndBmc(host, Optional.of(new BmcReading(power, shown)));
     }
 
     private Node node(Target target) {
         return inventory.require(target.cluster()).node(target.node()).orElseThrow();
     }
 
-    private static String machine(Node node) {
+    private static String sshEndpoint(Node node) {
         return node.address() + ":" + node.port();
     }
 
-    private void keepIdentity(Target target, CommandResult host) {
+    private void saveIdentity(Target target, CommandResult host) {
         if (host instanceof Exited exited && exited.ok()) {
             List<String> lines = exited.out().lines();
             String idLine = lines.isEmpty() ? "" : lines.get(0);
             String rest = exited.out().text().substring(idLine.length());
-            String uuid = SystemUuid.in(rest).map(SystemUuid::text).orElse("");
-            controllers.answered(target.cluster(), target.node(), machine(node(target)), idLine.strip(), uuid);
+            String uuid = SystemUuid.findIn(rest).map(SystemUuid::text).orElse("");
+            bmcs.saveIdentity(target.cluster(), target.node(), sshEndpoint(node(target)), idLine.strip(), uuid);
         }
     }
 
-    private static ControlledNode controlledNode(
-            Target target, Node node, @Nullable NodeAndController answers, @Nullable StoredNodeIdentity stored) {
+    private static BmcObservation observation(
+            Target target, Node node, @Nullable NodeAndBmc answers, @Nullable StoredNodeIdentity stored) {
         NodePresence presence = answers == null ? NodePresence.UNKNOWN : NodePresence.of(answers.host());
-        Optional<ControllerAnswer> answer = answers == null ? Optional.empty() : answers.controller();
-        Optional<SystemUuid> system = stored == null ? Optional.empty() : SystemUuid.in(stored.systemUuid());
-        String address = node.controller();
-        Optional<SystemUuid> shown = answer.flatMap(ControllerAnswer::uuid);
-        ProvedController now =
-                new ProvedController(address, shown.map(SystemUuid::text).orElse(""));
+        Optional<BmcReading> answer = answers == null ? Optional.empty() : answers.bmc();
+        Optional<SystemUuid> system = stored == null ? Optional.empty() : SystemUuid.findIn(stored.systemUuid());
+        String address = node.bmcAddress();
+        Optional<SystemUuid> shown = answer.flatMap(BmcReading::uuid);
+        VerifiedBmc now = new VerifiedBmc(address, shown.map(SystemUuid::text).orElse(""));
         boolean changed =
                 !address.isEmpty() && stored != null && stored.changed().equals(now);
-        return new ControlledNode(target, machine(node), presence, system, address, answer, changed);
+        return new BmcObservation(target, sshEndpoint(node), presence, system, address, answer, changed);
     }
 }

@@ -11,7 +11,7 @@ import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.applications.RunningApplications;
 import io.quiesce.steps.machines.HostProbe.InspectedHost;
 import io.quiesce.steps.machines.SeriesReadings.Readings;
@@ -49,7 +49,7 @@ public final class HostCheck {
     private final HostProbe probe;
     private final HostTools tools;
     private final RunMachines machines;
-    private final OwnControllers controllers;
+    private final BmcVerifier bmcs;
     private final EngineHost engineHost;
     private final RunningApplications applications;
     private final PresenceProbe presenceProbe;
@@ -68,7 +68,7 @@ public final class HostCheck {
             HostProbe probe,
             HostTools tools,
             RunMachines machines,
-            OwnControllers controllers,
+            BmcVerifier bmcs,
             EngineHost engineHost,
             RunningApplications applications,
             PresenceProbe presenceProbe,
@@ -87,7 +87,7 @@ public final class HostCheck {
         this.probe = probe;
         this.tools = tools;
         this.machines = machines;
-        this.controllers = controllers;
+        this.bmcs = bmcs;
         this.engineHost = engineHost;
         this.applications = applications;
         this.presenceProbe = presenceProbe;
@@ -129,9 +129,9 @@ public final class HostCheck {
     }
 
     /** Checks the nodes of the cluster, for a runbook that has no probes of a stack. */
-    public List<Finding> ofAllNodes(StepContext context, boolean mayBeOff) {
+    public List<Finding> checkAllNodes(StepContext context, boolean mayBeOff) {
         List<String> all =
-                PlannedReboots.nodesToCheck(diagrams.of(context.runId()).acts(), RunScope.of(context));
+                PlannedReboots.nodesToCheck(diagrams.readForRun(context.runId()).actions(), RunScope.of(context));
         return check(context, all, List.of(), List.of(), mayBeOff, Map.of()).stream()
                 .sorted()
                 .toList();
@@ -147,16 +147,16 @@ public final class HostCheck {
         String runId = context.runId();
         CommandRunner runner = context.runner();
         RunScope scope = RunScope.of(context);
-        List<DrawnAct> acts = diagrams.of(runId).acts();
-        List<Finding> findings = new ArrayList<>(diagramFindings.of(runId));
-        findings.addAll(secrets.findings(runId, scope.cluster(), acts, linesOfStack));
+        List<DrawnAction> actions = diagrams.readForRun(runId).actions();
+        List<Finding> findings = new ArrayList<>(diagramFindings.findByRun(runId));
+        findings.addAll(secrets.findings(runId, scope.cluster(), actions, linesOfStack));
         Map<Target, InspectedHost> up = new TreeMap<>();
-        Set<String> rebooting = PlannedReboots.nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope);
-        Set<String> going = goingOff(acts, scope);
+        Set<String> rebooting = PlannedReboots.nodesOf(SharedSteps.REBOOT_HOSTS, actions, scope);
+        Set<String> going = goingOff(actions, scope);
         goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
-        NeededPrograms programs = new NeededPrograms(acts, scope);
-        Readings readings = shared.of(context);
-        probe.at(scope.targets(List.copyOf(probed)), programs.byNode(), going, runner, readings)
+        NeededPrograms programs = new NeededPrograms(actions, scope);
+        Readings readings = shared.forStep(context);
+        probe.inspect(scope.targets(List.copyOf(probed)), programs.byNode(), going, runner, readings)
                 .forEach((target, reading) -> {
                     reading.asOptional().ifPresent(host -> up.put(target, host));
                     if (!scope.leaveOut().has(target.node())) {
@@ -164,27 +164,27 @@ public final class HostCheck {
                                 target.node(), reading, mayBeOff && !rebooting.contains(target.node()), programs));
                     }
                 });
-        Set<String> shutDown = mayBeOff ? seenNodes.shutDown(scope.cluster().name()) : Set.of();
+        Set<String> shutDown = mayBeOff ? seenNodes.findShutDown(scope.cluster().name()) : Set.of();
         findings.replaceAll(finding -> finding.severity() == FindingSeverity.INFORMS
                         && HostCode.NO_ANSWER.id().equals(finding.code())
                         && shutDown.contains(finding.subject())
                 ? Finding.informs(finding.subject(), HostCode.SHUT_DOWN)
                 : finding);
-        findings.addAll(machines.keep(
+        findings.addAll(machines.saveAndLock(
                 runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
         battery.checkBoots(context, up.keySet());
         findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner, readings));
         List<String> answering = up.keySet().stream().map(Target::node).toList();
-        findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));
+        findings.addAll(applications.findings(scope, RunningApplications.nodes(actions, scope, answering), runner));
         up.forEach((target, host) -> {
             if (host.mayNotShutDown()) {
                 findings.add(battery.withoutPrivilege(scope, target.node()));
             }
         });
         findings.addAll(beforeOff(scope, going, rebooting, up.values(), runner));
-        findings.addAll(reboots.findings(context, scope, acts, answering));
+        findings.addAll(reboots.findings(context, scope, actions, answering));
         findings.addAll(leftOut(scope, runner));
-        findings.addAll(battery.ofLastShutdown(scope.lease()));
+        findings.addAll(battery.lastShutdownFindings(scope.lock()));
         going.addAll(rebooting);
         findings.addAll(openChanges.findings(context, answering, going));
         findings.addAll(mayStop.preflight(context, findings, leaving));
@@ -200,13 +200,14 @@ public final class HostCheck {
         Set<String> goingDown = new HashSet<>(going);
         goingDown.addAll(rebooting);
         List<Identity> identities = up.stream().map(InspectedHost::identity).toList();
-        List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities, goingDown, engineHost.ids()));
-        findings.replaceAll(finding -> battery.sparingEngineHost(scope.lease().runId(), finding));
+        List<Finding> findings =
+                new ArrayList<>(Identity.findShutdownObstacles(identities, goingDown, engineHost.ids()));
+        findings.replaceAll(finding -> battery.sparingEngineHost(scope.lock().runId(), finding));
         if (going.isEmpty()) {
             return findings;
         }
         // swapped BMCs affect two nodes, so also check the nodes that stay on
-        controllers.beforeShutdown(scope.cluster().name(), runner).stream()
+        bmcs.beforeShutdown(scope.cluster().name(), runner).stream()
                 .filter(finding -> !scope.leaveOut().has(finding.subject()))
                 .forEach(findings::add);
         return findings;
@@ -219,13 +220,13 @@ public final class HostCheck {
         return leftOut.isEmpty()
                 ? List.of()
                 : presenceProbe.ask(scope.targets(leftOut), runner).entrySet().stream()
-                        .map(node -> LeaveOut.ofNode(node.getKey().node(), node.getValue()))
+                        .map(node -> LeaveOut.nodeFinding(node.getKey().node(), node.getValue()))
                         .toList();
     }
 
     /** Returns the nodes that the diagram shuts down. */
-    static Set<String> goingOff(List<DrawnAct> acts, RunScope scope) {
-        return PlannedReboots.nodesOf(SharedSteps.SHUT_DOWN_HOSTS, acts, scope);
+    static Set<String> goingOff(List<DrawnAction> actions, RunScope scope) {
+        return PlannedReboots.nodesOf(SharedSteps.SHUT_DOWN_HOSTS, actions, scope);
     }
 
     static List<Finding> findingsOf(
@@ -239,7 +240,7 @@ public final class HostCheck {
         if (seen.skew().compareTo(MAX_CLOCK_SKEW) > 0) {
             findings.add(
                     Finding.needsConsent(node, HostCode.CLOCK_SKEW, seen.skew().toSeconds())
-                            .ofKind("clock"));
+                            .withKind("clock"));
         }
         findings.addAll(programs.findings(node, seen.lacks()));
         return findings;

@@ -9,11 +9,11 @@ import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.remote.hosts.Identity;
 import io.quiesce.remote.hosts.PowerOff;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.steps.machines.SeriesReadings.Readings;
 import java.time.Clock;
 import java.time.Duration;
@@ -75,7 +75,7 @@ final class HostProbe {
      * @param programs the required programs, by node name
      * @param goingOff the nodes that the run shuts down
      */
-    Map<Target, Reading<InspectedHost>> at(
+    Map<Target, Reading<InspectedHost>> inspect(
             Collection<Target> targets,
             Map<String, Set<String>> programs,
             Set<String> goingOff,
@@ -83,19 +83,19 @@ final class HostProbe {
             Readings readings) {
         return targets.isEmpty()
                 ? Map.of()
-                : fanOut.over(targets, target -> {
+                : fanOut.runOnEach(targets, target -> {
                     Set<String> needed = programs.getOrDefault(target.node(), Set.of());
                     boolean goesOff = goingOff.contains(target.node());
                     return readings.get(
                             List.of(WHAT, target, needed, goesOff),
-                            () -> Reading.readable(() -> at(target, script(needed, goesOff), runner)));
+                            () -> Reading.readable(() -> inspect(target, script(needed, goesOff), runner)));
                 });
     }
 
-    private Reading<InspectedHost> at(Target target, String script, CommandRunner runner) {
+    private Reading<InspectedHost> inspect(Target target, String script, CommandRunner runner) {
         Instant before = Instant.now(clock);
         return Reading.of(
-                runner.runProbe(target, Command.read("look-at-host", script, DEADLINE)),
+                runner.runProbe(target, Command.readOnly("look-at-host", script, DEADLINE)),
                 exited -> new Reading.Read<>(
                         parse(target.node(), Sections.read(WHAT, exited), before, Instant.now(clock))));
     }
@@ -104,14 +104,14 @@ final class HostProbe {
         String privilege =
                 goesOff ? "privilege() {\n" + PowerOff.PRIVILEGE_CHECK + "}\nsection privilege privilege\n" : "";
         String lacks =
-                programs.isEmpty() ? "" : "section lacks " + CommandLine.of("lacks", List.copyOf(programs)) + "\n";
+                programs.isEmpty() ? "" : "section lacks " + CommandLine.build("lacks", List.copyOf(programs)) + "\n";
         return Sections.PRELUDE + Identity.READ_ID + Identity.READ_BOOT_ID + PROBES + lacks + privilege + Sections.END;
     }
 
     static InspectedHost parse(String node, Sections sections, Instant before, Instant after) {
         Section clock = sections.get(WHAT, "clock");
         if (!clock.firstLine().matches("[0-9]{1,12}")) {
-            throw new Unreadable(WHAT, clock.text(), "seconds since 1970");
+            throw new UnreadableOutputException(WHAT, clock.text(), "seconds since 1970");
         }
         Instant hostTime = Instant.ofEpochSecond(Long.parseLong(clock.firstLine()));
         String id = sections.get(WHAT, "id").firstLine();

@@ -31,7 +31,7 @@ public final class HostTools {
     public static final String MISSING =
             "missing() { for name; do command -v \"$name\" >/dev/null || echo \"$name\"; done; }\n";
 
-    private static final String LOOK = MISSING
+    private static final String PROBE = MISSING
             + """
             section missing missing env setsid ps awk mkdir rm mv cat dd head wc sha256sum sleep
             listed() { ps axeww -o pid=,ppid=,sid=,stat=,command= >/dev/null; }
@@ -66,7 +66,8 @@ public final class HostTools {
     List<Finding> lacking(Collection<Target> nodes, CommandRunner runner, Readings readings) {
         List<Finding> findings = new ArrayList<>();
         if (!nodes.isEmpty()) {
-            fanOut.over(nodes, target -> readings.get(List.of(WHAT, target), () -> probe(target, runner, script())))
+            fanOut.runOnEach(
+                            nodes, target -> readings.get(List.of(WHAT, target), () -> probe(target, runner, script())))
                     .forEach((target, reading) -> reading.asOptional().ifPresent(findings::addAll));
         }
         return findings;
@@ -74,17 +75,17 @@ public final class HostTools {
 
     /** Checks one node without writing there, so it does not notice a full disk. */
     public static Reading<List<Finding>> lackingReadOnly(Target target, CommandRunner runner) {
-        return probe(target, runner, Sections.PRELUDE + LOOK + READ_RIGHTS + Sections.END);
+        return probe(target, runner, Sections.PRELUDE + PROBE + READ_RIGHTS + Sections.END);
     }
 
     private static Reading<List<Finding>> probe(Target target, CommandRunner runner, String script) {
         return Reading.readable(() -> Reading.of(
-                runner.run(target, Command.read("host-tools", script, DEADLINE)),
+                runner.run(target, Command.readOnly("host-tools", script, DEADLINE)),
                 exited -> new Reading.Read<>(lacks(target.node(), Sections.read(WHAT, exited)))));
     }
 
     static String script() {
-        return Sections.PRELUDE + LOOK + TRY_WRITING + Sections.END;
+        return Sections.PRELUDE + PROBE + TRY_WRITING + Sections.END;
     }
 
     static List<Finding> lacks(String node, Sections sections) {

@@ -17,7 +17,7 @@ import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.CommandGate;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
@@ -53,7 +53,8 @@ public final class HostWatch {
 
     private static final String NO_RUN = "power-failure";
 
-    private static final Command UPTIME = Command.read("time-since-boot", "cat /proc/uptime", Duration.ofSeconds(10));
+    private static final Command UPTIME =
+            Command.readOnly("time-since-boot", "cat /proc/uptime", Duration.ofSeconds(10));
     private static final Pattern SECONDS = Pattern.compile("(?m)^(\\d{1,10})\\.(\\d\\d) [\\d.]+$");
 
     /** The tolerance for comparing boot times, which vary with the latency of the probe. */
@@ -92,7 +93,7 @@ public final class HostWatch {
     private final CommandRunner wire;
     private final FanOut everywhere;
     private final Clock clock;
-    private final Leases leases;
+    private final ClusterLocks locks;
 
     HostWatch(
             ShutdownNodes nodes,
@@ -102,7 +103,7 @@ public final class HostWatch {
             CommandRunner wire,
             @Qualifier("everywhere") FanOut everywhere,
             Clock clock,
-            Leases leases) {
+            ClusterLocks locks) {
         this.nodes = nodes;
         this.presence = presence;
         this.changes = changes;
@@ -111,7 +112,7 @@ public final class HostWatch {
         this.everywhere = everywhere;
         this.clock = clock;
         this.since = clock.instant();
-        this.leases = leases;
+        this.locks = locks;
     }
 
     /** Returns when this engine was started. */
@@ -133,15 +134,15 @@ public final class HostWatch {
     public void probe(String name, Scope scope, Optional<String> run, String person) {
         CommandRunner runner = runner(run.orElse(NO_RUN), person);
         Set<Target> going = new LinkedHashSet<>();
-        scope.clusters().forEach(cluster -> going.addAll(nodes.of(cluster, scope.backendToo())));
+        scope.clusters().forEach(cluster -> going.addAll(nodes.findTargets(cluster, scope.backendToo())));
         Set<Target> all = new LinkedHashSet<>(going);
         scope.clusters().forEach(cluster -> all.addAll(RunScope.allTargets(cluster)));
         Probed last = probed.getOrDefault(name, Probed.NEVER);
         Probed earlier = last.at().isBefore(scope.since()) ? Probed.NEVER : last;
         Map<Target, WatchedHost> hosts =
-                probe(all, scope, target -> see(target, going.contains(target), scope, earlier, runner));
+                probe(all, scope, target -> probeHost(target, going.contains(target), scope, earlier, runner));
         probed.put(name, new Probed(clock.instant(), hosts));
-        if (run.filter(leases::runExists).isPresent()) {
+        if (run.filter(locks::runExists).isPresent()) {
             explainFencedHosts(hosts.values(), scope.since());
         }
     }
@@ -165,7 +166,7 @@ public final class HostWatch {
     /** Whether the BMCs prove that the shutdown of these clusters has nothing to power off. */
     public boolean areProvedOff(List<Cluster> clusters, boolean backendToo) {
         List<Target> going = clusters.stream()
-                .flatMap(cluster -> nodes.of(cluster, backendToo).stream())
+                .flatMap(cluster -> nodes.findTargets(cluster, backendToo).stream())
                 .toList();
         return nodes.ifAllSilent(going, runner(NO_RUN, Starter.QUIESCE))
                 .filter(seen -> seen.stream().allMatch(Sighting::isProvedOff))
@@ -181,7 +182,7 @@ public final class HostWatch {
     public List<WatchedHost> boots(
             List<Target> hosts, Instant time, Map<Target, Instant> bootRequests, CommandRunner runner) {
         Scope scope = new Scope(List.of(), false, false, time, List.of(), bootRequests);
-        return List.copyOf(probe(hosts, scope, target -> see(target, true, scope, Probed.NEVER, runner))
+        return List.copyOf(probe(hosts, scope, target -> probeHost(target, true, scope, Probed.NEVER, runner))
                 .values());
     }
 
@@ -190,18 +191,18 @@ public final class HostWatch {
         List<Target> first = all.stream()
                 .filter(target -> unclear.add(target.cluster()) || scope.needsAll())
                 .toList();
-        Map<Target, WatchedHost> hosts = new TreeMap<>(first.isEmpty() ? Map.of() : everywhere.over(first, probe));
+        Map<Target, WatchedHost> hosts = new TreeMap<>(first.isEmpty() ? Map.of() : everywhere.runOnEach(first, probe));
         hosts.values().stream()
                 .filter(host -> host.isUpSince(scope.since()))
                 .forEach(host -> unclear.remove(host.target().cluster()));
         List<Target> rest = all.stream()
                 .filter(target -> unclear.contains(target.cluster()) && !hosts.containsKey(target))
                 .toList();
-        hosts.putAll(rest.isEmpty() ? Map.of() : everywhere.over(rest, probe));
+        hosts.putAll(rest.isEmpty() ? Map.of() : everywhere.runOnEach(rest, probe));
         return hosts;
     }
 
-    private WatchedHost see(Target target, boolean goesOff, Scope scope, Probed earlier, CommandRunner runner) {
+    private WatchedHost probeHost(Target target, boolean goesOff, Scope scope, Probed earlier, CommandRunner runner) {
         Optional<WatchedHost> before = Optional.ofNullable(earlier.hosts().get(target));
         Instant askedAt = clock.instant();
         CommandResult result = runner.run(target, UPTIME);
@@ -256,9 +257,9 @@ public final class HostWatch {
     }
 
     private boolean isPatching(Target target, CommandRunner runner) {
-        return changes.on(target.cluster(), List.of(target.node())).stream()
+        return changes.findOnNodes(target.cluster(), List.of(target.node())).stream()
                 .filter(change -> change.is(OpenChange.PATCH))
-                .anyMatch(
-                        patch -> !RunningJob.runs(target, patch.name(), runner).equals(new Reading.Read<>(false)));
+                .anyMatch(patch ->
+                        !RunningJob.isRunning(target, patch.name(), runner).equals(new Reading.Read<>(false)));
     }
 }

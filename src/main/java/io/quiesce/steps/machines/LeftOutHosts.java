@@ -8,11 +8,11 @@ import io.quiesce.inventory.NodeSelector;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.StepFailures;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.LeftOutRows;
-import io.quiesce.run.lease.NodeBoots;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.LeftOutRows;
+import io.quiesce.run.lock.NodeBoots;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.series.SeriesStore;
@@ -40,11 +40,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class LeftOutHosts {
 
-    private static final Duration NOTICED_WITHIN = Duration.ofMinutes(1);
+    private static final Duration DETECTION_DELAY = Duration.ofMinutes(1);
 
     private final LeftOutRows rows;
     private final Inventory inventory;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
     private final ChildRuns children;
     private final SeriesStore series;
@@ -59,7 +59,7 @@ public final class LeftOutHosts {
     LeftOutHosts(
             LeftOutRows rows,
             Inventory inventory,
-            Leases leases,
+            ClusterLocks locks,
             Plans plans,
             ChildRuns children,
             SeriesStore series,
@@ -72,7 +72,7 @@ public final class LeftOutHosts {
             Participants participants) {
         this.rows = rows;
         this.inventory = inventory;
-        this.leases = leases;
+        this.locks = locks;
         this.plans = plans;
         this.children = children;
         this.series = series;
@@ -86,8 +86,8 @@ public final class LeftOutHosts {
     }
 
     /** Stores the nodes that a shutdown begins without, in place of earlier ones. Omits those that were shut down. */
-    public void keep(String runId, String cluster, Collection<String> nodes) {
-        Set<String> shutDown = seen.shutDown(cluster);
+    public void save(String runId, String cluster, Collection<String> nodes) {
+        Set<String> shutDown = seen.findShutDown(cluster);
         transcript.write(() -> {
             rows.clear(cluster);
             nodes.stream().filter(node -> !shutDown.contains(node)).forEach(node -> rows.add(runId, cluster, node));
@@ -99,22 +99,22 @@ public final class LeftOutHosts {
      * next round.
      */
     public void goOnWithout(String shutdown, List<Target> hosts) {
-        for (Lease lease : working(shutdown)) {
+        for (ClusterLock lock : working(shutdown)) {
             List<String> nodes = hosts.stream()
-                    .filter(host -> host.cluster().equals(lease.cluster()))
+                    .filter(host -> host.cluster().equals(lock.cluster()))
                     .map(Target::node)
                     .toList();
             if (!nodes.isEmpty()) {
-                Set<String> all = participants.in(lease.runId()).leftOut();
+                Set<String> all = participants.forRun(lock.runId()).leftOut();
                 all.addAll(nodes);
-                leases.leaveOut(lease, all);
-                values.addLost(lease.runId(), nodes);
+                locks.leaveOut(lock, all);
+                values.addLost(lock.runId(), nodes);
                 nodes.forEach(node -> {
-                    boots.forget(lease.runId(), node);
-                    rows.add(lease.runId(), lease.cluster(), node);
+                    boots.forget(lock.runId(), node);
+                    rows.add(lock.runId(), lock.cluster(), node);
                 });
                 record(
-                        lease.runId(),
+                        lock.runId(),
                         "leave-out",
                         "Left out, as was approved in advance: %s stopped answering.".formatted(Naming.all(nodes)));
             }
@@ -140,37 +140,38 @@ public final class LeftOutHosts {
      * about the time such a host died. False for an unexpected reboot, or if other hosts are in an unknown state: a
      * retry accepts those, which only a person may do.
      */
-    public boolean explains(StepFailures.FailedStep step) {
+    public boolean explainsFailure(StepFailures.FailedStep step) {
         Failure failure = step.failure();
-        Set<String> lost = participants.in(step.runId()).absentFor(Absence.LOST);
+        Set<String> lost = participants.forRun(step.runId()).absentFor(Absence.LOST);
         if (StepFailureReason.UNEXPECTED_REBOOT.code().equals(failure.code()) || !lost.containsAll(failure.unclear())) {
             return false;
         }
         List<String> named = NodeSelector.namesIn(failure.node());
-        return rows.of(step.runId()).entrySet().stream()
+        return rows.findByRun(step.runId()).entrySet().stream()
                 .filter(host ->
                         lost.contains(host.getKey().node()) && host.getValue().isAfter(step.since()))
                 .anyMatch(host -> named.contains(host.getKey().node())
-                        || host.getValue().isBefore(step.until().plus(NOTICED_WITHIN)));
+                        || host.getValue().isBefore(step.until().plus(DETECTION_DELAY)));
     }
 
     /** Returns the status of each host that the shutdown of a cluster or site works on, or has left out. */
     public Map<Target, HostPart> partsIn(String shutdown) {
         Map<Target, HostPart> parts = new HashMap<>();
-        for (Lease lease : working(shutdown)) {
+        for (ClusterLock lock : working(shutdown)) {
             Map<String, HostPart> needed = new HashMap<>();
             stacks.forEach(stack ->
-                    stack.nodesWithDataAtStake(lease.runId()).forEach(node -> needed.put(node, HostPart.UNFLUSHED)));
-            awaited(lease.runId()).forEach(node -> needed.put(node, HostPart.AWAITED));
-            inventory.cluster(lease.cluster()).stream()
-                    .flatMap(cluster ->
-                            SkippedHosts.without(participants.in(lease.runId()).leftOut(), RunScope.allTargets(cluster))
+                    stack.nodesWithDataAtStake(lock.runId()).forEach(node -> needed.put(node, HostPart.UNFLUSHED)));
+            awaited(lock.runId()).forEach(node -> needed.put(node, HostPart.AWAITED));
+            inventory.cluster(lock.cluster()).stream()
+                    .flatMap(
+                            cluster -> SkippedHosts.without(
+                                    participants.forRun(lock.runId()).leftOut(), RunScope.allTargets(cluster))
                                     .stream())
                     .forEach(host -> parts.put(host, needed.getOrDefault(host.node(), HostPart.DISPENSABLE)));
         }
         List<String> repeatable =
                 repeatableTurns(shutdown).stream().map(TurnProgress::name).toList();
-        rows.of(shutdown)
+        rows.findByRun(shutdown)
                 .keySet()
                 .forEach(host -> parts.put(
                         host, repeatable.contains(host.cluster()) ? HostPart.LEFT_BEHIND : HostPart.LEFT_OUT));
@@ -180,20 +181,20 @@ public final class LeftOutHosts {
     /** Returns the hosts that were told to shut down, whose silence is expected. Omits those where that wait failed. */
     private Set<String> awaited(String runId) {
         Set<String> nodes = new HashSet<>(transcript.powerOffRequests(runId).keySet());
-        failures.latest(runId).ifPresent(step -> step.failure().notDown().forEach(nodes::remove));
+        failures.findLatest(runId).ifPresent(step -> step.failure().notDown().forEach(nodes::remove));
 
         return nodes;
     }
 
-    private List<Lease> working(String shutdown) {
+    private List<ClusterLock> working(String shutdown) {
         return Stream.concat(Stream.of(shutdown), children.activeIds(shutdown).stream())
-                .filter(run -> plans.of(run).map(StoredPlan::approvedBy).isPresent())
-                .flatMap(run -> leases.ofRunIfAny(run).stream())
+                .filter(run -> plans.find(run).map(StoredPlan::approvedBy).isPresent())
+                .flatMap(run -> locks.findHeldByRun(run).stream())
                 .toList();
     }
 
     private List<TurnProgress> repeatableTurns(String site) {
-        return series.of(site).stream()
+        return series.find(site).stream()
                 .filter(its -> its.turns(TurnState.WAITING).stream().allMatch(turn -> turn.attempt() > 0))
                 .flatMap(its -> its.turns().stream())
                 .filter(turn -> turn.state() == TurnState.DONE

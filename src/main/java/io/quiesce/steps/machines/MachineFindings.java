@@ -5,7 +5,7 @@ import static io.quiesce.core.facts.Finding.needsConsent;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.remote.hosts.IdentityCode;
-import io.quiesce.run.lease.NodeMachine;
+import io.quiesce.run.lock.NodeMachine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class MachineFindings {
      * @param names the names of all nodes of the inventory
      * @param known the machine behind each node at the last approval
      */
-    public static List<Finding> of(
+    public static List<Finding> check(
             Collection<NodeMachine> seen, Collection<String> names, Map<String, NodeMachine> known) {
         List<Finding> findings = new ArrayList<>();
         for (NodeMachine machine : seen) {

@@ -6,8 +6,8 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.Identity;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.SeenMachine;
 import java.time.Duration;
 import java.util.List;
 
@@ -22,7 +22,7 @@ final class MachineProbe {
     private MachineProbe() {}
 
     static Reading<SeenMachine> read(Target target, CommandRunner runner) {
-        return Reading.of(runner.runProbe(target, Command.read("which-machine", SCRIPT, DEADLINE)), exited -> {
+        return Reading.of(runner.runProbe(target, Command.readOnly("which-machine", SCRIPT, DEADLINE)), exited -> {
             List<String> lines = exited.out().lines();
             NodeMachine machine = new NodeMachine(target.node(), line(lines, 1), line(lines, 0));
             return new Reading.Read<>(new SeenMachine(machine, line(lines, 2)));

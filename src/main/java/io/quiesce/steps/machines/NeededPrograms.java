@@ -4,7 +4,7 @@ import io.quiesce.core.command.Programs;
 import io.quiesce.core.command.Script;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.RebootSettings;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,19 +23,20 @@ final class NeededPrograms {
     /** The names of the scripts, by node and interpreter. */
     private final Map<List<String>, Set<String>> scripts = new HashMap<>();
 
-    NeededPrograms(List<DrawnAct> acts, RunScope scope) {
-        for (DrawnAct act : acts) {
-            List<String> nodes = scope.selectedNodes(act.input("nodes"));
-            List<String> checkingNodes = act.input("askOn").isEmpty() ? nodes : scope.selectedNodes(act.input("askOn"));
-            add(act, "command", nodes);
-            add(act, "before", checkingNodes);
-            add(act, "after", checkingNodes);
+    NeededPrograms(List<DrawnAction> actions, RunScope scope) {
+        for (DrawnAction action : actions) {
+            List<String> nodes = scope.selectedNodes(action.input("nodes"));
+            List<String> checkingNodes =
+                    action.input("askOn").isEmpty() ? nodes : scope.selectedNodes(action.input("askOn"));
+            add(action, "command", nodes);
+            add(action, "before", checkingNodes);
+            add(action, "after", checkingNodes);
         }
     }
 
-    private void add(DrawnAct act, String input, List<String> nodes) {
-        Optional<Script> script = act.script(input);
-        Set<String> programs = Programs.of(act.input(input));
+    private void add(DrawnAction action, String input, List<String> nodes) {
+        Optional<Script> script = action.script(input);
+        Set<String> programs = Programs.calledBy(action.input(input));
         programs.removeIf(RebootSettings::isOfInventory);
         script.ifPresent(one -> {
             String interpreter = one.interpreter().get(0);

@@ -5,10 +5,10 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.remote.secrets.SecretFetcher;
-import io.quiesce.remote.secrets.SecretUnavailable;
+import io.quiesce.remote.secrets.SecretUnavailableException;
 import io.quiesce.run.plan.DrawnRow;
-import io.quiesce.runbooks.rules.model.DrawnAct;
-import io.quiesce.steps.planning.DrawnActs;
+import io.quiesce.runbooks.rules.model.DrawnAction;
+import io.quiesce.steps.planning.DrawnActions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,24 +22,24 @@ import org.springframework.stereotype.Component;
 @Component
 final class NeededSecrets {
 
-    private final DrawnActs drawn;
+    private final DrawnActions drawn;
     private final SecretFetcher fetcher;
 
-    NeededSecrets(DrawnActs drawn, SecretFetcher fetcher) {
+    NeededSecrets(DrawnActions drawn, SecretFetcher fetcher) {
         this.drawn = drawn;
         this.fetcher = fetcher;
     }
 
     /** @param linesOfStack the inventory's lines that the stack's own steps send, by the name to show for them */
-    List<Finding> findings(String runId, Cluster cluster, List<DrawnAct> acts, Map<String, String> linesOfStack) {
+    List<Finding> findings(String runId, Cluster cluster, List<DrawnAction> actions, Map<String, String> linesOfStack) {
         Map<String, Set<String>> users = new TreeMap<>();
-        for (DrawnRow row : drawn.rowsOf(runId, act -> act)) {
-            Optional<DrawnAct> act = acts.stream()
+        for (DrawnRow row : drawn.rowsOf(runId, action -> action)) {
+            Optional<DrawnAction> action = actions.stream()
                     .filter(one -> one.path().equals(row.details().path()))
                     .findFirst();
             add(
                     CommandSecrets.namesIn(
-                            row.what(), act.flatMap(one -> one.scripts().calledBy(row.what()))),
+                            row.what(), action.flatMap(one -> one.scripts().calledBy(row.what()))),
                     row.step(),
                     users);
         }
@@ -57,12 +57,12 @@ final class NeededSecrets {
     private Finding finding(Cluster cluster, String name, List<String> steps) {
         try {
             SecretSource source = SecretFetcher.source(cluster.secrets(), name);
-            fetcher.whole(source);
+            fetcher.fetchWhole(source);
             return fetcher.outage(source)
                     .map(why -> Finding.needsConsent(cluster.name(), HostCode.SECRET_FROM_MEMORY, name, steps, why)
-                            .ofKind("secret-" + name))
+                            .withKind("secret-" + name))
                     .orElseGet(() -> Finding.informs(cluster.name(), HostCode.SECRET_USED, name, steps));
-        } catch (SecretUnavailable e) {
+        } catch (SecretUnavailableException e) {
             return Finding.blocks(cluster.name(), HostCode.SECRET_UNAVAILABLE, name, steps, e.why());
         }
     }

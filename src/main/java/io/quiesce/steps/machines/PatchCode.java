@@ -50,7 +50,7 @@ public enum PatchCode implements FindingCode {
             findings.add(Finding.needsConsent(node, INVERTED_NEEDED));
         }
         if (answer instanceof Reading.NotRead<RebootNeed> unknown) {
-            findings.add(Finding.needsConsent(node, NEED_UNKNOWN, unknown.why()).ofKind("needed"));
+            findings.add(Finding.needsConsent(node, NEED_UNKNOWN, unknown.why()).withKind("needed"));
         }
         answer.asOptional()
                 .filter(need -> !need.isNeeded() && !need.output().isEmpty())

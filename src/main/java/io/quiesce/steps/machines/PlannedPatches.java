@@ -6,8 +6,8 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.remote.hosts.Patch;
-import io.quiesce.run.lease.NodeReboots;
-import io.quiesce.run.lease.NodeReboots.Baseline;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.lock.NodeReboots.Baseline;
 import io.quiesce.run.step.StepContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ final class PlannedPatches {
     }
 
     List<Finding> findings(StepContext context, List<Target> targets) {
-        List<String> packages = stackPackages.of(context);
+        List<String> packages = stackPackages.findPatterns(context);
         List<Finding> findings = new ArrayList<>();
         List<Target> automatic = targets.stream()
                 .filter(target ->
@@ -35,17 +35,17 @@ final class PlannedPatches {
                 .toList();
         if (!automatic.isEmpty()) {
             context.fanOut()
-                    .over(automatic, target -> Patch.preview(target, packages, context.runner()))
-                    .forEach((target, preview) -> findings.addAll(about(target.node(), preview)));
+                    .runOnEach(automatic, target -> Patch.preview(target, packages, context.runner()))
+                    .forEach((target, preview) -> findings.addAll(previewFindings(target.node(), preview)));
         }
         if (!packages.isEmpty() && !targets.isEmpty()) {
             context.fanOut()
-                    .over(targets, target -> Patch.installed(target, packages, context.runner()))
+                    .runOnEach(targets, target -> Patch.installed(target, packages, context.runner()))
                     .forEach((target, installed) -> {
                         if (installed instanceof Reading.NotRead<List<String>> unknown) {
                             findings.add(Finding.blocks(target.node(), PatchCode.PACKAGES_UNKNOWN, unknown.why()));
                         } else {
-                            reboots.keepBaseline(
+                            reboots.saveBaseline(
                                     context.runId(), target.node(), Baseline.STACK_PACKAGES, installed.orElseThrow());
                         }
                     });
@@ -53,7 +53,7 @@ final class PlannedPatches {
         return findings;
     }
 
-    private static List<Finding> about(String node, Reading<Patch.Preview> reading) {
+    private static List<Finding> previewFindings(String node, Reading<Patch.Preview> reading) {
         if (reading instanceof Reading.NotRead<Patch.Preview> unknown) {
             return List.of(Finding.informs(node, PatchCode.NOT_TRIED, unknown.why()));
         }

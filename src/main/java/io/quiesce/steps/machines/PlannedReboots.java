@@ -7,13 +7,13 @@ import io.quiesce.core.facts.FindingCode;
 import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.remote.hosts.RebootNeed;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
-import io.quiesce.run.lease.NodeReboots.Baseline;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.lock.NodeReboots.Baseline;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
@@ -43,10 +43,10 @@ final class PlannedReboots {
     }
 
     /** Returns the nodes on which the diagram runs a step. */
-    static Set<String> nodesOf(String step, List<DrawnAct> acts, RunScope scope) {
-        return acts.stream()
-                .filter(act -> act.bean().equals(step))
-                .flatMap(act -> scope.remainingNodes(act.input("nodes")).stream())
+    static Set<String> nodesOf(String step, List<DrawnAction> actions, RunScope scope) {
+        return actions.stream()
+                .filter(action -> action.bean().equals(step))
+                .flatMap(action -> scope.remainingNodes(action.input("nodes")).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -54,47 +54,51 @@ final class PlannedReboots {
      * Returns the nodes for the host check. For a diagram that reboots but shuts nothing down, these are only the nodes
      * that its steps use. Otherwise each turn of a series would probe the whole cluster.
      */
-    static List<String> nodesToCheck(List<DrawnAct> acts, RunScope scope) {
+    static List<String> nodesToCheck(List<DrawnAction> actions, RunScope scope) {
         List<String> all = scope.cluster().nodeNames();
-        if (nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope).isEmpty()
-                || !HostCheck.goingOff(acts, scope).isEmpty()) {
+        if (nodesOf(SharedSteps.REBOOT_HOSTS, actions, scope).isEmpty()
+                || !HostCheck.goingOff(actions, scope).isEmpty()) {
             return all;
         }
         Set<String> used = new HashSet<>();
-        for (DrawnAct act : acts) {
-            boolean oneAnswers =
-                    act.input("ask").equals("first") || act.input("atOnce").equals(CommandSpec.ANY);
-            scope.remainingNodes(act.input("nodes")).stream()
+        for (DrawnAction action : actions) {
+            boolean oneAnswers = action.input("ask").equals("first")
+                    || action.input("atOnce").equals(CommandSpec.ANY);
+            scope.remainingNodes(action.input("nodes")).stream()
                     .limit(oneAnswers ? CANDIDATES : all.size())
                     .forEach(used::add);
-            scope.remainingNodes(act.input("askOn")).stream().limit(CANDIDATES).forEach(used::add);
+            scope.remainingNodes(action.input("askOn")).stream()
+                    .limit(CANDIDATES)
+                    .forEach(used::add);
         }
         return all.stream().filter(used::contains).toList();
     }
 
     /** @param answering the nodes that have answered the host check, which reports the others */
-    List<Finding> findings(StepContext context, RunScope scope, List<DrawnAct> acts, Collection<String> answering) {
+    List<Finding> findings(
+            StepContext context, RunScope scope, List<DrawnAction> actions, Collection<String> answering) {
         List<Finding> findings = new ArrayList<>();
         for (RebootOption option : RebootOption.values()) {
-            if (option.isOn(scope.lease().settings())) {
-                option.lacking(scope.cluster(), List.copyOf(nodesOf(option.step(), acts, scope)))
+            if (option.isOn(scope.lock().settings())) {
+                option.lacking(scope.cluster(), List.copyOf(nodesOf(option.step(), actions, scope)))
                         .forEach(node -> findings.add(
                                 Finding.blocks(node, HostCode.NO_REBOOT_COMMAND, option.key(), option.variable())));
             }
         }
-        Function<String, List<Target>> targetsOf = step -> scope.targets(
-                nodesOf(step, acts, scope).stream().filter(answering::contains).toList());
+        Function<String, List<Target>> targetsOf = step -> scope.targets(nodesOf(step, actions, scope).stream()
+                .filter(answering::contains)
+                .toList());
         List<Target> targets = targetsOf.apply(SharedSteps.REBOOT_HOSTS);
         if (!targets.isEmpty()) {
             context.fanOut()
-                    .over(targets, target -> Boot.read(target, context.runner()))
+                    .runOnEach(targets, target -> Boot.read(target, context.runner()))
                     .forEach((target, boot) -> findings.addAll(keep(context.runId(), target.node(), boot)));
             context.fanOut()
-                    .over(targets, target -> aboutNeed(context, scope, target))
+                    .runOnEach(targets, target -> aboutNeed(context, scope, target))
                     .values()
                     .forEach(findings::addAll);
         }
-        if (RebootOption.PATCH.isOn(scope.lease().settings())) {
+        if (RebootOption.PATCH.isOn(scope.lock().settings())) {
             findings.addAll(patches.findings(context, targetsOf.apply(SharedSteps.PATCH_HOSTS)));
         }
         return findings;
@@ -104,7 +108,7 @@ final class PlannedReboots {
         return scope.cluster()
                 .rebootOf(target.node())
                 .needed()
-                .filter(line -> RebootOption.ONLY_IF_NEEDED.isOn(scope.lease().settings()))
+                .filter(line -> RebootOption.ONLY_IF_NEEDED.isOn(scope.lock().settings()))
                 .map(line -> PatchCode.aboutNeed(target.node(), line, RebootNeed.ask(target, line, context.runner())))
                 .orElse(List.of());
     }
@@ -114,8 +118,8 @@ final class PlannedReboots {
             return List.of(Finding.blocks(node, HostCode.of(silent), silent.why()));
         }
         Boot boot = reading.orElseThrow();
-        reboots.keepFirst(NodeReboot.planned(runId, node, boot.kernel(), boot.id()));
-        reboots.keepBaseline(runId, node, Baseline.FAILED_UNITS, boot.failedUnits());
+        reboots.saveIfAbsent(NodeReboot.planned(runId, node, boot.kernel(), boot.id()));
+        reboots.saveBaseline(runId, node, Baseline.FAILED_UNITS, boot.failedUnits());
         Stream<FindingCode> lacks = boot.lacks().stream().map(lack -> switch (lack) {
             case PROGRAM -> PatchCode.NO_REBOOT_PROGRAM;
             case PRIVILEGE -> PatchCode.MAY_NOT_REBOOT;

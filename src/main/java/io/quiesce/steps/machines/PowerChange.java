@@ -24,13 +24,13 @@ final class PowerChange {
         UNCLEAR
     }
 
-    static Map<String, ObservedPower> byNode(Collection<ControlledNode> nodes) {
+    static Map<String, ObservedPower> byNode(Collection<BmcObservation> nodes) {
         Map<String, ObservedPower> powers = new TreeMap<>();
         nodes.forEach(node -> powers.put(node.node().node(), powerOf(node)));
         return powers;
     }
 
-    private static ObservedPower powerOf(ControlledNode node) {
+    private static ObservedPower powerOf(BmcObservation node) {
         if (node.isOn()) {
             return ObservedPower.ON;
         }

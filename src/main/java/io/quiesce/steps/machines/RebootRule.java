@@ -21,7 +21,7 @@ final class RebootRule implements DecisionRule {
     @Override
     public void check(String runId, String choice, DecisionScope scope) {
         if (choice.equals(Decision.SKIP)
-                && scope.objects().stream().anyMatch(object -> object.startsWith(Reboots.OBJECT_PREFIX))) {
+                && scope.objects().stream().anyMatch(object -> object.startsWith(RebootDetector.OBJECT_PREFIX))) {
             throw RequestRefused.wrong(
                     "A reboot cannot be skipped. Retry to continue with the approved plan, or abandon the run.");
         }

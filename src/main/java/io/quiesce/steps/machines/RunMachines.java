@@ -4,11 +4,11 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.remote.hosts.IdentityCode;
-import io.quiesce.run.lease.MachineLocks;
-import io.quiesce.run.lease.NodeBoots;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.lock.MachineLocks;
+import io.quiesce.run.lock.NodeBoots;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
+import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,16 +36,16 @@ final class RunMachines {
      * plan relies on their staying as they are. A repeated check keeps the first boot ids: an approval that is carried
      * over must not accept a reboot.
      */
-    List<Finding> keep(String runId, RunScope scope, List<SeenMachine> seen) {
+    List<Finding> saveAndLock(String runId, RunScope scope, List<SeenMachine> seen) {
         String cluster = scope.cluster().name();
         List<SeenMachine> remaining =
                 seen.stream().filter(each -> !scope.leaveOut().has(each.node())).toList();
-        remaining.forEach(each -> boots.keepFirst(runId, each));
+        remaining.forEach(each -> boots.saveIfAbsent(runId, each));
         List<NodeMachine> identities =
                 remaining.stream().map(SeenMachine::machine).toList();
-        machines.keep(runId, cluster, identities);
+        machines.save(runId, cluster, identities);
         List<Finding> findings =
-                new ArrayList<>(MachineFindings.of(identities, allNodeNames(), machines.lastApproved(cluster)));
+                new ArrayList<>(MachineFindings.check(identities, allNodeNames(), machines.findLastApproved(cluster)));
         Map<String, String> holders = locks.take(runId, seen);
         for (SeenMachine each : seen) {
             String holder = holders.get(each.node());
@@ -55,7 +55,7 @@ final class RunMachines {
                                 IdentityCode.LOCKED_BY_OTHER_RUN,
                                 MachineFindings.description(each.machine()),
                                 holder)
-                        .ofKind("machine locked"));
+                        .withKind("machine locked"));
             }
         }
         return findings;

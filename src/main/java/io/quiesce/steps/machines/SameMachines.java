@@ -12,15 +12,15 @@ import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.remote.hosts.Reboot;
 import io.quiesce.remote.hosts.RebootCommands;
 import io.quiesce.run.gate.MachineCheck;
-import io.quiesce.run.lease.MachineLocks;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.lock.MachineLocks;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
+import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.openchanges.SentShutdowns;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class SameMachines implements MachineCheck {
 
     private final NodeMachines machines;
     private final MachineLocks locks;
-    private final Reboots reboots;
+    private final RebootDetector rebootDetector;
     private final Plans plans;
     private final Transcript transcript;
     private final SentShutdowns shutdowns;
@@ -43,13 +43,13 @@ final class SameMachines implements MachineCheck {
     SameMachines(
             NodeMachines machines,
             MachineLocks locks,
-            Reboots reboots,
+            RebootDetector rebootDetector,
             Plans plans,
             Transcript transcript,
             SentShutdowns shutdowns) {
         this.machines = machines;
         this.locks = locks;
-        this.reboots = reboots;
+        this.rebootDetector = rebootDetector;
         this.plans = plans;
         this.transcript = transcript;
         this.shutdowns = shutdowns;
@@ -90,7 +90,7 @@ final class SameMachines implements MachineCheck {
         }
 
         CommandResult run(Target target, Command command) {
-            if (!command.kind().isAct()) {
+            if (!command.kind().isChange()) {
                 return runner.run(target, command);
             }
             begin(target.cluster());
@@ -110,9 +110,9 @@ final class SameMachines implements MachineCheck {
 
         private synchronized void begin(String cluster) {
             if (!begun) {
-                checksBoots = canAsk && !plans.approvers(List.of(runId)).isEmpty();
+                checksBoots = canAsk && !plans.findApprovers(List.of(runId)).isEmpty();
                 if (checksBoots && isFirstChangeOfStep()) {
-                    rebooted = reboots.unexpected(runId, cluster, runner, false);
+                    rebooted = rebootDetector.unexpected(runId, cluster, runner, false);
                 }
                 begun = true;
             }
@@ -126,7 +126,7 @@ final class SameMachines implements MachineCheck {
         }
 
         private Optional<String> otherMachine(NodeMachine found) {
-            return Optional.ofNullable(machines.of(runId).get(found.node()))
+            return Optional.ofNullable(machines.findApproved(runId).get(found.node()))
                     .filter(meant -> !MachineFindings.isSame(found, meant))
                     .map(meant -> "another machine answers at this address: %s, expected %s"
                             .formatted(MachineFindings.description(found), MachineFindings.description(meant)));
@@ -149,15 +149,16 @@ final class SameMachines implements MachineCheck {
          */
         private synchronized Optional<String> unexpectedReboot(Target target, SeenMachine seen, boolean shutsDown) {
             askAboutReboots();
-            if (!checksBoots || !reboots.isUnexpected(runId, seen, shutsDown)) {
+            if (!checksBoots || !rebootDetector.isUnexpected(runId, seen, shutsDown)) {
                 hasSent = true;
                 return Optional.empty();
             }
             if (!hasSent) {
-                List<SeenMachine> all = reboots.unexpected(runId, target.cluster(), runner, shutsDown);
+                List<SeenMachine> all = rebootDetector.unexpected(runId, target.cluster(), runner, shutsDown);
                 List<String> nodes = all.stream().map(SeenMachine::node).toList();
                 if (shutsDown
-                        || transcript.nodesWithOpenActs(runId).stream().allMatch(busy -> nodes.contains(busy.node()))) {
+                        || transcript.findNodesWithOpenJobs(runId).stream()
+                                .allMatch(busy -> nodes.contains(busy.node()))) {
                     rebooted = all;
                 }
                 askAboutReboots();
@@ -167,17 +168,18 @@ final class SameMachines implements MachineCheck {
 
         private void askAboutReboots() {
             if (!rebooted.isEmpty()) {
-                throw new StepRefused(Reboots.failure(rebooted));
+                throw new StepRefusedException(RebootDetector.failure(rebooted));
             }
         }
 
         private CommandResult send(Target target, Command command, String bootId) {
-            boolean isNewRequest = RebootCommands.takesNodeDown(command) && reboots.request(runId, target.node());
+            boolean isNewRequest =
+                    RebootCommands.takesNodeDown(command) && rebootDetector.request(runId, target.node());
             CommandResult result = command.kind() == Command.Kind.LAST_ACT || Reboot.isRequest(command)
                     ? shutdowns.send(context, target, command, bootId)
                     : runner.run(target, command);
             if (isNewRequest && RebootCommands.hadNoEffect(result)) {
-                reboots.withdrawRequest(runId, target.node());
+                rebootDetector.withdrawRequest(runId, target.node());
             }
             return result;
         }

@@ -1,7 +1,7 @@
 package io.quiesce.steps.machines;
 
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.step.StepContext;
 import java.util.List;
@@ -54,8 +54,8 @@ public final class SeriesReadings {
         }
     }
 
-    public Readings of(StepContext context) {
-        return children.of(context.runId())
+    public Readings forStep(StepContext context) {
+        return children.find(context.runId())
                 .filter(ChildRun::planOnly)
                 .map(child ->
                         byPlanning.get(List.of(child.parentId(), Series.planningOf(child.turn()), child.cluster())))

@@ -9,12 +9,12 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.NodeSelector.NodeSelection;
 import io.quiesce.inventory.Role;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.release.RunbookVersions;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
@@ -36,28 +36,29 @@ public final class ShutdownNodes {
     private final Originals originals;
     private final RunbookVersions versions;
     private final PresenceProbe presence;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
 
-    ShutdownNodes(Originals originals, RunbookVersions versions, PresenceProbe presence, Leases leases, Plans plans) {
+    ShutdownNodes(
+            Originals originals, RunbookVersions versions, PresenceProbe presence, ClusterLocks locks, Plans plans) {
         this.originals = originals;
         this.versions = versions;
         this.presence = presence;
-        this.leases = leases;
+        this.locks = locks;
         this.plans = plans;
     }
 
     /** Returns none if the stack has no shutdown. Other nodes, such as clients, stay on. */
-    public List<Target> of(Cluster cluster, boolean backendToo) {
+    public List<Target> findTargets(Cluster cluster, boolean backendToo) {
         String runbook = cluster.stack().shutdownRunbook();
         // the steps of a stack in Java take their nodes from the cluster, and not from the diagram
         boolean hasOwnSteps = originals.starts().containsKey(runbook);
-        List<DrawnAct> acts = versions.forStart(cluster.name(), runbook)
-                .map(drawn -> drawn.outline().acts())
+        List<DrawnAction> actions = versions.forStart(cluster.name(), runbook)
+                .map(drawn -> drawn.outline().actions())
                 .orElse(List.of());
-        Set<String> drawn = acts.stream()
-                .filter(act -> act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS))
-                .flatMap(act -> NodeSelector.select(act.input("nodes"), cluster, Optional.empty())
+        Set<String> drawn = actions.stream()
+                .filter(action -> action.bean().equals(SharedSteps.SHUT_DOWN_HOSTS))
+                .flatMap(action -> NodeSelector.select(action.input("nodes"), cluster, Optional.empty())
                                 instanceof NodeSelection.Selected selected
                         ? selected.nodes().stream().map(Node::name)
                         : cluster.nodeNames().stream())
@@ -83,8 +84,8 @@ public final class ShutdownNodes {
                 .map(Finding::subject)
                 .toList();
         if (silent.isEmpty()
-                || !scope.lease().runbook().equals(scope.cluster().stack().shutdownRunbook())
-                || plans.of(context.runId()).isPresent()) {
+                || !scope.lock().runbook().equals(scope.cluster().stack().shutdownRunbook())
+                || plans.find(context.runId()).isPresent()) {
             return false;
         }
         Set<String> names = new TreeSet<>(scope.leaveOut().names());
@@ -97,7 +98,7 @@ public final class ShutdownNodes {
                 || names.containsAll(scope.cluster().nodeNames())) {
             return false;
         }
-        leases.leaveOut(scope.lease(), names);
+        locks.leaveOut(scope.lock(), names);
         return true;
     }
 

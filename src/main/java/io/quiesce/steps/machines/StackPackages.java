@@ -21,13 +21,14 @@ public final class StackPackages {
     }
 
     /** Returns patterns of names: those built into the stack, and those of its {@code stack.yml}. */
-    public List<String> of(StepContext context) {
+    public List<String> findPatterns(StepContext context) {
         String stack = context.cluster().stack().id();
         Stream<String> builtIn = stacks.stream()
                 .filter(support -> support.stack().id().equals(stack))
                 .flatMap(support -> support.packages().stream());
-        Stream<String> described = diagrams.of(context.runId()).runbook().stackFiles().description(stack).stream()
-                .flatMap(text -> StackFile.read(text).packages().stream());
+        Stream<String> described =
+                diagrams.readForRun(context.runId()).runbook().stackFiles().description(stack).stream()
+                        .flatMap(text -> StackFile.read(text).packages().stream());
         return Stream.concat(builtIn, described).toList();
     }
 }

@@ -44,7 +44,7 @@ public final class OpenChangeProbe {
         shutdowns.refresh(context, cluster.nodeNames());
         closeEnded(
                 context,
-                changes.on(cluster.name(), answering).stream()
+                changes.findOnNodes(cluster.name(), answering).stream()
                         .filter(OpenChange::isRunningCommand)
                         .toList());
         applications.refresh(context, answering);
@@ -57,14 +57,16 @@ public final class OpenChangeProbe {
      */
     public List<Finding> findings(StepContext context, Collection<String> answering, Collection<String> going) {
         refresh(context, answering);
-        String cluster = context.lease().cluster();
+        String cluster = context.lock().cluster();
         List<String> affected = new ArrayList<>(going);
-        Optional.ofNullable(context.lease().settings().get(NodeSelector.NODE))
+        Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn)
                 .ifPresent(affected::addAll);
         List<Finding> findings = findings(cluster, changes.entries(cluster), going, affected);
-        List<String> hidden =
-                changes.hidden(cluster).stream().map(OpenChange::text).sorted().toList();
+        List<String> hidden = changes.findHidden(cluster).stream()
+                .map(OpenChange::text)
+                .sorted()
+                .toList();
         if (!hidden.isEmpty()) {
             findings.add(Finding.informs(cluster, OpenChangeCode.NOT_IN_INVENTORY, hidden));
         }
@@ -114,7 +116,7 @@ public final class OpenChangeProbe {
     }
 
     private List<OpenChange> patches(StepContext context, List<String> nodes) {
-        return changes.on(context.lease().cluster(), nodes).stream()
+        return changes.findOnNodes(context.lock().cluster(), nodes).stream()
                 .filter(change -> change.is(OpenChange.PATCH))
                 .toList();
     }
@@ -126,7 +128,7 @@ public final class OpenChangeProbe {
         List<String> nodes = open.stream().map(OpenChange::node).distinct().toList();
         Map<OpenChange, JobState> ended = new HashMap<>();
         context.fanOut()
-                .over(Target.listOf(context.lease().cluster(), nodes), target -> endedOn(context, target, open))
+                .runOnEach(Target.listOf(context.lock().cluster(), nodes), target -> endedOn(context, target, open))
                 .values()
                 .forEach(ended::putAll);
         ended.forEach((change, job) -> {

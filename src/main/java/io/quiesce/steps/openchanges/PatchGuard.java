@@ -14,7 +14,7 @@ import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.remote.hosts.RunningJob.JobState;
 import io.quiesce.remote.power.Power;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.execution.HeldActs;
+import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.gate.MachineCheck;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
@@ -40,10 +40,10 @@ final class PatchGuard implements MachineCheck {
     private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
 
     private final OpenChanges changes;
-    private final HeldActs held;
+    private final HeldJobs held;
     private final PatchResults results;
 
-    PatchGuard(OpenChanges changes, HeldActs held, PatchResults results) {
+    PatchGuard(OpenChanges changes, HeldJobs held, PatchResults results) {
         this.changes = changes;
         this.held = held;
         this.results = results;
@@ -63,12 +63,12 @@ final class PatchGuard implements MachineCheck {
         }
 
         CommandResult run(Target target, Command command) {
-            if (!command.kind().isAct() && !Power.isChange(command)) {
+            if (!command.kind().isChange() && !Power.isChange(command)) {
                 return context.runner().run(target, command);
             }
             String id = new Origin(context.runId(), context.workId(), context.step(), context.person())
-                    .actId(target.node(), command.id());
-            List<OpenChange> open = changes.on(target.cluster(), List.of(target.node()));
+                    .jobId(target.node(), command.id());
+            List<OpenChange> open = changes.findOnNodes(target.cluster(), List.of(target.node()));
             List<String> patches = open.stream()
                     .filter(change -> change.is(OpenChange.PATCH))
                     .map(OpenChange::name)
@@ -95,7 +95,7 @@ final class PatchGuard implements MachineCheck {
         }
 
         private static boolean takesDown(Command command) {
-            return command.kind().isAct()
+            return command.kind().isChange()
                     && (GOING_DOWN.stream().anyMatch(id -> ("." + command.id()).endsWith("." + id))
                             || RebootCommands.takesNodeDown(command));
         }
@@ -105,12 +105,13 @@ final class PatchGuard implements MachineCheck {
             open.stream()
                     .filter(change -> change.is(OpenChange.COMMAND))
                     .forEach(change -> phrases.put(change.name(), change.phrase()));
-            held.unended(context.runId()).stream()
+            held.findUnfinished(context.runId()).stream()
                     .filter(own -> own.node().equals(target.node()) && !RebootCommands.takesNodeDown(own.line()))
                     .forEach(own -> phrases.put(own.id(), "an earlier command of this run is still running"));
             phrases.keySet().removeIf(id -> GOING_DOWN.stream().anyMatch(end -> id.endsWith("." + end)));
             for (var command : phrases.entrySet()) {
-                if (!RunningJob.runs(target, command.getKey(), context.runner()).equals(new Reading.Read<>(false))) {
+                if (!RunningJob.isRunning(target, command.getKey(), context.runner())
+                        .equals(new Reading.Read<>(false))) {
                     return Optional.of(
                             new NotStarted(Reason.BUSY, command.getValue() + ". Let it finish or end it, and retry"));
                 }
@@ -152,7 +153,7 @@ final class PatchGuard implements MachineCheck {
             CommandResult result = context.runner().run(target, command);
             if (result instanceof CommandResult.Exited exited) {
                 results.ended(context, target.node(), id, OptionalInt.of(exited.code()));
-            } else if (HeldActs.hasEnded(result)) {
+            } else if (HeldJobs.hasEnded(result)) {
                 // without an exit code, the package manager may have outlived the shell that started it
                 RunningJob.state(target, id, context.runner())
                         .asOptional()

@@ -5,7 +5,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lock.Battery;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.StepContext;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class PatchResults {
      * Closes the node's failures that the run's approver has accepted. On battery, nobody may have read the warning.
      */
     public void closeAccepted(StepContext context, String node) {
-        changes.entries(context.lease().cluster()).stream()
+        changes.entries(context.lock().cluster()).stream()
                 .filter(entry -> entry.change().is(OpenChange.FAILED_PATCH)
                         && entry.change().node().equals(node))
                 .filter(entry -> isAccepted(context.runId(), warning(entry)))
@@ -75,14 +75,14 @@ public final class PatchResults {
     }
 
     private boolean isAccepted(String runId, Finding warning) {
-        return !battery.hasDriven(runId)
-                && plans.of(runId).filter(plan -> plan.approvedBy() != null).stream()
+        return !battery.wasBatteryShutdown(runId)
+                && plans.find(runId).filter(plan -> plan.approvedBy() != null).stream()
                         .flatMap(plan -> plan.findings().stream())
                         .anyMatch(accepted -> accepted.covers(warning));
     }
 
     public List<OpenChange> failures(Target target) {
-        return changes.on(target.cluster(), List.of(target.node())).stream()
+        return changes.findOnNodes(target.cluster(), List.of(target.node())).stream()
                 .filter(change -> change.is(OpenChange.FAILED_PATCH))
                 .toList();
     }

@@ -76,7 +76,7 @@ public final class SentShutdowns {
                 .flatMap(entry -> SentRequests.of(entry).commands().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         boolean isNew = commands.add(new Origin(context.runId(), context.workId(), context.step(), context.person())
-                .actId(target.node(), request.id()));
+                .jobId(target.node(), request.id()));
         // resending a reboot under the same id only polls the first job, which may report a late refusal
         boolean isPoll = isReboot && !isNew;
         if (!isPoll) {
@@ -105,7 +105,7 @@ public final class SentShutdowns {
 
     /** Probes those of the nodes that have an entry, and closes the entries that are over. */
     public void refresh(StepContext context, Collection<String> nodes) {
-        Map<Target, List<OpenChanges.Entry>> pending = pending(context.lease().cluster());
+        Map<Target, List<OpenChanges.Entry>> pending = pending(context.lock().cluster());
         pending.keySet().removeIf(target -> !nodes.contains(target.node()));
         if (pending.isEmpty()) {
             return;
@@ -157,7 +157,7 @@ public final class SentShutdowns {
         }
         return entry.since().plus(IGNORED_AFTER).isBefore(context.now())
                 && !boot.isStopping()
-                && sent.commands().stream().allMatch(id -> RunningJob.runs(target, id, context.runner())
+                && sent.commands().stream().allMatch(id -> RunningJob.isRunning(target, id, context.runner())
                         .equals(new Reading.Read<>(false)));
     }
 }

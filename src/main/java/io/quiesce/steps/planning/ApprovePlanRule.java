@@ -3,7 +3,7 @@ package io.quiesce.steps.planning;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.runbooks.questions.DecisionRule;
@@ -38,7 +38,7 @@ final class ApprovePlanRule implements DecisionRule {
         if (!choice.equals(APPROVE)) {
             return Optional.empty();
         }
-        Optional<StoredPlan> plan = plans.of(runId);
+        Optional<StoredPlan> plan = plans.find(runId);
         if (plan.isEmpty()) {
             return Optional.of(NO_PLAN);
         }
@@ -56,7 +56,7 @@ final class ApprovePlanRule implements DecisionRule {
     @Override
     public Optional<String> needsSecondPerson(String runId, String choice) {
         boolean givesUpFlush = choice.equals(APPROVE)
-                && plans.of(runId).stream()
+                && plans.find(runId).stream()
                         .flatMap(kept -> kept.document().findings().stream())
                         .anyMatch(finding -> LeaveOut.NOT_FLUSHED.equals(finding.kind()));
         return givesUpFlush ? Optional.of("The plan leaves volumes unflushed.") : Optional.empty();
@@ -67,7 +67,7 @@ final class ApprovePlanRule implements DecisionRule {
         if (!choice.equals(APPROVE)) {
             return;
         }
-        List<Finding> blocking = blocking(plans.of(runId).orElseThrow(() -> RequestRefused.wrong(NO_PLAN)));
+        List<Finding> blocking = blocking(plans.find(runId).orElseThrow(() -> RequestRefused.wrong(NO_PLAN)));
         if (!blocking.isEmpty()) {
             throw RequestRefused.wrong(
                             "The plan cannot be approved while it is blocked: %s Fix that, reject this plan and start again."

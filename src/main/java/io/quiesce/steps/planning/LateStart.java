@@ -1,6 +1,6 @@
 package io.quiesce.steps.planning;
 
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
@@ -13,7 +13,7 @@ public interface LateStart {
     /** The bean name of the step at which such a run waits. */
     String STEP = "renewOldPlan";
 
-    Optional<WaitingRun> of(String runId);
+    Optional<WaitingRun> findWaiting(String runId);
 
     /** Takes the cluster lock if it is time. Returns empty once the run holds it, and otherwise the next round. */
     Optional<Outcome> awaitLock(StepContext context, WaitingRun run);

@@ -1,20 +1,20 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
+import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanChanges;
 import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.StandingApproval;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class ParentApproval implements StandingApproval {
     private final ChildRuns children;
     private final Plans plans;
     private final NodeMachines machines;
-    private final PlanTypes surveys;
+    private final PlanTypes planTypes;
     private final Transcript transcript;
     private final DeployedDiagram diagrams;
     private final Battery battery;
@@ -42,14 +42,14 @@ public final class ParentApproval implements StandingApproval {
             ChildRuns children,
             Plans plans,
             NodeMachines machines,
-            PlanTypes surveys,
+            PlanTypes planTypes,
             Transcript transcript,
             DeployedDiagram diagrams,
             Battery battery) {
         this.children = children;
         this.plans = plans;
         this.machines = machines;
-        this.surveys = surveys;
+        this.planTypes = planTypes;
         this.transcript = transcript;
         this.diagrams = diagrams;
         this.battery = battery;
@@ -57,16 +57,16 @@ public final class ParentApproval implements StandingApproval {
 
     @Override
     public Optional<Grant> covering(String runId) {
-        ChildRun child = children.of(runId).orElse(null);
+        ChildRun child = children.find(runId).orElse(null);
         PlannedChild planned = child == null ? null : child.planned();
         if (child == null || planned == null || planned.equals(PlannedChild.NONE)) {
             return Optional.empty();
         }
-        Optional<String> approver = plans.of(child.parentId()).map(StoredPlan::approvedBy);
+        Optional<String> approver = plans.find(child.parentId()).map(StoredPlan::approvedBy);
         List<PlanChange> changes = approver.isEmpty()
                 ? differs(child, "The plan of the series is not approved.")
                 : changes(child, planned, List.of());
-        if (battery.hasLostItsCause(runId)) {
+        if (battery.mayBeUnnecessary(runId)) {
             changes = differs(child, "The power failure may be over.");
         }
         if (!changes.isEmpty()) {
@@ -82,23 +82,23 @@ public final class ParentApproval implements StandingApproval {
      * @param notedAgain findings of the child that a renewed plan of its parent shows as notes
      */
     public List<PlanChange> changes(ChildRun child, PlannedChild planned, List<Finding> notedAgain) {
-        StoredPlan agreed = plans.of(planned.runId())
+        StoredPlan agreed = plans.find(planned.runId())
                 .filter(plan -> plan.hash().equals(planned.hash()))
                 .orElse(null);
-        StoredPlan now = plans.of(child.id()).orElseThrow();
-        PlanSurvey survey = surveys.surveyOf(now).orElse(null);
-        if (agreed == null || survey == null) {
+        StoredPlan now = plans.find(child.id()).orElseThrow();
+        PreflightStep preflight = planTypes.findPreflightStep(now).orElse(null);
+        if (agreed == null || preflight == null) {
             return differs(child, "The approved plan is no longer stored.");
         }
-        if (children.of(planned.runId())
+        if (children.find(planned.runId())
                 .filter(before -> diagrams.isSameRunbook(before.definitionId(), child.definitionId()))
                 .isEmpty()) {
             return differs(child, "Another version of the runbook or of its scripts was deployed.");
         }
-        Class<? extends Surveyed> type = survey.plan();
+        Class<? extends PreflightResult> type = preflight.planType();
         List<PlanChange> changes = new ArrayList<>(otherMachines(planned.runId(), child.id()));
-        changes.addAll(
-                PlanChanges.ofChecks(agreed.document().checks(), now.document().checks()));
+        changes.addAll(PlanChanges.betweenChecks(
+                agreed.document().checks(), now.document().checks()));
         changes.addAll(
                 PlanChanges.beyond(agreed.document().work(type), now.document().work(type)));
         changes.addAll(PlanChanges.neverAccepted(
@@ -106,15 +106,15 @@ public final class ParentApproval implements StandingApproval {
                 now.findings().stream()
                         .filter(finding -> !notedAgain.contains(finding))
                         .toList()));
-        if (battery.drives(child.id())) {
+        if (battery.isBatteryShutdown(child.id())) {
             changes.removeAll(PlanChanges.notesOnBattery(now.findings()));
         }
         return changes.stream().distinct().toList();
     }
 
     private List<PlanChange> otherMachines(String plannedId, String runId) {
-        Map<String, NodeMachine> before = machines.seen(plannedId);
-        return machines.seen(runId).values().stream()
+        Map<String, NodeMachine> before = machines.findSeen(plannedId);
+        return machines.findSeen(runId).values().stream()
                 .filter(now -> !now.equals(before.getOrDefault(now.node(), now)))
                 .map(now -> new PlanChange("differs", now.node(), "Another machine answers at its address."))
                 .toList();

@@ -1,7 +1,7 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.plan.PlanCompletion;
 import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.plan.PlanTypes;
@@ -28,15 +28,16 @@ final class PlanChecks implements PlanCompletion {
 
     @Override
     public Optional<StoredView> complete(String runId) {
-        List<RecordedCheck> checks = results.recorded(runId);
+        List<RecordedCheck> checks = results.findChecks(runId);
         return checks.isEmpty()
                 ? Optional.empty()
-                : plans.of(runId).filter(plan -> plan.approvedBy() == null).map(plan -> add(checks, plan));
+                : plans.find(runId).filter(plan -> plan.approvedBy() == null).map(plan -> add(checks, plan));
     }
 
     private StoredView add(List<RecordedCheck> checks, StoredPlan plan) {
-        PlanDocument document =
-                plan.document().withChecks(checks).signed(types.typeOf(plan).orElseThrow());
+        PlanDocument document = plan.document()
+                .withChecks(checks)
+                .withFingerprint(types.typeOf(plan).orElseThrow());
         StoredView view = document.view().orElseThrow();
         plans.amend(plan.runId(), view.hash(), document.text());
         return view;

@@ -6,25 +6,25 @@ import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.NodeMachines;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.AgreedPlan;
+import io.quiesce.run.plan.LegacyRows;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanChanges;
 import io.quiesce.run.plan.PlanCompletion;
 import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.run.plan.ReleasedRows;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.plan.WholePlan;
-import io.quiesce.run.step.AfterSurvey;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightListener;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import java.time.Duration;
@@ -52,45 +52,45 @@ final class RenewOldPlan implements Step {
 
     private final Plans plans;
     private final NodeMachines machines;
-    private final PlanTypes surveys;
+    private final PlanTypes planTypes;
     private final PlanSettings settings;
     private final RepeatedChecks checks;
     private final PlanCompletion completion;
     private final LateStart lateStart;
     private final Battery battery;
-    private final AfterSurvey afterSurvey;
+    private final PreflightListener preflightListener;
 
     RenewOldPlan(
             Plans plans,
             NodeMachines machines,
-            PlanTypes surveys,
+            PlanTypes planTypes,
             PlanSettings settings,
             RepeatedChecks checks,
             PlanCompletion completion,
             LateStart lateStart,
             Battery battery,
-            AfterSurvey afterSurvey) {
+            PreflightListener preflightListener) {
         this.plans = plans;
         this.machines = machines;
-        this.surveys = surveys;
+        this.planTypes = planTypes;
         this.settings = settings;
         this.checks = checks;
         this.completion = completion;
         this.lateStart = lateStart;
         this.battery = battery;
-        this.afterSurvey = afterSurvey;
+        this.preflightListener = preflightListener;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        Optional<WaitingRun> waiting = lateStart.of(context.runId());
+        Optional<WaitingRun> waiting = lateStart.findWaiting(context.runId());
         if (waiting.isEmpty()) {
             return check(context, storedPlan(context.runId()), Optional.empty());
         }
         return lateStart.awaitLock(context, waiting.get()).orElseGet(() -> {
             StoredPlan plan = storedPlan(context.runId());
             boolean isSeenSinceLock = plan.approvedBy() != null
-                    && !plan.madeAt().isBefore(context.lease().takenAt());
+                    && !plan.madeAt().isBefore(context.lock().takenAt());
             Outcome outcome = check(context, plan, waiting.filter(any -> !isSeenSinceLock));
             if (outcome instanceof Outcome.Done) {
                 lateStart.begin(context.runId());
@@ -109,25 +109,26 @@ final class RenewOldPlan implements Step {
         if (agreed.isEmpty()) {
             return Outcome.failed(failure(PLAN_NOT_APPROVED, "Nobody has approved a plan of this run."));
         }
-        PlanSurvey survey = surveys.surveyOf(plan).orElse(null);
-        if (survey == null) {
+        PreflightStep preflight = planTypes.findPreflightStep(plan).orElse(null);
+        if (preflight == null) {
             context.note(
                     "The plan is old. It was made by an earlier release, and its pre-flight checks are not repeated.");
             return Outcome.done();
         }
-        if (!(survey instanceof ComposedSurvey begun && begun.isUnderWay(context))) {
+        if (!(preflight instanceof CompositePreflight begun && begun.isUnderWay(context))) {
             checks.repeat(context);
         }
-        Outcome outcome = survey instanceof ComposedSurvey composed ? composed.repeat(context) : survey.run(context);
-        if (outcome instanceof Outcome.Done surveyed) {
-            afterSurvey.surveyed(context, survey);
-            return renew(context, agreed.get(), survey, withChecks(context.runId(), surveyed), waited);
+        Outcome outcome =
+                preflight instanceof CompositePreflight composed ? composed.repeat(context) : preflight.run(context);
+        if (outcome instanceof Outcome.Done preflightResult) {
+            preflightListener.afterPreflight(context, preflight);
+            return renew(context, agreed.get(), preflight, withChecks(context.runId(), preflightResult), waited);
         }
         return outcome instanceof Outcome.Again ? outcome : Outcome.again(Duration.ZERO);
     }
 
     private StoredPlan storedPlan(String runId) {
-        return plans.of(runId).orElseThrow(() -> new IllegalStateException("the run " + runId + " has no plan"));
+        return plans.find(runId).orElseThrow(() -> new IllegalStateException("the run " + runId + " has no plan"));
     }
 
     private boolean isFresh(StoredPlan plan, Instant now) {
@@ -136,9 +137,9 @@ final class RenewOldPlan implements Step {
                 .allMatch(made -> Duration.between(made, now).compareTo(settings.freshFor()) < 0);
     }
 
-    private Outcome.Done withChecks(String runId, Outcome.Done surveyed) {
-        Map<String, Object> variables = new HashMap<>(surveyed.variables());
-        Map<String, Object> shown = new HashMap<>(surveyed.shown());
+    private Outcome.Done withChecks(String runId, Outcome.Done preflightResult) {
+        Map<String, Object> variables = new HashMap<>(preflightResult.variables());
+        Map<String, Object> shown = new HashMap<>(preflightResult.shown());
         completion.complete(runId).ifPresent(view -> {
             variables.put("planHash", view.hash());
             shown.put("planView", view.forForm(runId));
@@ -149,20 +150,20 @@ final class RenewOldPlan implements Step {
     private Outcome renew(
             StepContext context,
             AgreedPlan agreed,
-            PlanSurvey survey,
-            Outcome.Done surveyed,
+            PreflightStep preflight,
+            Outcome.Done preflightResult,
             Optional<WaitingRun> waited) {
         String runId = context.runId();
         PlanDocument fresh = storedPlan(runId).document();
-        WholePlan now = fresh.work(survey.plan());
-        WholePlan before = agreed.document().work(survey.plan());
+        WholePlan now = fresh.work(preflight.planType());
+        WholePlan before = agreed.document().work(preflight.planType());
         List<PlanChange> changes =
-                new ArrayList<>(PlanChanges.ofChecks(ownChecks(agreed.document()), ownChecks(fresh)));
+                new ArrayList<>(PlanChanges.betweenChecks(ownChecks(agreed.document()), ownChecks(fresh)));
         waited.map(lateStart::eventsSinceStart).ifPresent(changes::addAll);
         // as in a series, the approval of a scheduled run also covers a plan that does less
         BiFunction<WholePlan, WholePlan, List<PlanChange>> rule =
                 waited.isPresent() ? PlanChanges::beyond : PlanChanges::between;
-        if (survey instanceof ComposedSurvey composed) {
+        if (preflight instanceof CompositePreflight composed) {
             changes.addAll(composed.changesOfParts(before.plan(), now.plan()));
             changes.addAll(rule.apply(
                     new WholePlan(composed.withoutParts(before.plan()), before.drawn()),
@@ -170,10 +171,10 @@ final class RenewOldPlan implements Step {
         } else {
             // an earlier release listed fewer rows for the same diagram, which is not a change of the plan
             boolean isOnlyLonger = agreed.document().format().compareTo(PlanDocument.Format.EVERY_COMMAND) < 0
-                    && ReleasedRows.areSame(before.drawn(), now.drawn());
+                    && LegacyRows.areSame(before.drawn(), now.drawn());
             changes.addAll(rule.apply(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
         }
-        if (battery.drives(runId)) {
+        if (battery.isBatteryShutdown(runId)) {
             changes.removeAll(PlanChanges.notesOnBattery(now.findings()));
         }
         String verdict = verdict(
@@ -188,14 +189,15 @@ final class RenewOldPlan implements Step {
         }
         context.note(verdict);
         return changes.isEmpty()
-                ? surveyed
+                ? preflightResult
                 : Outcome.failed(
-                        failure(PLAN_OUTDATED, verdict), withChanges(runId, now.cluster(), surveyed, agreed, changes));
+                        failure(PLAN_OUTDATED, verdict),
+                        withChanges(runId, now.cluster(), preflightResult, agreed, changes));
     }
 
     private static List<RecordedCheck> ownChecks(PlanDocument plan) {
         return plan.checks().stream()
-                .filter(check -> !check.id().startsWith(ComposedSurvey.PART_CHECK))
+                .filter(check -> !check.id().startsWith(CompositePreflight.PART_CHECK))
                 .toList();
     }
 
@@ -209,17 +211,17 @@ final class RenewOldPlan implements Step {
     }
 
     private Failure failure(FailureReason reason, String text) {
-        return Failure.of(reason, name(), text).skippedBy("Nothing can be skipped here.");
+        return Failure.of(reason, name(), text).withSkipMeaning("Nothing can be skipped here.");
     }
 
     /** Stores the changes with the new plan, from where the next approval shows them. */
     private Outcome.Done withChanges(
-            String runId, String cluster, Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
+            String runId, String cluster, Outcome.Done preflightResult, AgreedPlan agreed, List<PlanChange> changes) {
         StoredPlan plan = storedPlan(runId);
         PlanDocument document = plan.document().withView(view -> view.withChanges(agreed.by(), changes));
-        plans.keep(runId, cluster, plan.hash(), document.text(), Objects.requireNonNull(plan.survey()));
-        Map<String, Object> shown = new HashMap<>(surveyed.shown());
+        plans.save(runId, cluster, plan.hash(), document.text(), Objects.requireNonNull(plan.survey()));
+        Map<String, Object> shown = new HashMap<>(preflightResult.shown());
         shown.put("planView", document.view().orElseThrow().forForm(runId));
-        return new Outcome.Done(surveyed.variables(), shown);
+        return new Outcome.Done(preflightResult.variables(), shown);
     }
 }

@@ -11,11 +11,11 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.RebootNeed;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
-import io.quiesce.run.lease.NodeReboots.Baseline;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.lock.NodeReboots.Baseline;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.machines.MachineFindings;
@@ -57,23 +57,24 @@ final class AfterBoot {
             return Optional.empty();
         }
         NodeProblems unread = new NodeProblems();
-        Surprises surprises = new Surprises(decisions, runId);
+        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(decisions, runId);
         context.fanOut()
-                .over(rebooted, target -> Boot.read(target, context.runner()))
+                .runOnEach(rebooted, target -> Boot.read(target, context.runner()))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<Boot> silent) {
                         unread.add(target, NO_ANSWER, "it has rebooted, but does not answer now: " + silent.why());
                     } else {
-                        checkName(runId, target, reading.orElseThrow(), surprises);
-                        checkUnits(runId, target, reading.orElseThrow(), surprises);
+                        checkName(runId, target, reading.orElseThrow(), unexpectedChanges);
+                        checkUnits(runId, target, reading.orElseThrow(), unexpectedChanges);
                     }
                 });
-        RebootNeeded.of(context, rebooted).forEach((target, need) -> checkNeed(context, target, need, surprises));
-        return unread.outcome(step, UNCHECKED, failure -> failure).or(() -> surprises.outcome(step, ACCEPTING));
+        RebootNeeded.probe(context, rebooted)
+                .forEach((target, need) -> checkNeed(context, target, need, unexpectedChanges));
+        return unread.outcome(step, UNCHECKED, failure -> failure).or(() -> unexpectedChanges.outcome(step, ACCEPTING));
     }
 
-    private void checkName(String runId, Target target, Boot boot, Surprises surprises) {
-        NodeMachine approved = machines.of(runId).get(target.node());
+    private void checkName(String runId, Target target, Boot boot, UnexpectedChanges unexpectedChanges) {
+        NodeMachine approved = machines.findApproved(runId).get(target.node());
         NodeMachine found = new NodeMachine(target.node(), boot.machineId(), boot.name());
         if (approved == null || !approved.id().equals(found.id()) || MachineFindings.isSame(found, approved)) {
             return;
@@ -81,14 +82,14 @@ final class AfterBoot {
         String text = ("its host name has changed from %s to %s, as DHCP or cloud-init may cause. Its machine id and"
                         + " host key are the same")
                 .formatted(approved.name(), found.name());
-        if (!surprises.add(target, RENAMED, List.of("the name " + found.name()), open -> text)) {
+        if (!unexpectedChanges.add(target, RENAMED, List.of("the name " + found.name()), open -> text)) {
             machines.rename(runId, found);
         }
     }
 
-    private void checkUnits(String runId, Target target, Boot boot, Surprises surprises) {
-        reboots.baseline(runId, target.node(), Baseline.FAILED_UNITS)
-                .ifPresent(before -> surprises.add(
+    private void checkUnits(String runId, Target target, Boot boot, UnexpectedChanges unexpectedChanges) {
+        reboots.findBaseline(runId, target.node(), Baseline.FAILED_UNITS)
+                .ifPresent(before -> unexpectedChanges.add(
                         target,
                         UNITS_FAILED,
                         boot.failedUnits().stream()
@@ -99,10 +100,11 @@ final class AfterBoot {
     }
 
     /** Reports a node that still needs a reboot. An unknown answer counts only in a run with {@code onlyIfNeeded}. */
-    private static void checkNeed(StepContext context, Target target, Reading<RebootNeed> need, Surprises surprises) {
+    private static void checkNeed(
+            StepContext context, Target target, Reading<RebootNeed> need, UnexpectedChanges unexpectedChanges) {
         if (need instanceof Reading.NotRead<RebootNeed> unknown) {
-            if (RebootOption.ONLY_IF_NEEDED.isOn(context.lease().settings())) {
-                surprises.add(
+            if (RebootOption.ONLY_IF_NEEDED.isOn(context.lock().settings())) {
+                unexpectedChanges.add(
                         target,
                         STILL_NEEDS_REBOOT,
                         List.of("may still need a reboot"),
@@ -110,7 +112,7 @@ final class AfterBoot {
             }
         } else if (need.orElseThrow().isNeeded()) {
             String output = need.orElseThrow().output();
-            surprises.add(
+            unexpectedChanges.add(
                     target,
                     STILL_NEEDS_REBOOT,
                     List.of("still needs a reboot"),

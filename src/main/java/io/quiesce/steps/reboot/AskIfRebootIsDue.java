@@ -3,8 +3,8 @@ package io.quiesce.steps.reboot;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -38,14 +38,14 @@ final class AskIfRebootIsDue implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        Map<String, String> settings = context.lease().settings();
+        Map<String, String> settings = context.lock().settings();
         String named = settings.get(NodeSelector.NODE);
         if (named == null || !RebootOption.asksNeededFirst(settings)) {
             return due(true);
         }
         List<String> nodes = NodeSelector.namesIn(named);
         // a node with open changes counts as due, because the reboot path also returns it to service
-        if (!changes.on(context.cluster().name(), nodes).isEmpty()
+        if (!changes.findOnNodes(context.cluster().name(), nodes).isEmpty()
                 || !RebootNeeded.notNeeded(
                                 context, Target.listOf(context.cluster().name(), nodes))
                         .containsAll(nodes)) {
@@ -53,7 +53,7 @@ final class AskIfRebootIsDue implements Step {
         }
         for (String node : nodes) {
             NodeReboot planned = reboots.current(context.runId(), node, context.workId());
-            reboots.keep(planned.notNeeded(planned.kernelBefore(), planned.bootBefore()));
+            reboots.save(planned.notNeeded(planned.kernelBefore(), planned.bootBefore()));
             context.note(node + " needs no reboot.");
         }
         // close the records, so that a diagram that continues to the reboot anyway checks again

@@ -28,7 +28,7 @@ final class CheckForSkips implements Step {
     @Override
     public Outcome run(StepContext context) {
         boolean skipped = decisions
-                .latest(context.runId(), decision -> decision.skipsWork() || decision.is(Decision.PROCEED))
+                .findLatest(context.runId(), decision -> decision.skipsWork() || decision.is(Decision.PROCEED))
                 .isPresent();
         return Outcome.done(Map.of("stepsSkipped", skipped));
     }

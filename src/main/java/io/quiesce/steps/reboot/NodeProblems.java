@@ -44,6 +44,6 @@ final class NodeProblems {
                 .findFirst()
                 .map(reason -> details.apply(
                         Failures.onNodes(reason, step, texts, skipping).withSilent(silent)))
-                .map(failure -> mayPass ? Outcome.disturbed(failure) : Outcome.failed(failure));
+                .map(failure -> mayPass ? Outcome.transientFailure(failure) : Outcome.failed(failure));
     }
 }

@@ -22,15 +22,15 @@ import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
-import io.quiesce.run.lease.NodeReboots.Baseline;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.lock.NodeReboots.Baseline;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.StackPackages;
 import io.quiesce.steps.openchanges.PatchResults;
@@ -107,14 +107,14 @@ final class PatchHosts implements Step {
     public Outcome run(StepContext context) {
         plans.requireApproved(context.runId());
         if (context.round() == 0) {
-            turn.continueEarlierRuns(context, nodes.of(context));
+            turn.continueEarlierRuns(context, nodes.select(context));
         }
         Optional<Outcome> killed = kill.ifConfirmed(context, name());
         if (killed.isPresent()) {
             return killed.get();
         }
-        List<Target> chosen = nodes.of(context);
-        Optional<Outcome> unfinished = RebootOption.PATCH.isOn(context.lease().settings())
+        List<Target> chosen = nodes.select(context);
+        Optional<Outcome> unfinished = RebootOption.PATCH.isOn(context.lock().settings())
                 ? patch(context, chosen).or(() -> comparePackages(context, chosen))
                 : Optional.empty();
         return unfinished.or(() -> askAboutFailures(context, chosen)).orElseGet(Outcome::done);
@@ -122,18 +122,18 @@ final class PatchHosts implements Step {
 
     /** Returns empty once a person has accepted each failure that no patch has repaired. */
     private Optional<Outcome> askAboutFailures(StepContext context, List<Target> chosen) {
-        Surprises surprises = new Surprises(decisions, context.runId());
+        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(decisions, context.runId());
         for (Target target : chosen) {
             results.closeAccepted(context, target.node());
             for (OpenChange failure : results.failures(target)) {
                 String sentence = failure.phrase()
                         + ", and no later patch has repaired that. Reinstall the package, and then skip";
-                if (!surprises.add(target, PATCH_NOT_REPAIRED, List.of(failure.phrase()), any -> sentence)) {
+                if (!unexpectedChanges.add(target, PATCH_NOT_REPAIRED, List.of(failure.phrase()), any -> sentence)) {
                     results.close(context, failure);
                 }
             }
         }
-        return surprises.outcome(
+        return unexpectedChanges.outcome(
                 name(), "The run continues to the reboot of these nodes, with their packages as they are.");
     }
 
@@ -147,21 +147,21 @@ final class PatchHosts implements Step {
         }
         Map<Target, SentChange> sent = new TreeMap<>();
         context.fanOut()
-                .over(unpatched, target -> changes.latestDelivered(context, target, command(context, target)))
+                .runOnEach(unpatched, target -> changes.pollLatestDelivered(context, target, command(context, target)))
                 .forEach((target, latest) ->
                         latest.filter(PatchHosts::counts).ifPresent(change -> sent.put(target, change)));
         List<Target> due =
                 unpatched.stream().filter(target -> !sent.containsKey(target)).toList();
         Optional<Outcome> veto = nodes.awaitDrain(context, name(), due)
                 .or(() -> blockers.outcome(
-                        context, name(), blockers.busy(context, due, BlockerProbe::packageManagers), NOT_PATCHED))
+                        context, name(), blockers.busy(context, due, BlockerProbe::findPackageManagers), NOT_PATCHED))
                 .or(() -> nodes.veto(context, name(), due));
         if (veto.isPresent()) {
             return veto;
         }
         if (!due.isEmpty()) {
             context.fanOut()
-                    .over(due, target -> changes.send(context, target, command(context, target)))
+                    .runOnEach(due, target -> changes.send(context, target, command(context, target)))
                     .forEach((target, result) -> sent.put(
                             target,
                             new SentChange(result, true, changes.waited(context, target, command(context, target)))));
@@ -174,20 +174,20 @@ final class PatchHosts implements Step {
      * only be verified afterwards.
      */
     private Optional<Outcome> comparePackages(StepContext context, List<Target> chosen) {
-        List<String> patterns = packages.of(context);
+        List<String> patterns = packages.findPatterns(context);
         Map<Target, List<String>> before = new TreeMap<>();
         chosen.stream()
                 .filter(target ->
                         !patterns.isEmpty() && recordOf(context, target).state() == NodeReboot.State.PLANNED)
-                .forEach(target -> reboots.baseline(context.runId(), target.node(), Baseline.STACK_PACKAGES)
+                .forEach(target -> reboots.findBaseline(context.runId(), target.node(), Baseline.STACK_PACKAGES)
                         .ifPresent(versions -> before.put(target, versions)));
         if (before.isEmpty()) {
             return Optional.empty();
         }
         NodeProblems unread = new NodeProblems();
-        Surprises surprises = new Surprises(decisions, context.runId());
+        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(decisions, context.runId());
         context.fanOut()
-                .over(before.keySet(), target -> Patch.installed(target, patterns, context.runner()))
+                .runOnEach(before.keySet(), target -> Patch.installed(target, patterns, context.runner()))
                 .forEach((target, now) -> {
                     if (now instanceof Reading.NotRead<List<String>> unknown) {
                         unread.add(
@@ -195,7 +195,7 @@ final class PatchHosts implements Step {
                                 NO_ANSWER,
                                 "it is patched, but its packages cannot be listed: " + unknown.why());
                     } else {
-                        surprises.add(
+                        unexpectedChanges.add(
                                 target,
                                 STACK_PACKAGES_CHANGED,
                                 Patch.differences(before.getOrDefault(target, List.of()), now.orElseThrow()),
@@ -203,7 +203,8 @@ final class PatchHosts implements Step {
                                         + Naming.firstFew(changed, SHOWN_LINES));
                     }
                 });
-        return unread.outcome(name(), SKIPPING, failure -> failure).or(() -> surprises.outcome(name(), ACCEPTING));
+        return unread.outcome(name(), SKIPPING, failure -> failure)
+                .or(() -> unexpectedChanges.outcome(name(), ACCEPTING));
     }
 
     /** Whether to use this job's result. A failed job of an earlier attempt is ignored, so the patch is sent again. */
@@ -222,9 +223,9 @@ final class PatchHosts implements Step {
     private Command command(StepContext context, Target target) {
         RebootSettings settings = context.cluster().rebootOf(target.node());
         String line = settings.patch()
-                .orElseThrow(() -> new StepRefused(Failures.onNodes(
+                .orElseThrow(() -> new StepRefusedException(Failures.onNodes(
                         INVALID_INPUT, name(), Map.of(target, "the inventory has no reboot.patch for it"), SKIPPING)));
-        return Patch.command(line, packages.of(context), settings.patchTimeout());
+        return Patch.command(line, packages.findPatterns(context), settings.patchTimeout());
     }
 
     private Optional<Outcome> judge(StepContext context, Map<Target, SentChange> sent) {
@@ -237,7 +238,7 @@ final class PatchHosts implements Step {
             CommandResult result = change.result();
             Duration timeout = context.cluster().rebootOf(target.node()).patchTimeout();
             if (hasSucceeded(change)) {
-                reboots.keep(recordOf(context, target).asPatched());
+                reboots.save(recordOf(context, target).asPatched());
             } else if (!change.mayStillRun()
                     || (result instanceof NotStarted && change.waited().isZero())) {
                 problems.add(

@@ -11,7 +11,7 @@ import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.questions.DecisionRule;
@@ -30,13 +30,13 @@ final class PatchKill implements DecisionRule {
 
     private final OpenChanges changes;
     private final Decisions decisions;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final PatchResults results;
 
-    PatchKill(OpenChanges changes, Decisions decisions, Leases leases, PatchResults results) {
+    PatchKill(OpenChanges changes, Decisions decisions, ClusterLocks locks, PatchResults results) {
         this.changes = changes;
         this.decisions = decisions;
-        this.leases = leases;
+        this.locks = locks;
         this.results = results;
     }
 
@@ -47,7 +47,7 @@ final class PatchKill implements DecisionRule {
     Optional<Outcome> ifConfirmed(StepContext context, String step) {
         NodeProblems problems = new NodeProblems();
         for (OpenChange patch : givenUp(context.runId())) {
-            Target target = new Target(context.lease().cluster(), patch.node());
+            Target target = new Target(context.lock().cluster(), patch.node());
             if (hasEnded(context, target, patch)) {
                 continue;
             }
@@ -67,7 +67,7 @@ final class PatchKill implements DecisionRule {
 
     /** A decision covers the nodes that it named, and no patch that began later. */
     private List<OpenChange> givenUp(String runId) {
-        return decisions.confirmed(runId, KILL).stream()
+        return decisions.findConfirmed(runId, KILL).stream()
                 .flatMap(decision -> patches(runId, decision.scope()).stream()
                         .filter(patch -> patch.since().isBefore(decision.at())))
                 .map(OpenChanges.Entry::change)
@@ -75,7 +75,7 @@ final class PatchKill implements DecisionRule {
     }
 
     private List<OpenChanges.Entry> patches(String runId, DecisionScope scope) {
-        return changes.entries(leases.ofRun(runId).cluster()).stream()
+        return changes.entries(locks.requireByRun(runId).cluster()).stream()
                 .filter(entry -> entry.runId().equals(runId)
                         && entry.change().is(OpenChange.PATCH)
                         && scope.objects().contains(entry.change().node()))
@@ -83,7 +83,7 @@ final class PatchKill implements DecisionRule {
     }
 
     private static boolean hasEnded(StepContext context, Target target, OpenChange patch) {
-        return RunningJob.runs(target, patch.name(), context.runner()).equals(new Reading.Read<>(false));
+        return RunningJob.isRunning(target, patch.name(), context.runner()).equals(new Reading.Read<>(false));
     }
 
     @Override

@@ -13,15 +13,15 @@ import io.quiesce.remote.hosts.BlockerProbe;
 import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.Reboot;
 import io.quiesce.remote.hosts.RebootNeed;
-import io.quiesce.run.execution.HeldActs;
+import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
-import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -30,7 +30,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.machines.MachineFindings;
-import io.quiesce.steps.machines.Reboots;
+import io.quiesce.steps.machines.RebootDetector;
 import io.quiesce.steps.openchanges.SentShutdowns;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
@@ -78,7 +78,7 @@ final class RebootHosts implements Step {
     private final RebootNodes nodes;
     private final NodeReboots records;
     private final NodeMachines machines;
-    private final Reboots boots;
+    private final RebootDetector boots;
     private final SentChanges changes;
     private final BlockerWait blockers;
     private final EngineHost engineHost;
@@ -93,7 +93,7 @@ final class RebootHosts implements Step {
             RebootNodes nodes,
             NodeReboots records,
             NodeMachines machines,
-            Reboots boots,
+            RebootDetector boots,
             SentChanges changes,
             BlockerWait blockers,
             EngineHost engineHost,
@@ -122,9 +122,9 @@ final class RebootHosts implements Step {
         if (context.round() == 0) {
             plans.requireApproved(context.runId());
         }
-        List<Target> chosen = nodes.of(context);
+        List<Target> chosen = nodes.select(context);
         Optional<Outcome> unfinished =
-                new Round(context).over(chosen).or(() -> afterBoot.check(context, name(), chosen));
+                new Round(context).advance(chosen).or(() -> afterBoot.check(context, name(), chosen));
         if (unfinished.isPresent()) {
             return unfinished.get();
         }
@@ -135,7 +135,7 @@ final class RebootHosts implements Step {
     }
 
     private static boolean hasChangedNothing(CommandResult result) {
-        return Reboot.isRefusal(result) || BlockerProbe.hasStopped(result);
+        return Reboot.isRefusal(result) || BlockerProbe.wasBlocked(result);
     }
 
     /** Probes the nodes once, and sends what is due. Only the step's own thread writes the records. */
@@ -150,13 +150,13 @@ final class RebootHosts implements Step {
 
         Round(StepContext context) {
             this.context = context;
-            this.approved = machines.of(context.runId());
+            this.approved = machines.findApproved(context.runId());
         }
 
         /**
          * Returns empty once every node is back or needs no reboot. A failure waits for the nodes that are under way.
          */
-        Optional<Outcome> over(List<Target> chosen) {
+        Optional<Outcome> advance(List<Target> chosen) {
             chosen.forEach(
                     target -> reboots.put(target, records.current(context.runId(), target.node(), context.workId())));
             reboots.values().removeIf(NodeReboot::isOver);
@@ -165,7 +165,7 @@ final class RebootHosts implements Step {
             dropUnneeded(due);
             Optional<Outcome> veto = nodes.awaitDrain(context, name(), due.keySet())
                     .or(() -> {
-                        busy.putAll(blockers.busy(context, due.keySet(), BlockerProbe::all));
+                        busy.putAll(blockers.busy(context, due.keySet(), BlockerProbe::findAll));
                         due.keySet().removeAll(busy.keySet());
                         return nodes.veto(context, name(), List.copyOf(due.keySet()));
                     });
@@ -193,7 +193,7 @@ final class RebootHosts implements Step {
                             case REQUEST -> due.put(target, reading.orElseThrow());
                             case BACK -> cameBack(target, reading.orElseThrow());
                             case RENAMED -> cameBackRenamed(target, reading.orElseThrow());
-                            default -> heed(target, verdict);
+                            default -> applyVerdict(target, verdict);
                         }
                     });
             return due;
@@ -232,16 +232,16 @@ final class RebootHosts implements Step {
             return changes.recordedExit(context, target, command)
                     .filter(Reboot::isRefusal)
                     .map(refusal -> new SentChange(refusal, true, Duration.ZERO))
-                    .or(() -> changes.latestDelivered(context, target, command));
+                    .or(() -> changes.pollLatestDelivered(context, target, command));
         }
 
         private void dropUnneeded(Map<Target, Boot> due) {
             List<Target> asked = due.keySet().stream().filter(this::isPlanned).toList();
             if (asked.isEmpty()
-                    || !RebootOption.ONLY_IF_NEEDED.isOn(context.lease().settings())) {
+                    || !RebootOption.ONLY_IF_NEEDED.isOn(context.lock().settings())) {
                 return;
             }
-            RebootNeeded.of(context, asked).forEach((target, needed) -> {
+            RebootNeeded.probe(context, asked).forEach((target, needed) -> {
                 if (needed instanceof Reading.NotRead<RebootNeed> unknown) {
                     due.remove(target);
                     problems.add(target, NO_ANSWER, "cannot check whether it needs a reboot: " + unknown.why());
@@ -273,7 +273,7 @@ final class RebootHosts implements Step {
         }
 
         private void answered(Target target, CommandResult result) {
-            if (BlockerProbe.hasStopped(result)) {
+            if (BlockerProbe.wasBlocked(result)) {
                 // update the record first: without its job directory, polling a sent request would start it again
                 keep(target, rebootOf(target).withdrawn());
                 boots.withdrawRequest(context.runId(), target.node());
@@ -285,10 +285,10 @@ final class RebootHosts implements Step {
                 problems.add(target, REBOOT_NOT_REQUESTED, "the reboot was refused, " + Reading.endingText(result));
                 return;
             }
-            if (HeldActs.hasEnded(result)) {
+            if (HeldJobs.hasEnded(result)) {
                 keep(target, rebootOf(target).accepted(context.now()));
             }
-            heed(target, RebootVerdict.stillUp(timing(target)));
+            applyVerdict(target, RebootVerdict.stillUp(timing(target)));
         }
 
         /**
@@ -296,7 +296,7 @@ final class RebootHosts implements Step {
          */
         private void cameBackRenamed(Target target, Boot boot) {
             NodeMachine found = new NodeMachine(target.node(), boot.machineId(), boot.name());
-            if (MachineFindings.of(List.of(found), context.cluster().nodeNames(), Map.of())
+            if (MachineFindings.check(List.of(found), context.cluster().nodeNames(), Map.of())
                     .isEmpty()) {
                 cameBack(target, boot);
             } else {
@@ -314,7 +314,7 @@ final class RebootHosts implements Step {
                     .formatted(target.node(), before.kernelBefore(), boot.kernel()));
         }
 
-        private void heed(Target target, RebootVerdict verdict) {
+        private void applyVerdict(Target target, RebootVerdict verdict) {
             if (verdict.next() == RebootVerdict.Next.FAIL) {
                 problems.add(target, verdict.reason(), verdict.problem());
             } else {
@@ -334,7 +334,7 @@ final class RebootHosts implements Step {
         }
 
         private void keep(Target target, NodeReboot reboot) {
-            records.keep(reboot);
+            records.save(reboot);
             reboots.put(target, reboot);
         }
 
@@ -351,7 +351,7 @@ final class RebootHosts implements Step {
         }
 
         private <R> Map<Target, R> each(Collection<Target> targets, Function<Target, R> work) {
-            return targets.isEmpty() ? Map.of() : context.fanOut().over(List.copyOf(targets), work);
+            return targets.isEmpty() ? Map.of() : context.fanOut().runOnEach(List.copyOf(targets), work);
         }
     }
 }

@@ -28,7 +28,7 @@ public final class RebootNeeded {
 
     /** @param plan receives the findings about the returned nodes */
     public static List<String> notNeeded(StepContext context, List<Target> targets, Consumer<Finding> plan) {
-        Map<Target, Reading<RebootNeed>> answers = of(context, targets);
+        Map<Target, Reading<RebootNeed>> answers = probe(context, targets);
         List<String> nodes = new ArrayList<>();
         for (Target target : targets) {
             if (answers.get(target) instanceof Reading.Read<RebootNeed> answer
@@ -42,11 +42,11 @@ public final class RebootNeeded {
     }
 
     /** Returns an answer for each target: {@code NotRead} if the node is silent or has no {@code reboot.needed}. */
-    public static Map<Target, Reading<RebootNeed>> of(StepContext context, Collection<Target> targets) {
+    public static Map<Target, Reading<RebootNeed>> probe(StepContext context, Collection<Target> targets) {
         Cluster cluster = context.cluster();
         return targets.isEmpty()
                 ? Map.of()
-                : context.fanOut().over(targets, target -> RebootOption.ONLY_IF_NEEDED
+                : context.fanOut().runOnEach(targets, target -> RebootOption.ONLY_IF_NEEDED
                         .commandOf(cluster, target.node())
                         .map(line -> RebootNeed.ask(target, line, context.runner()))
                         .orElseGet(RebootNeeded::withoutCommand));

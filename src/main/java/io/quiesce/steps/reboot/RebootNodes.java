@@ -1,12 +1,12 @@
 package io.quiesce.steps.reboot;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.applications.HaltAgain;
+import io.quiesce.steps.applications.RestartedApplications;
 import io.quiesce.steps.drawn.RepeatedWaits;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
@@ -28,7 +28,7 @@ final class RebootNodes {
     private final ChosenNodes nodes;
     private final List<StackSupport> stacks;
     private final MayStop mayStop;
-    private final HaltAgain haltAgain;
+    private final RestartedApplications restartedApplications;
     private final NodeReboots reboots;
     private final RepeatedWaits waits;
 
@@ -36,25 +36,25 @@ final class RebootNodes {
             ChosenNodes nodes,
             List<StackSupport> stacks,
             MayStop mayStop,
-            HaltAgain haltAgain,
+            RestartedApplications restartedApplications,
             NodeReboots reboots,
             RepeatedWaits waits) {
         this.reboots = reboots;
         this.nodes = nodes;
         this.stacks = stacks;
         this.mayStop = mayStop;
-        this.haltAgain = haltAgain;
+        this.restartedApplications = restartedApplications;
         this.waits = waits;
     }
 
-    List<Target> of(StepContext context) {
+    List<Target> select(StepContext context) {
         return nodes.takingPartIn(RunPart.REBOOT, context).stream()
                 .filter(target -> !mayStop.isKeptInService(context, target))
                 .toList();
     }
 
     boolean isAnySkipped(StepContext context) {
-        return of(context).size() < nodes.of(context).size();
+        return select(context).size() < nodes.select(context).size();
     }
 
     /**
@@ -83,14 +83,14 @@ final class RebootNodes {
         return stacks.stream()
                 .flatMap(stack -> stack.checkRebootPreconditions(context, going).stream())
                 .findFirst()
-                .map(failure -> Outcome.disturbed(
-                        failure.about(step, going.stream().map(Target::node).toList())))
-                .or(() -> haltAgain.beforeReboot(context, step, going, patched(context)))
+                .map(failure -> Outcome.transientFailure(failure.withStepAndObjects(
+                        step, going.stream().map(Target::node).toList())))
+                .or(() -> restartedApplications.stopBeforeReboot(context, step, going, patched(context)))
                 .or(() -> mayStop.ask(context, step, going));
     }
 
     private List<String> patched(StepContext context) {
-        return reboots.of(List.of(context.runId())).stream()
+        return reboots.findByRuns(List.of(context.runId())).stream()
                 .filter(NodeReboot::patched)
                 .map(NodeReboot::node)
                 .toList();

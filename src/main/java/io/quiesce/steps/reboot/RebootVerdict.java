@@ -13,8 +13,8 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.remote.hosts.Boot;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.steps.machines.MachineFindings;
 import java.time.Duration;
@@ -42,14 +42,14 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
     }
 
     /** @param waited the time since the request, or since the retry if that is later */
-    record Timing(Duration waited, Duration downWithin, Duration timeout) {
+    record Timing(Duration waited, Duration shutdownTimeout, Duration timeout) {
 
         boolean isOverdue() {
             return waited.compareTo(timeout) >= 0;
         }
 
         Duration untilDown() {
-            return Collections.min(List.of(downWithin, timeout));
+            return Collections.min(List.of(shutdownTimeout, timeout));
         }
     }
 

@@ -2,10 +2,10 @@ package io.quiesce.steps.reboot;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.step.StepContext;
 import java.time.Duration;
@@ -56,7 +56,7 @@ final class SeriesTurn {
 
     private void takeOver(StepContext context, NodeReboot earlier) {
         NodeReboot own = reboots.current(context.runId(), earlier.node(), context.workId());
-        reboots.keepFirst(own);
+        reboots.saveIfAbsent(own);
         reboots.copyBaselines(earlier.runId(), context.runId(), earlier.node());
         if (earlier.patched()) {
             own = own.asPatched();
@@ -66,18 +66,18 @@ final class SeriesTurn {
         if (requestedAt != null && !own.bootBefore().equals(earlier.bootBefore())) {
             own = own.requested(earlier.kernelBefore(), earlier.bootBefore(), earlier.awaitsInit(), requestedAt);
         }
-        reboots.keep(own);
+        reboots.save(own);
     }
 
     private Stream<NodeReboot> begun(String runId) {
-        return reboots.of(List.of(runId)).stream()
+        return reboots.findByRuns(List.of(runId)).stream()
                 .filter(reboot -> reboot.patched() || reboot.state() != NodeReboot.State.PLANNED);
     }
 
     /** Returns the earliest first. */
     private List<String> earlierRuns(String runId) {
-        return children.of(runId).stream()
-                .flatMap(own -> children.ofParent(own.parentId()).stream()
+        return children.find(runId).stream()
+                .flatMap(own -> children.findByParent(own.parentId()).stream()
                         .filter(other -> !other.planOnly()
                                 && !other.id().equals(runId)
                                 && TurnProgress.nameOf(other).equals(TurnProgress.nameOf(own))))
@@ -93,8 +93,8 @@ final class SeriesTurn {
         Duration timeout = context.cluster().rebootOf(target.node()).timeout();
         boolean isAborted = timeout.compareTo(WAIT_AFTER_ABORT) > 0
                 && context.waited().compareTo(WAIT_AFTER_ABORT) >= 0
-                && children.of(context.runId())
-                        .flatMap(own -> decisions.latest(own.parentId(), decision -> decision.is("abort")))
+                && children.find(context.runId())
+                        .flatMap(own -> decisions.findLatest(own.parentId(), decision -> decision.is("abort")))
                         .isPresent();
         return isAborted ? WAIT_AFTER_ABORT : timeout;
     }

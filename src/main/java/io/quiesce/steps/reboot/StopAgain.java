@@ -3,14 +3,14 @@ package io.quiesce.steps.reboot;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.DrawnCommand;
 import io.quiesce.steps.drawn.RepeatedWaits;
 import io.quiesce.steps.support.ChosenNodes;
@@ -61,10 +61,10 @@ final class StopAgain implements Step {
     @Override
     public Outcome run(StepContext context) {
         plans.requireApproved(context.runId());
-        Optional<DrawnAct> stop = RebootOption.PATCH.isOn(context.lease().settings())
+        Optional<DrawnAction> stop = RebootOption.PATCH.isOn(context.lock().settings())
                 ? DrawnDisruption.repeatedBy(
                         steps.pathOf(context.workId()),
-                        diagrams.of(context.runId()).acts())
+                        diagrams.readForRun(context.runId()).actions())
                 : Optional.empty();
         List<Target> waiting = stop.isEmpty() ? List.of() : awaitingReboot(context);
         if (waiting.isEmpty()) {
@@ -80,7 +80,7 @@ final class StopAgain implements Step {
 
     /** Returns the nodes whose reboot is not requested yet. On a retry, others may be rebooting or back already. */
     private List<Target> awaitingReboot(StepContext context) {
-        return nodes.of(context).stream()
+        return nodes.select(context).stream()
                 .filter(target -> reboots.current(context.runId(), target.node(), context.workId())
                                 .state()
                         == NodeReboot.State.PLANNED)

@@ -8,7 +8,7 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,26 +36,27 @@ public final class ChosenNodes {
     /**
      * Returns the selected nodes, minus those left out at the start of the run. The result may be empty.
      *
-     * @throws StepRefused if the {@code nodes} input itself selects no node; an empty input never means all
+     * @throws StepRefusedException if the {@code nodes} input itself selects no node; an empty input never means all
      */
-    public List<Target> of(StepContext context) {
-        return of(context, RunScope.of(context));
+    public List<Target> select(StepContext context) {
+        return select(context, RunScope.of(context));
     }
 
-    public List<Target> of(StepContext context, RunScope scope) {
+    public List<Target> select(StepContext context, RunScope scope) {
         String selector = context.inputs().getOrDefault("nodes", "");
         Optional<String> refusal = scope.refusal(selector);
         if (refusal.isPresent()) {
-            throw new StepRefused(Failure.of(NO_NODE_SELECTED, "Select nodes", "No node was selected. " + refusal.get())
-                    .skippedBy("Nothing is done."));
+            throw new StepRefusedException(
+                    Failure.of(NO_NODE_SELECTED, "Select nodes", "No node was selected. " + refusal.get())
+                            .withSkipMeaning("Nothing is done."));
         }
         return scope.targets(scope.remainingNodes(selector));
     }
 
-    /** Like {@link #of}, but also omits the nodes that are exempt from this part. */
+    /** Like {@link #select}, but also omits the nodes that are exempt from this part. */
     public List<Target> takingPartIn(RunPart part, StepContext context) {
-        Set<String> without = participants.in(context.runId()).exemptFrom(part);
-        return of(context).stream()
+        Set<String> without = participants.forRun(context.runId()).exemptFrom(part);
+        return select(context).stream()
                 .filter(target -> !without.contains(target.node()))
                 .toList();
     }

@@ -24,10 +24,10 @@ public final class CommandInputs implements InputCheck {
     public static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
 
     /** The placeholders that always hold user input, and so must never run as code. */
-    private static final Set<String> OF_PEOPLE = Set.of("reason", "person");
+    private static final Set<String> USER_INPUTS = Set.of("reason", "person");
 
-    private static final Duration MAX_READ = Duration.ofMinutes(10);
-    private static final Duration MAX_ACT = Duration.ofDays(7);
+    private static final Duration MAX_READ_ONLY_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration MAX_CHANGE_TIMEOUT = Duration.ofDays(7);
 
     @Override
     public Optional<String> refusal(Map<String, String> fixed) {
@@ -35,17 +35,17 @@ public final class CommandInputs implements InputCheck {
     }
 
     /** For a step that makes a change unless its input {@code acts} says otherwise. */
-    public static final class OfAct implements InputCheck {
+    public static final class ChangeByDefault implements InputCheck {
         @Override
         public Optional<String> refusal(Map<String, String> fixed) {
             return fault(fixed, !"no".equals(fixed.get("acts")));
         }
     }
 
-    private static Optional<String> fault(Map<String, String> fixed, boolean acts) {
+    private static Optional<String> fault(Map<String, String> fixed, boolean isChange) {
         Function<String, Optional<String>> ofLine =
-                line -> FilledLine.of(line).fault().or(() -> FilledLine.of(line).codeFault(OF_PEOPLE::contains));
-        return faultIn(fixed.get("within"), within -> withinFault(within, acts))
+                line -> FilledLine.of(line).fault().or(() -> FilledLine.of(line).codeFault(USER_INPUTS::contains));
+        return faultIn(fixed.get("within"), timeout -> timeoutFault(timeout, isChange))
                 .or(() -> faultIn(fixed.get("exitCodes"), CommandInputs::exitCodeFault))
                 .or(() -> faultIn(fixed.get("command"), ofLine))
                 .or(() -> faultIn(fixed.get("before"), ofLine))
@@ -57,17 +57,17 @@ public final class CommandInputs implements InputCheck {
     }
 
     /** Returns why a time limit is invalid, as a sentence without its full stop. */
-    public static Optional<String> withinFault(String text, boolean acts) {
-        Duration within;
+    public static Optional<String> timeoutFault(String text, boolean isChange) {
+        Duration timeout;
         try {
-            within = Duration.parse(text);
+            timeout = Duration.parse(text);
         } catch (DateTimeParseException e) {
             return Optional.of("'within' is '%s', expected a duration such as PT1M".formatted(text));
         }
-        Duration longest = acts ? MAX_ACT : MAX_READ;
-        if (within.isNegative() || within.isZero() || within.compareTo(longest) > 0) {
+        Duration longest = isChange ? MAX_CHANGE_TIMEOUT : MAX_READ_ONLY_TIMEOUT;
+        if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(longest) > 0) {
             return Optional.of("'within' is %s, expected more than zero and at most %s%s"
-                    .formatted(within, longest, acts ? "" : ", which is the maximum for a read-only command"));
+                    .formatted(timeout, longest, isChange ? "" : ", which is the maximum for a read-only command"));
         }
         return Optional.empty();
     }

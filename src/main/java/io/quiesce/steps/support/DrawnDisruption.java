@@ -3,7 +3,7 @@ package io.quiesce.steps.support;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,35 +22,35 @@ public final class DrawnDisruption {
     private DrawnDisruption() {}
 
     /** Returns the selector of the nodes that a step takes out of service; empty if it is no disruption. */
-    public static Optional<String> selectorOf(DrawnAct act) {
-        return REBOOTING.contains(act.bean()) || STOPPING.contains(act.bean())
-                ? Optional.of(act.input("nodes"))
-                : act.property(DISRUPTS);
+    public static Optional<String> selectorOf(DrawnAction action) {
+        return REBOOTING.contains(action.bean()) || STOPPING.contains(action.bean())
+                ? Optional.of(action.input("nodes"))
+                : action.property(DISRUPTS);
     }
 
     /** Whether the step is a drawn change that says which nodes it takes out of service. */
-    public static boolean isMarked(DrawnAct act) {
-        return act.property(DISRUPTS).isPresent();
+    public static boolean isMarked(DrawnAction action) {
+        return action.property(DISRUPTS).isPresent();
     }
 
     /** Whether any of the steps patches or reboots a node. */
-    public static boolean reboots(List<DrawnAct> acts) {
-        return acts.stream().anyMatch(act -> REBOOTING.contains(act.bean()));
+    public static boolean reboots(List<DrawnAction> actions) {
+        return actions.stream().anyMatch(action -> REBOOTING.contains(action.bean()));
     }
 
     /** Returns the change to repeat after a patch: the last one before this step with {@code repeatAfterPatch}. */
-    public static Optional<DrawnAct> repeatedBy(List<String> path, List<DrawnAct> acts) {
-        return acts.stream()
-                .takeWhile(act -> !act.path().equals(path))
-                .filter(act -> act.property(REPEAT_AFTER_PATCH).equals(Optional.of("true")))
-                .filter(act -> act.step().sendsCommand() && act.spec().kind() == StepKind.change)
+    public static Optional<DrawnAction> repeatedBy(List<String> path, List<DrawnAction> actions) {
+        return actions.stream()
+                .takeWhile(action -> !action.path().equals(path))
+                .filter(action -> action.property(REPEAT_AFTER_PATCH).equals(Optional.of("true")))
+                .filter(action -> action.step().sendsCommand() && action.spec().kind() == StepKind.change)
                 .reduce((earlier, later) -> later);
     }
 
     /** Whether the step after this one is always the patch or the reboot. */
-    public static boolean leadsToReboot(List<String> path, List<DrawnAct> acts) {
-        List<DrawnAct> pair = acts.stream()
-                .dropWhile(act -> !act.path().equals(path))
+    public static boolean leadsToReboot(List<String> path, List<DrawnAction> actions) {
+        List<DrawnAction> pair = actions.stream()
+                .dropWhile(action -> !action.path().equals(path))
                 .limit(2)
                 .toList();
         return pair.size() == 2
@@ -62,35 +62,39 @@ public final class DrawnDisruption {
     }
 
     /** Returns the waits that always follow a change before the next one. They prove that it has taken effect. */
-    public static List<DrawnAct> waitsAfter(DrawnAct change, List<DrawnAct> acts) {
-        return acts.stream()
-                .dropWhile(act -> !act.path().equals(change.path()))
+    public static List<DrawnAction> waitsAfter(DrawnAction change, List<DrawnAction> actions) {
+        return actions.stream()
+                .dropWhile(action -> !action.path().equals(change.path()))
                 .skip(1)
-                .filter(act -> !act.placement().exceptional()
-                        && change.placement().when().containsAll(act.placement().when()))
-                .takeWhile(act -> act.spec().kind() != StepKind.change)
-                .filter(act -> act.spec().kind() == StepKind.wait)
+                .filter(action -> !action.placement().exceptional()
+                        && change.placement()
+                                .when()
+                                .containsAll(action.placement().when()))
+                .takeWhile(action -> action.spec().kind() != StepKind.change)
+                .filter(action -> action.spec().kind() == StepKind.wait)
                 .toList();
     }
 
     /** @param hasNodes whether the run was started for single nodes, and not for the whole cluster */
-    public static RunPurpose purposeOf(List<DrawnAct> acts, boolean hasNodes) {
-        List<String> beans = acts.stream()
-                .filter(act -> !act.placement().exceptional())
-                .map(DrawnAct::bean)
+    public static RunPurpose purposeOf(List<DrawnAction> actions, boolean hasNodes) {
+        List<String> beans = actions.stream()
+                .filter(action -> !action.placement().exceptional())
+                .map(DrawnAction::bean)
                 .toList();
         int lastOff = beans.lastIndexOf(SharedSteps.SHUT_DOWN_HOSTS);
         int lastOn = beans.lastIndexOf(SharedSteps.SWITCH_ON_HOSTS);
         if (lastOff > lastOn) {
             return hasNodes ? RunPurpose.TAKE_OUT : RunPurpose.SHUT_DOWN;
         }
-        if (lastOff >= 0 || reboots(acts)) {
+        if (lastOff >= 0 || reboots(actions)) {
             return RunPurpose.REBOOT;
         }
         if (lastOn >= 0) {
             return RunPurpose.BRING_BACK;
         }
-        return hasNodes && acts.stream().anyMatch(act -> selectorOf(act).isPresent())
+        return hasNodes
+                        && actions.stream()
+                                .anyMatch(action -> selectorOf(action).isPresent())
                 ? RunPurpose.TAKE_OUT
                 : RunPurpose.OTHER;
     }

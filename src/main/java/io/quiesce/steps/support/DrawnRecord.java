@@ -39,7 +39,7 @@ public record DrawnRecord(
         return new DrawnRecord(all, visits, off, failedTries, lastToAnswer);
     }
 
-    public DrawnRecord at(String workId, CommandProgress progress) {
+    public DrawnRecord withProgress(String workId, CommandProgress progress) {
         Map<String, CommandProgress> all = new HashMap<>(visits);
         all.put(workId, progress);
         return new DrawnRecord(values, all, off, failedTries, lastToAnswer);

@@ -25,7 +25,7 @@ public final class Failures {
         String text = why.entrySet().stream()
                 .map(entry -> entry.getKey().node() + ": " + entry.getValue() + ".")
                 .collect(Collectors.joining(" "));
-        return Failure.of(reason, step, text).onNodes(nodes).skippedBy(whatSkipMeans);
+        return Failure.of(reason, step, text).onNodes(nodes).withSkipMeaning(whatSkipMeans);
     }
 
     /** Returns the reason of a command that did not end as expected. */

@@ -6,7 +6,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public record LeaveOut(Set<String> names) {
 
     /** The start variable that holds the names, separated by commas. */
-    public static final String SETTING = Lease.LEAVE_OUT;
+    public static final String SETTING = ClusterLock.LEAVE_OUT;
 
     /**
      * The kind of the finding that volumes stay unflushed. Only an approver who did not start the run may accept it.
@@ -44,8 +44,8 @@ public record LeaveOut(Set<String> names) {
                 .collect(Collectors.toSet()));
     }
 
-    public static LeaveOut of(Lease lease) {
-        return of(lease.settings().getOrDefault(SETTING, ""));
+    public static LeaveOut of(ClusterLock lock) {
+        return of(lock.settings().getOrDefault(SETTING, ""));
     }
 
     /**
@@ -101,17 +101,17 @@ public record LeaveOut(Set<String> names) {
     }
 
     /** Says in what state a left-out node is. A person who counts on it must learn that it is off. */
-    public static Finding ofNode(String node, Sighting sighting) {
+    public static Finding nodeFinding(String node, Sighting sighting) {
         if (sighting.answers()) {
             return Finding.needsConsent(node, LeaveOutCode.NODE_UP);
         }
         String state = sighting.silence();
         if (sighting.isProvedOff()) {
-            return Finding.needsConsent(node, LeaveOutCode.NODE_OFF, state).ofKind("left out, off");
+            return Finding.needsConsent(node, LeaveOutCode.NODE_OFF, state).withKind("left out, off");
         }
         LeaveOutCode code =
                 sighting.presence() == NodePresence.UP ? LeaveOutCode.NODE_SILENT : LeaveOutCode.NODE_MAY_BE_OFF;
-        return Finding.needsConsent(node, code, state).ofKind("left out, silent");
+        return Finding.needsConsent(node, code, state).withKind("left out, silent");
     }
 
     /** Returns a finding that needs consent for each application left out, in any stack. */

@@ -3,9 +3,9 @@ package io.quiesce.steps.support;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
@@ -42,7 +42,7 @@ public final class Participants {
             Absence.SKIPPED_AT_SHUTDOWN);
 
     private final Map<String, Absence> skips = new HashMap<>(SHARED_SKIPS);
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Decisions decisions;
     private final RunValues values;
     private final Plans plans;
@@ -50,14 +50,14 @@ public final class Participants {
     private final DeployedDiagram diagrams;
 
     public Participants(
-            Leases leases,
+            ClusterLocks locks,
             Decisions decisions,
             RunValues values,
             Plans plans,
             ReadOnlyRuns readOnlyRuns,
             DeployedDiagram diagrams,
             List<StackSupport> stacks) {
-        this.leases = leases;
+        this.locks = locks;
         this.decisions = decisions;
         this.values = values;
         this.plans = plans;
@@ -67,13 +67,13 @@ public final class Participants {
     }
 
     /** Returns a view that reads the stores lazily and caches some. Keep it for no longer than one round of a step. */
-    public RunParticipants in(String runId) {
-        Supplier<List<Decision>> decided = SingletonSupplier.of(() -> decisions.of(runId))::obtain;
+    public RunParticipants forRun(String runId) {
+        Supplier<List<Decision>> decided = SingletonSupplier.of(() -> decisions.findByRun(runId))::obtain;
         Supplier<List<String>> lost = SingletonSupplier.of(() -> values.lost(runId))::obtain;
         return new RunParticipants(reason -> switch (reason) {
             case LEFT_OUT ->
-                leases.ofRunIfAny(runId).stream()
-                        .flatMap(lease -> LeaveOut.of(lease).names().stream())
+                locks.findHeldByRun(runId).stream()
+                        .flatMap(lock -> LeaveOut.of(lock).names().stream())
                         .filter(name -> !lost.get().contains(name))
                         .toList();
             case LOST -> lost.get();
@@ -96,7 +96,7 @@ public final class Participants {
     }
 
     private List<String> keptOn(String runId) {
-        return plans.of(runId).stream()
+        return plans.find(runId).stream()
                 .flatMap(plan -> plan.findings().stream())
                 .filter(finding -> Stream.of(BatteryCode.STAYS_ON, BatteryCode.ENGINE_STAYS_ON)
                         .anyMatch(code -> code.id().equals(finding.code())))
@@ -105,11 +105,12 @@ public final class Participants {
     }
 
     private List<String> notUp(String runId, List<String> skipped) {
-        if (readOnlyRuns.is(runId, ReadOnlyRun.Kind.STATUS)) {
-            return values.kept(runId, SkippedHosts.ABSENT);
+        if (readOnlyRuns.hasKind(runId, ReadOnlyRun.Kind.STATUS)) {
+            return values.find(runId, SkippedHosts.ABSENT);
         }
         return skipped.isEmpty()
-                        || SkippedHosts.mayShutDownLater(diagrams.of(runId).acts())
+                        || SkippedHosts.mayShutDownLater(
+                                diagrams.readForRun(runId).actions())
                 ? List.of()
                 : skipped;
     }

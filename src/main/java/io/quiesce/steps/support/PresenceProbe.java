@@ -38,12 +38,12 @@ public final class PresenceProbe {
 
     /** Returns the command that any node that is up answers with exit code 0. */
     public static Command command() {
-        return Command.read("still-there", CommandLine.of("true"), DEADLINE);
+        return Command.readOnly("still-there", CommandLine.build("true"), DEADLINE);
     }
 
     /** @param targets at least one node */
     public Map<Target, Sighting> ask(Collection<Target> targets, CommandRunner runner) {
-        return fanOut.over(targets, target -> {
+        return fanOut.runOnEach(targets, target -> {
             CommandResult probe = runner.run(target, command());
             Sighting sighting =
                     new Sighting(probe, Sighting.mayBeOff(probe) ? powerOf(target, runner) : Optional.empty());
@@ -56,7 +56,7 @@ public final class PresenceProbe {
     public Map<Target, Sighting> silentNodes(Collection<Target> targets, CommandRunner runner) {
         Map<Target, Sighting> silent = Map.of();
         Collection<Target> left = targets;
-        for (int look = 1; look <= 2 && !left.isEmpty(); look++) {
+        for (int attempt = 1; attempt <= 2 && !left.isEmpty(); attempt++) {
             silent = new TreeMap<>(ask(left, runner));
             silent.values().removeIf(Sighting::answers);
             left = silent.keySet();
@@ -65,7 +65,7 @@ public final class PresenceProbe {
     }
 
     /** Records that a run has shut the node down, so that its later silence means "off". */
-    public void wasShutDown(Target target) {
+    public void recordShutdown(Target target) {
         presenceListener.wasShutDown(target);
     }
 

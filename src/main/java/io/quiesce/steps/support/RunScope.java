@@ -8,25 +8,25 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.NodeSelector.NodeSelection;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** The nodes and applications that a run may work on under its cluster lock. Pure. */
-public record RunScope(Lease lease, Cluster cluster) {
+public record RunScope(ClusterLock lock, Cluster cluster) {
 
     public static RunScope of(StepContext context) {
-        return new RunScope(context.lease(), context.cluster());
+        return new RunScope(context.lock(), context.cluster());
     }
 
     public LeaveOut leaveOut() {
-        return LeaveOut.of(lease);
+        return LeaveOut.of(lock);
     }
 
     private NodeSelection select(String selector) {
-        Optional<String> nodeOfRun = Optional.ofNullable(lease.settings().get(NodeSelector.NODE));
+        Optional<String> nodeOfRun = Optional.ofNullable(lock.settings().get(NodeSelector.NODE));
         return NodeSelector.select(selector, cluster, nodeOfRun);
     }
 

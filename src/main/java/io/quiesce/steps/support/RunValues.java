@@ -6,8 +6,8 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.RunMemos;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.StepContext;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,110 +36,110 @@ public final class RunValues {
 
     private final RecordPerRun<DrawnRecord> records;
 
-    public RunValues(RunMemos rows, Leases leases) {
+    public RunValues(RunMemos rows, ClusterLocks locks) {
 
-        this.records = new RecordPerRun<>(rows, MemoKind.DRAWN, leases, DrawnRecord.EMPTY, DrawnRecord.class);
+        this.records = new RecordPerRun<>(rows, MemoKind.DRAWN, locks, DrawnRecord.EMPTY, DrawnRecord.class);
     }
 
     /** Returns all values by name. A start input overrides a cluster fact of the same name. */
-    public Map<String, List<String>> of(RunScope scope) {
-        Lease lease = scope.lease();
+    public Map<String, List<String>> placeholders(RunScope scope) {
+        ClusterLock lock = scope.lock();
         Map<String, List<String>> values = new HashMap<>(scope.cluster().facts());
-        values.putAll(records.of(lease.runId()).values());
-        lease.settings().forEach((name, value) -> values.put(name, List.of(value)));
-        Optional.ofNullable(lease.settings().get(NodeSelector.NODE))
+        values.putAll(records.find(lock.runId()).values());
+        lock.settings().forEach((name, value) -> values.put(name, List.of(value)));
+        Optional.ofNullable(lock.settings().get(NodeSelector.NODE))
                 .ifPresent(node -> values.put(NodeSelector.NODE, NodeSelector.namesIn(node)));
-        values.put("cluster", List.of(lease.cluster()));
-        values.put("reason", List.of(lease.reason()));
-        values.put("person", List.of(lease.person()));
-        values.put("run", List.of(lease.runId()));
+        values.put("cluster", List.of(lock.cluster()));
+        values.put("reason", List.of(lock.reason()));
+        values.put("person", List.of(lock.person()));
+        values.put("run", List.of(lock.runId()));
         return values;
     }
 
     /** Stores a host's answer, replacing any earlier answer of that name. */
-    public void keep(String runId, String name, List<String> values) {
-        records.change(runId, record -> record.with(Map.of(name, values)));
+    public void save(String runId, String name, List<String> values) {
+        records.update(runId, record -> record.with(Map.of(name, values)));
     }
 
-    /** Returns what {@link #keep(String, String, List)} has stored; empty if nothing. */
-    public List<String> kept(String runId, String name) {
-        return records.of(runId).values().getOrDefault(name, List.of());
+    /** Returns what {@link #save(String, String, List)} has stored; empty if nothing. */
+    public List<String> find(String runId, String name) {
+        return records.find(runId).values().getOrDefault(name, List.of());
     }
 
     /** The nodes on which the run has halted the applications, and not begun to start them again. */
     public List<String> drained(String runId) {
-        return kept(runId, DRAINED);
+        return find(runId, DRAINED);
     }
 
     /** The nodes that died after the approval of a shutdown on battery, and that the run has left out since. */
     List<String> lost(String runId) {
-        return kept(runId, LOST);
+        return find(runId, LOST);
     }
 
     public void addLost(String runId, List<String> nodes) {
-        keep(runId, LOST, Stream.concat(lost(runId).stream(), nodes.stream()).toList());
+        save(runId, LOST, Stream.concat(lost(runId).stream(), nodes.stream()).toList());
     }
 
     public void setDrained(String runId, Collection<Target> targets, boolean isDrained) {
         Set<String> nodes = new TreeSet<>(drained(runId));
         List<String> named = targets.stream().map(Target::node).toList();
         if (isDrained ? nodes.addAll(named) : nodes.removeAll(named)) {
-            keep(runId, DRAINED, List.copyOf(nodes));
+            save(runId, DRAINED, List.copyOf(nodes));
         }
     }
 
     /** Returns empty until the work item has stored some progress. */
     public Optional<CommandProgress> progress(StepContext context) {
-        return Optional.ofNullable(records.of(context.runId()).visits().get(context.workId()));
+        return Optional.ofNullable(records.find(context.runId()).visits().get(context.workId()));
     }
 
     public Optional<FailedTry> failedTry(String runId, String key) {
-        return Optional.ofNullable(records.of(runId).failedTries().get(key));
+        return Optional.ofNullable(records.find(runId).failedTries().get(key));
     }
 
     /** Stores how a change failed, or forgets it if {@code failed} is empty. */
-    public void keepFailedTry(String runId, String key, Optional<FailedTry> failed) {
+    public void saveFailedTry(String runId, String key, Optional<FailedTry> failed) {
         if (!failed.equals(failedTry(runId, key))) {
-            records.change(runId, record -> record.withFailedTry(key, failed));
+            records.update(runId, record -> record.withFailedTry(key, failed));
         }
     }
 
-    public void keep(StepContext context, CommandProgress progress) {
-        records.change(context.runId(), record -> record.at(context.workId(), progress));
+    public void save(StepContext context, CommandProgress progress) {
+        records.update(context.runId(), record -> record.withProgress(context.workId(), progress));
     }
 
     /** The node to try first for a script that runs on any one node; empty if the inventory's order applies. */
     public String lastToAnswer(String runId) {
-        return records.of(runId).lastToAnswer();
+        return records.find(runId).lastToAnswer();
     }
 
-    public void answered(String runId, String node) {
-        records.change(runId, record -> record.answeredBy(node));
+    public void saveLastToAnswer(String runId, String node) {
+        records.update(runId, record -> record.answeredBy(node));
     }
 
     /** The nodes that went off as the run had asked them to. */
     public Set<String> off(String runId) {
-        return records.of(runId).off();
+        return records.find(runId).off();
     }
 
-    public void wentOff(String runId, String node) {
-        records.change(runId, record -> record.withOff(node));
+    public void markOff(String runId, String node) {
+        records.update(runId, record -> record.withOff(node));
     }
 
     /** Stops treating the node as off, so that a later shutdown asks it again. */
-    public void mayComeUp(String runId, String node) {
+    public void clearOff(String runId, String node) {
         if (off(runId).contains(node)) {
-            records.change(runId, record -> record.withUp(node));
+            records.update(runId, record -> record.withUp(node));
         }
     }
 
     /** Stores the editor's extra fields of the start form, except the empty ones. */
-    public void keepStart(String runId, Map<String, @Nullable Object> fields) {
+    public void saveStartFields(String runId, Map<String, @Nullable Object> fields) {
         Map<String, List<String>> values = new HashMap<>();
         fields.forEach((name, value) -> values.put(name, texts(value)));
         values.values().removeIf(List::isEmpty);
         if (!values.isEmpty()) {
-            records.change(runId, record -> record.with(values));
+            records.update(runId, record -> record.with(values));
         }
     }
 

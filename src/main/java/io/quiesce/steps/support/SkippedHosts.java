@@ -8,7 +8,7 @@ import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,13 +48,13 @@ public final class SkippedHosts implements DecisionRule {
      * Whether the diagram may stop or reboot hosts after its power-on. A host that was skipped there may have come up
      * since, so the checks before a shutdown must still include it.
      */
-    static boolean mayShutDownLater(List<DrawnAct> acts) {
+    static boolean mayShutDownLater(List<DrawnAction> actions) {
         boolean hasSwitchedOn = false;
-        for (DrawnAct act : acts) {
-            hasSwitchedOn |= act.bean().equals(SharedSteps.SWITCH_ON_HOSTS);
+        for (DrawnAction action : actions) {
+            hasSwitchedOn |= action.bean().equals(SharedSteps.SWITCH_ON_HOSTS);
             boolean stops = Set.of(SharedSteps.SHUT_DOWN_HOSTS, SharedSteps.REBOOT_HOSTS, SharedSteps.HALT_APPLICATIONS)
-                    .contains(act.bean());
-            if (stops && (hasSwitchedOn || !act.placement().repeats().isEmpty())) {
+                    .contains(action.bean());
+            if (stops && (hasSwitchedOn || !action.placement().repeats().isEmpty())) {
                 return true;
             }
         }
@@ -71,7 +71,7 @@ public final class SkippedHosts implements DecisionRule {
         if (choice.equals(Decision.SKIP)
                 && participants.meaningOfSkip(scope.step()) == Absence.SKIPPED_AT_POWER_ON
                 && !scope.objects().isEmpty()
-                && !mayShutDownLater(diagrams.of(runId).acts())) {
+                && !mayShutDownLater(diagrams.readForRun(runId).actions())) {
             transcript.note(
                     runId,
                     "The run continues without %s, also in its later commands, checks, waits and application starts."

@@ -2,9 +2,9 @@ package io.quiesce.steps.support;
 
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.Debt;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
@@ -109,7 +109,7 @@ public interface StackSupport {
     }
 
     /** Returns the outstanding items of a finished run from stored records, without asking any host. */
-    default List<Debt> debtsOf(String runId) {
+    default List<OutstandingItem> findOutstandingItems(String runId) {
         return List.of();
     }
 
@@ -119,7 +119,7 @@ public interface StackSupport {
     }
 
     /** Stores the cautions to show for a finished run, derived from stored records. Safe to repeat. */
-    default void keepCautions(String runId) {}
+    default void saveCautions(String runId) {}
 
     /**
      * Asks the hosts which virtual machines ran before the run and are off now.

@@ -44,7 +44,7 @@ public final class Waits {
         String named = obstacles.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
         String sentence = obstacles.isEmpty()
                 ? "The wait has ended"
-                : Excerpt.of(SecretMask.KNOWN.hide(named), MAX_CHARACTERS) + more;
+                : Excerpt.truncate(SecretMask.KNOWN.hide(named), MAX_CHARACTERS) + more;
         Optional<Sample> last =
                 transcript.samples(context.runId(), unit).stream().reduce((earlier, later) -> later);
         boolean isShown = last.map(sample -> sample.sentence().equals(sentence)
@@ -68,7 +68,7 @@ public final class Waits {
 
     /** Returns how long a wait may last before a person is asked, as the run's start form has it. */
     public static Duration limit(StepContext context) {
-        return Duration.parse(context.lease().setting("drainLimit"));
+        return Duration.parse(context.lock().setting("drainLimit"));
     }
 
     public void end(StepContext context, String unit) {

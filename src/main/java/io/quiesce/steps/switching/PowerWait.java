@@ -8,8 +8,8 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.machines.OwnControllers;
-import io.quiesce.steps.machines.Reboots;
+import io.quiesce.steps.machines.BmcVerifier;
+import io.quiesce.steps.machines.RebootDetector;
 import io.quiesce.steps.openchanges.SentShutdowns;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
@@ -35,22 +35,22 @@ public final class PowerWait {
     private static final String SKIPPING = "These nodes stay as they are; the run continues with the rest.";
 
     private final PresenceProbe presenceProbe;
-    private final OwnControllers controllers;
-    private final Reboots reboots;
+    private final BmcVerifier bmcs;
+    private final RebootDetector rebootDetector;
     private final DrainSettings settings;
     private final SentShutdowns shutdowns;
     private final Waits waits;
 
     public PowerWait(
             PresenceProbe presenceProbe,
-            OwnControllers controllers,
-            Reboots reboots,
+            BmcVerifier bmcs,
+            RebootDetector rebootDetector,
             DrainSettings settings,
             SentShutdowns shutdowns,
             Waits waits) {
         this.presenceProbe = presenceProbe;
-        this.controllers = controllers;
-        this.reboots = reboots;
+        this.bmcs = bmcs;
+        this.rebootDetector = rebootDetector;
         this.settings = settings;
         this.shutdowns = shutdowns;
         this.waits = waits;
@@ -70,9 +70,9 @@ public final class PowerWait {
             if (sighting.isDown()) {
                 note(context, target, sighting);
                 shutdowns.close(context, target);
-                presenceProbe.wasShutDown(target);
+                presenceProbe.recordShutdown(target);
                 wentOff.accept(target);
-                controllers.wentOff(context.runId(), target, context.runner());
+                bmcs.wentOff(context.runId(), target, context.runner());
             } else {
                 up.put(target, sighting);
             }
@@ -90,7 +90,7 @@ public final class PowerWait {
         Duration waited = context.waited();
         if (up.values().stream().allMatch(Sighting::isLockedOut)) {
             // a brief loss of the BMC's connection can look like a refused login, so retry a few times
-            return Outcome.disturbed(failure(step, up, waited));
+            return Outcome.transientFailure(failure(step, up, waited));
         }
         if (waited.compareTo(settings.downWithin()) < 0) {
             return Outcome.again(pauseUntilOff(waited));
@@ -111,7 +111,7 @@ public final class PowerWait {
                 Failures.onNodes(lockedOut.isEmpty() ? NODE_NOT_DOWN : BMC_LOGIN_REFUSED, step, reasons, SKIPPING);
         return lockedOut.isEmpty()
                 ? failure.withNotDown(failure.objects())
-                : failure.adding(
+                : failure.withSentence(
                         "Quiesce cannot log in to the BMC of %s. Correct the login there or in the inventory, then retry."
                                 .formatted(Naming.all(lockedOut)));
     }
@@ -121,10 +121,10 @@ public final class PowerWait {
         Map<Target, String> silent = new TreeMap<>();
         probe(context, targets).forEach((target, sighting) -> {
             if (sighting.answers()) {
-                controllers.cameUp(context.runId(), target, context.runner());
-                reboots.cameUp(context, target);
+                bmcs.cameUp(context.runId(), target, context.runner());
+                rebootDetector.cameUp(context, target);
             } else {
-                reboots.awaitBoot(context.runId(), target.node());
+                rebootDetector.awaitBoot(context.runId(), target.node());
                 silent.put(target, sighting.notUp());
             }
         });

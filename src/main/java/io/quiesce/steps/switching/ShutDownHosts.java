@@ -2,16 +2,16 @@ package io.quiesce.steps.switching;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.applications.HaltAgain;
-import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.applications.RestartedApplications;
+import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
@@ -49,9 +49,9 @@ public final class ShutDownHosts implements Step {
     private final NodeMachines machines;
     private final RunValues records;
     private final List<StackSupport> stacks;
-    private final OwnControllers controllers;
-    private final GoOffRequest request;
-    private final HaltAgain haltAgain;
+    private final BmcVerifier bmcs;
+    private final HostShutdownRequest request;
+    private final RestartedApplications restartedApplications;
     private final MayStop mayStop;
     private final Participants participants;
 
@@ -61,9 +61,9 @@ public final class ShutDownHosts implements Step {
             NodeMachines machines,
             RunValues records,
             List<StackSupport> stacks,
-            OwnControllers controllers,
-            GoOffRequest request,
-            HaltAgain haltAgain,
+            BmcVerifier bmcs,
+            HostShutdownRequest request,
+            RestartedApplications restartedApplications,
             MayStop mayStop,
             Participants participants) {
         this.plans = plans;
@@ -71,9 +71,9 @@ public final class ShutDownHosts implements Step {
         this.machines = machines;
         this.records = records;
         this.stacks = stacks;
-        this.controllers = controllers;
+        this.bmcs = bmcs;
         this.request = request;
-        this.haltAgain = haltAgain;
+        this.restartedApplications = restartedApplications;
         this.mayStop = mayStop;
         this.participants = participants;
     }
@@ -81,9 +81,9 @@ public final class ShutDownHosts implements Step {
     @Override
     public Outcome run(StepContext context) {
         plans.requireApproved(context.runId());
-        Set<String> keptOn = participants.in(context.runId()).absentFor(Absence.KEPT_ON);
+        Set<String> keptOn = participants.forRun(context.runId()).absentFor(Absence.KEPT_ON);
         if (!keptOn.isEmpty()) {
-            records.keep(context.runId(), KEPT_ON, List.copyOf(keptOn));
+            records.save(context.runId(), KEPT_ON, List.copyOf(keptOn));
         }
         Set<String> off = records.off(context.runId());
         List<Target> going = nodes.takingPartIn(RunPart.SHUTDOWN, context).stream()
@@ -92,16 +92,17 @@ public final class ShutDownHosts implements Step {
         if (going.isEmpty()) {
             return Outcome.done();
         }
-        Optional<Failure> owed = stacks.stream()
+        Optional<Failure> unmetPrecondition = stacks.stream()
                 .flatMap(stack -> stack.checkPowerOffPreconditions(context, going).stream())
                 .findFirst();
-        if (owed.isPresent()) {
+        if (unmetPrecondition.isPresent()) {
             // skipping this failure leaves the nodes on; it does not waive the precondition
-            return Outcome.disturbed(
-                    owed.get().about(name(), going.stream().map(Target::node).toList()));
+            return Outcome.transientFailure(unmetPrecondition
+                    .get()
+                    .withStepAndObjects(name(), going.stream().map(Target::node).toList()));
         }
-        Optional<Outcome> halting = haltAgain.beforePowerOff(context, name(), going);
-        List<Target> free = halting.isPresent() ? haltAgain.freeToGo(context, going) : going;
+        Optional<Outcome> halting = restartedApplications.stopBeforePowerOff(context, name(), going);
+        List<Target> free = halting.isPresent() ? restartedApplications.findIdleHosts(context, going) : going;
         Outcome sent = free.isEmpty() ? Outcome.done() : shutDown(context, free);
         return sent instanceof Outcome.Again ? sent : halting.orElse(sent);
     }
@@ -113,12 +114,12 @@ public final class ShutDownHosts implements Step {
             return refusal.get();
         }
         plans.requirePlanned(context, SharedSteps.SHUT_DOWN_HOSTS);
-        controllers.beforeChange(context.runId(), going, context.runner());
+        bmcs.beforeChange(context.runId(), going, context.runner());
         return request.send(context, name(), machineIds(context.runId(), going), SKIPPING);
     }
 
     private Map<Target, String> machineIds(String runId, List<Target> targets) {
-        Map<String, NodeMachine> approved = machines.of(runId);
+        Map<String, NodeMachine> approved = machines.findApproved(runId);
         Map<Target, String> ids = new TreeMap<>();
         for (Target target : targets) {
             NodeMachine machine = approved.get(target.node());

@@ -52,7 +52,7 @@ final class SwitchOnHosts implements Step {
         }
         plans.requirePlanned(context, SharedSteps.SWITCH_ON_HOSTS);
         // a node may come up even if a person skips it
-        chosen.forEach(target -> records.mayComeUp(context.runId(), target.node()));
+        chosen.forEach(target -> records.clearOff(context.runId(), target.node()));
         Map<Target, String> byHand = new TreeMap<>();
         request.send(context, chosen).forEach((target, asked) -> {
             if (!asked.remark().isEmpty()) {

@@ -6,10 +6,10 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.remote.power.Power;
-import io.quiesce.remote.power.Switched;
+import io.quiesce.remote.power.SwitchResult;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.machines.OwnControllers;
-import io.quiesce.steps.machines.Reboots;
+import io.quiesce.steps.machines.BmcVerifier;
+import io.quiesce.steps.machines.RebootDetector;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import java.util.Collection;
@@ -24,13 +24,13 @@ import org.springframework.stereotype.Component;
 public final class SwitchOnRequest {
 
     private final PresenceProbe presenceProbe;
-    private final OwnControllers controllers;
-    private final Reboots reboots;
+    private final BmcVerifier bmcs;
+    private final RebootDetector rebootDetector;
 
-    SwitchOnRequest(PresenceProbe presenceProbe, OwnControllers controllers, Reboots reboots) {
+    SwitchOnRequest(PresenceProbe presenceProbe, BmcVerifier bmcs, RebootDetector rebootDetector) {
         this.presenceProbe = presenceProbe;
-        this.controllers = controllers;
-        this.reboots = reboots;
+        this.bmcs = bmcs;
+        this.rebootDetector = rebootDetector;
     }
 
     /**
@@ -51,22 +51,22 @@ public final class SwitchOnRequest {
         Map<Target, Sighting> sightings = presenceProbe.ask(targets, runner);
         sightings.forEach((target, sighting) -> {
             if (!sighting.answers()) {
-                reboots.awaitBoot(context.runId(), target.node());
+                rebootDetector.awaitBoot(context.runId(), target.node());
             }
         });
         List<Target> off = sightings.entrySet().stream()
                 .filter(entry -> entry.getValue().isProvedOff())
                 .map(Map.Entry::getKey)
                 .toList();
-        controllers.beforeChange(context.runId(), off, runner);
-        Map<Target, String> byHand = controllers.notToSwitchOn(off, runner);
+        bmcs.beforeChange(context.runId(), off, runner);
+        Map<Target, String> byHand = bmcs.powerOnRefusals(off, runner);
         byHand.forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
         List<Target> allowed =
                 targets.stream().filter(target -> !byHand.containsKey(target)).toList();
         if (!allowed.isEmpty()) {
             Cluster cluster = context.cluster();
-            progress.putAll(
-                    context.fanOut().over(allowed, target -> switchOn(cluster, target, sightings.get(target), runner)));
+            progress.putAll(context.fanOut()
+                    .runOnEach(allowed, target -> switchOn(cluster, target, sightings.get(target), runner)));
         }
         return progress;
     }
@@ -80,14 +80,14 @@ public final class SwitchOnRequest {
         if (!node.canBeSwitchedOn()) {
             return new SwitchOnProgress(false, "it has no BMC that can power it on, so it needs a manual power-on");
         }
-        Switched switched = new Power(runner).on(target);
-        if (switched instanceof Switched.SwitchRefused refused) {
+        SwitchResult switchResult = new Power(runner).switchOn(target);
+        if (switchResult instanceof SwitchResult.SwitchRefused refused) {
             return new SwitchOnProgress(false, "its BMC refused to power it on: " + refused.why());
         }
-        if (switched instanceof Switched.NotSent notSent) {
+        if (switchResult instanceof SwitchResult.NotSent notSent) {
             return new SwitchOnProgress(false, "its BMC could not be queried: " + notSent.why());
         }
-        if (switched instanceof Switched.Unclear unclear) {
+        if (switchResult instanceof SwitchResult.Unclear unclear) {
             return new SwitchOnProgress(true, "its BMC may not have received the request: " + unclear.why());
         }
         return new SwitchOnProgress(true, "its BMC was asked to power it on");

@@ -18,14 +18,14 @@ import java.util.TreeSet;
  */
 record UnreachedNodes(Map<Target, String> reasons, List<String> unclearNodes) {
 
-    /** @param lookedAt the {@link #unclearNodes} nodes of the previous try */
-    static UnreachedNodes of(Map<Target, Sighting> nodes, Set<String> lookedAt) {
+    /** @param checkedByPerson the {@link #unclearNodes} nodes of the previous try */
+    static UnreachedNodes of(Map<Target, Sighting> nodes, Set<String> checkedByPerson) {
         Map<Target, String> reasons = new TreeMap<>();
         Set<String> unclear = new TreeSet<>();
         nodes.forEach((target, seen) -> {
             if (!seen.isProvedOff()) {
                 unclear.add(target.node());
-                if (!seen.isOutOfReach() || !lookedAt.contains(target.node())) {
+                if (!seen.isOutOfReach() || !checkedByPerson.contains(target.node())) {
                     reasons.put(target, sentence(seen));
                 }
             }

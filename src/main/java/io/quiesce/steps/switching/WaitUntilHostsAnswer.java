@@ -51,15 +51,15 @@ final class WaitUntilHostsAnswer implements Step {
     public Outcome run(StepContext context) {
         List<Target> chosen = nodes.takingPartIn(RunPart.POWER_ON, context);
         Outcome done = Outcome.done(
-                Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
+                Map.of("hostsLeftOut", chosen.size() < nodes.select(context).size()));
         Map<Target, String> silent = power.notUpYet(context, chosen);
         chosen.stream()
                 .filter(target -> !silent.containsKey(target))
-                .forEach(target -> records.mayComeUp(context.runId(), target.node()));
+                .forEach(target -> records.clearOff(context.runId(), target.node()));
         Duration waited = context.waited();
-        Duration within = WrittenDuration.parse(context.inputs().getOrDefault("within", "PT15M"))
+        Duration timeout = WrittenDuration.parse(context.inputs().getOrDefault("within", "PT15M"))
                 .orElse(Duration.ofMinutes(15));
-        if (!silent.isEmpty() && waited.compareTo(within) < 0) {
+        if (!silent.isEmpty() && waited.compareTo(timeout) < 0) {
             waits.showNodes(context, "nodes", silent);
             return Outcome.again(PowerWait.pauseUntilUp(waited));
         }

@@ -38,11 +38,11 @@ final class WaitUntilHostsAreOff implements Step {
     public Outcome run(StepContext context) {
         List<Target> left = nodes.takingPartIn(RunPart.SHUTDOWN, context);
         Outcome done = Outcome.done(
-                Map.of("hostsLeftOut", left.size() < nodes.of(context).size()));
+                Map.of("hostsLeftOut", left.size() < nodes.select(context).size()));
         Set<String> off = records.off(context.runId());
         List<Target> waitedFor =
                 left.stream().filter(target -> !off.contains(target.node())).toList();
-        return power.untilOff(context, name(), waitedFor, target -> records.wentOff(context.runId(), target.node()))
+        return power.untilOff(context, name(), waitedFor, target -> records.markOff(context.runId(), target.node()))
                 .orElse(done);
     }
 }

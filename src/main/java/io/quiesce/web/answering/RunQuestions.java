@@ -1,11 +1,11 @@
 package io.quiesce.web.answering;
 
-import io.quiesce.access.ReservedRight;
+import io.quiesce.access.ReservedRightException;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.forms.FormPart;
 import io.quiesce.runbooks.questions.PlanAtApproval;
 import io.quiesce.runbooks.questions.QuestionPlan;
@@ -37,8 +37,8 @@ public final class RunQuestions {
     private final FormService forms;
     private final ChildRuns children;
     private final ClusterPrivileges privileges;
-    private final Leases leases;
-    private final Situations situations;
+    private final ClusterLocks locks;
+    private final QuestionContexts questionContexts;
 
     RunQuestions(
             ActivityQueries activityQueries,
@@ -48,9 +48,9 @@ public final class RunQuestions {
             FormService forms,
             ChildRuns children,
             ClusterPrivileges privileges,
-            Leases leases,
-            Situations situations) {
-        this.situations = situations;
+            ClusterLocks locks,
+            QuestionContexts questionContexts) {
+        this.questionContexts = questionContexts;
         this.activityQueries = activityQueries;
         this.runs = runs;
         this.questions = questions;
@@ -58,11 +58,11 @@ public final class RunQuestions {
         this.forms = forms;
         this.children = children;
         this.privileges = privileges;
-        this.leases = leases;
+        this.locks = locks;
     }
 
     /** Returns the open questions, the oldest first. Those of a series are followed by those of its current child. */
-    public List<OpenQuestion> open(String runId, Visitor visitor) {
+    public List<OpenQuestion> findOpen(String runId, Visitor visitor) {
         if (runs.rootOf(runId).isEmpty()) {
             throw runs.unknown(runId);
         }
@@ -74,9 +74,9 @@ public final class RunQuestions {
     }
 
     /** @throws RequestRefused if the task does not belong to the run, or is no longer open */
-    public OpenQuestion one(String runId, String taskId, Visitor visitor) {
+    public OpenQuestion requireOpen(String runId, String taskId, Visitor visitor) {
         requireTaskOf(runId, taskId);
-        return open(runId, visitor).stream()
+        return findOpen(runId, visitor).stream()
                 .filter(question -> question.task().equals(taskId))
                 .findFirst()
                 .orElseThrow(
@@ -86,14 +86,14 @@ public final class RunQuestions {
     private List<OpenQuestion> openIn(String runId, String node, Visitor visitor) {
         List<OpenQuestion> open = new ArrayList<>();
         for (OpenTask task : activityQueries.tasks(runId)) {
-            String cluster = leases.ofAnyRun(runId).map(Lease::cluster).orElse("");
-            QuestionPlan plan = plans.of(task.id()).orElse(null);
+            String cluster = locks.findByRun(runId).map(ClusterLock::cluster).orElse("");
+            QuestionPlan plan = plans.findByTask(task.id()).orElse(null);
             List<FormPart> situation = Stream.of(cluster)
                     .filter(its -> plan == null && !its.isEmpty())
-                    .flatMap(its -> situations.at(runId, its, task).stream())
+                    .flatMap(its -> questionContexts.describe(runId, its, task).stream())
                     .toList();
             questions
-                    .of(task.id(), visitor.person(), visitor.groups())
+                    .findByTask(task.id(), visitor.person(), visitor.groups())
                     .ifPresent(question -> open.add(new OpenQuestion(
                             runId,
                             node,
@@ -119,7 +119,7 @@ public final class RunQuestions {
         try {
             forms.submitTaskForm(taskId, GivenValues.variables(answer));
         } catch (AuthorizationException noRight) {
-            String why = noRight instanceof ReservedRight reserved
+            String why = noRight instanceof ReservedRightException reserved
                     ? reserved.getMessage()
                     : "You do not have permission to answer this question.";
             throw RequestRefused.notAllowed(why).asRecorded();
@@ -128,14 +128,14 @@ public final class RunQuestions {
 
     private void requireTaskOf(String runId, String taskId) {
         Optional<String> runOfTask = runs.task(taskId).map(task -> task.getRootProcessInstanceId());
-        Optional<String> itsSeries = runOfTask.flatMap(children::of).map(ChildRun::parentId);
+        Optional<String> itsSeries = runOfTask.flatMap(children::find).map(ChildRun::parentId);
         if (!runOfTask.equals(Optional.of(runId)) && !itsSeries.equals(Optional.of(runId))) {
             throw RequestRefused.unknown("question in this run", taskId);
         }
     }
 
     private void requireSamePlan(String taskId, String read) {
-        plans.of(taskId)
+        plans.findByTask(taskId)
                 .map(plan -> plan.view().path("hash").asText())
                 .filter(current -> !current.equals(read))
                 .ifPresent(current -> {

@@ -30,11 +30,11 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
     }
 
     public String person() {
-        return VisibleText.in(entry.person());
+        return VisibleText.reveal(entry.person());
     }
 
     public String kind() {
-        return AuditKind.named(entry.kind()).map(AuditKind::label).orElseGet(() -> VisibleText.in(entry.kind()));
+        return AuditKind.named(entry.kind()).map(AuditKind::label).orElseGet(() -> VisibleText.reveal(entry.kind()));
     }
 
     /** Returns the CSS classes of the entry's icon; empty for an ordinary entry. */
@@ -86,7 +86,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
     }
 
     public String text() {
-        return VisibleText.in(entry.text());
+        return VisibleText.reveal(entry.text());
     }
 
     public String comment() {
@@ -94,7 +94,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
     }
 
     public String secondPerson() {
-        return VisibleText.in(entry.secondPerson());
+        return VisibleText.reveal(entry.secondPerson());
     }
 
     public String secondComment() {
@@ -108,20 +108,20 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
                 // earlier releases have only the codes of accepted warnings
                 .filter(name ->
                         !name.equals("accepted") || entry.detail("warnings").isEmpty())
-                .map(name -> label(name) + VisibleText.in(name.equals("seenAt") ? seenAt() : entry.detail(name)))
+                .map(name -> label(name) + VisibleText.reveal(name.equals("seenAt") ? seenAt() : entry.detail(name)))
                 .collect(Collectors.joining(" · "));
     }
 
     public String cluster() {
-        return VisibleText.in(entry.cluster());
+        return VisibleText.reveal(entry.cluster());
     }
 
     public String node() {
-        return VisibleText.in(entry.node());
+        return VisibleText.reveal(entry.node());
     }
 
     private static String quoted(String comment) {
-        return comment.isEmpty() ? "" : ": “" + VisibleText.in(comment) + "”";
+        return comment.isEmpty() ? "" : ": “" + VisibleText.reveal(comment) + "”";
     }
 
     private static String label(String detail) {

@@ -49,8 +49,8 @@ public record AuditQuery(Optional<Instant> from, Optional<Instant> to, ZoneId zo
             return new AuditQuery(Optional.of(now.minus(Duration.ofDays(days))), Optional.empty(), zone, typed.given);
         }
         return new AuditQuery(
-                RunQuery.moment(typed.given, "from", zone, 0),
-                RunQuery.moment(typed.given, "to", zone, 1),
+                RunQuery.parseTime(typed.given, "from", zone, 0),
+                RunQuery.parseTime(typed.given, "to", zone, 1),
                 zone,
                 typed.given);
     }

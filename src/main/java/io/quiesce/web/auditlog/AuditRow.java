@@ -26,7 +26,7 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM uuuu", Locale.ENGLISH);
 
     /** Routine entries with the same key are collapsed into one row. */
-    private record Fold(
+    private record CollapseKey(
             String runId,
             String person,
             String cluster,
@@ -64,7 +64,7 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
             boolean isRoutine =
                     entry.is(AuditKind.HOST_CHANGED) || line.isPoll() || (line.isEvidence() && !line.isProblem());
             Object key = isRoutine && !entry.forced()
-                    ? new Fold(
+                    ? new CollapseKey(
                             entry.runId(),
                             entry.person(),
                             entry.cluster(),
@@ -98,7 +98,7 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
         long hosts = lines.stream().map(AuditLine::node).distinct().count();
         String place = hosts == 1 ? newest().node() : hosts + " hosts";
         if (newest().isEvidence()) {
-            return VisibleText.in(newest().entry().detail("title")) + ": evidence from " + place;
+            return VisibleText.reveal(newest().entry().detail("title")) + ": evidence from " + place;
         }
         return (newest().isPoll() ? "Polled " : "Changed ") + place;
     }

@@ -156,9 +156,9 @@ public final class AuditSearch {
     }
 
     /** Merges the walks, and returns the numbers of the next entries. */
-    private static List<Long> take(List<IndexWalk> walks, int atMost) {
+    private static List<Long> take(List<IndexWalk> walks, int maxEntries) {
         List<Long> numbers = new ArrayList<>();
-        while (numbers.size() < atMost) {
+        while (numbers.size() < maxEntries) {
             List<Deque<Position>> open = walks.stream()
                     .map(IndexWalk::ahead)
                     .filter(ahead -> !ahead.isEmpty())

@@ -152,10 +152,10 @@ final class IndexWalk {
         for (String word : query.words()) {
             String pattern = RunsByReason.pattern(word);
             List<Object> parameters = new ArrayList<>(List.of(pattern, pattern, pattern, word));
-            parameters.addAll(runs.of(word));
+            parameters.addAll(runs.runsWith(word));
             where(
                     "(text ilike ? escape '!' or comment_text ilike ? escape '!' or details ilike ? escape '!' or run_id || '' in (?%s))"
-                            .formatted(", ?".repeat(runs.of(word).size())),
+                            .formatted(", ?".repeat(runs.runsWith(word).size())),
                     parameters.toArray());
         }
     }

@@ -67,7 +67,7 @@ record RunsByReason(Map<String, List<String>> byWord) {
         return new RunsByReason(left);
     }
 
-    List<String> of(String word) {
+    List<String> runsWith(String word) {
         return byWord.getOrDefault(word, List.of());
     }
 

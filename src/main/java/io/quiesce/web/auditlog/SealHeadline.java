@@ -97,7 +97,7 @@ public record SealHeadline(SealState state, PageTime time) {
         if (!state.trouble().isEmpty()) {
             faults.add(state.trouble());
         }
-        return faults.stream().map(VisibleText::in).toList();
+        return faults.stream().map(VisibleText::reveal).toList();
     }
 
     /** Returns the time of the newest seal; empty if there is none. */

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Masks the entries of one bundle. */
 final class BundleMask {
 
-    /** A {@link io.quiesce.core.command.Label}: a verb of one or two words, a shortened name, and the name's digest. */
+    /** A {@link io.quiesce.core.command.CommandLabel}: a verb of one or two words, a shortened name, and the name's digest. */
     private static final Pattern NAMED_LABEL = Pattern.compile("([^-]+)-([^-]*).*-[0-9a-f]{8}(?:[.-].*)?");
 
     private final MaskedNames names;

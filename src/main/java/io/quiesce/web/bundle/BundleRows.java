@@ -195,7 +195,7 @@ final class BundleRows {
 
     /** The id that the step gave the command; empty if the command continues that of another step. */
     private static String label(String rootId, String workId, String node, String commandId) {
-        String prefix = new Origin(rootId, workId, "", "").actId(node, "");
+        String prefix = new Origin(rootId, workId, "", "").jobId(node, "");
         return commandId.startsWith(prefix)
                 ? commandId.substring(prefix.length()).replaceFirst("\\.\\d+$", "")
                 : "";

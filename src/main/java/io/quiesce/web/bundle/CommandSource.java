@@ -29,7 +29,7 @@ record CommandSource(
      * Whether the command is user-defined. That includes a shipped script that was edited, or whose command line runs
      * anything else.
      */
-    boolean isOwn(ScriptFiles shipped) {
+    boolean isUserDefined(ScriptFiles shipped) {
         if (scriptSha256 != null) {
             return FURTHER_COMMAND.matcher(scriptLine.strip()).find()
                     || shipped.calledBy(scriptLine)

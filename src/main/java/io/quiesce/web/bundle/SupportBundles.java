@@ -78,7 +78,7 @@ public final class SupportBundles {
         List<Long> distinct = rows.distinctCommands(ids);
         List<Long> newest = rows.newestCommands(ids);
         // read the sources last, so that they cover every command above even if the run is still sending
-        OwnTexts own = new OwnTexts(withOwnCommands);
+        UserCommandFilter own = new UserCommandFilter(withOwnCommands);
         rows.forEachSource(ids, own::add);
         BoundedList<BundledStep> allSteps = new BoundedList<>(LIST_BYTES);
         work.forEach(row -> allSteps.offer(own.step(row.workId(), row.step())));
@@ -134,7 +134,7 @@ public final class SupportBundles {
     private BoundedList<BundledFinding> findings(List<String> ids) {
         BoundedList<BundledFinding> findings = new BoundedList<>(LIST_BYTES);
         for (String id : ids) {
-            plans.of(id).stream()
+            plans.find(id).stream()
                     .flatMap(plan -> plan.findings().stream())
                     .sorted()
                     .forEach(finding -> findings.offer(new BundledFinding(
@@ -145,7 +145,7 @@ public final class SupportBundles {
 
     /** Reads one command at a time. Repetitions come last, so that hours of polling displace nothing else. */
     private BoundedList<BundledCommand> commands(
-            List<Long> distinct, List<Long> newest, MaskedNames names, OwnTexts own) {
+            List<Long> distinct, List<Long> newest, MaskedNames names, UserCommandFilter own) {
         BoundedList<BundledCommand> commands = new BoundedList<>(COMMAND_BYTES);
         Set<Long> numbers = new LinkedHashSet<>(distinct);
         numbers.addAll(newest);

@@ -4,8 +4,8 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.run.approval.ApprovalRules;
 import io.quiesce.run.approval.ClusterRules;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.questions.TaskQuestions;
 import io.quiesce.web.history.OpenTask;
 import io.quiesce.web.history.RunFacts;
@@ -25,18 +25,18 @@ import org.springframework.stereotype.Component;
 public final class ClusterPrivileges {
 
     private final ClusterRules rules;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final RunList runs;
     private final TaskQuestions questions;
 
-    ClusterPrivileges(ClusterRules rules, Leases leases, RunList runs, TaskQuestions questions) {
+    ClusterPrivileges(ClusterRules rules, ClusterLocks locks, RunList runs, TaskQuestions questions) {
         this.rules = rules;
-        this.leases = leases;
+        this.locks = locks;
         this.runs = runs;
         this.questions = questions;
     }
 
-    public boolean allow(Visitor visitor, Privilege privilege, String cluster) {
+    public boolean isAllowed(Visitor visitor, Privilege privilege, String cluster) {
         return visitor.has(privilege) && refusal(visitor, privilege, cluster).isEmpty();
     }
 
@@ -57,8 +57,8 @@ public final class ClusterPrivileges {
     }
 
     private String clusterOf(String runId) {
-        return leases.ofAnyRun(runId)
-                .map(Lease::cluster)
+        return locks.findByRun(runId)
+                .map(ClusterLock::cluster)
                 .or(() -> runs.find(runId).map(RunFacts::cluster))
                 .orElseThrow(() -> RequestRefused.unknown("run", runId));
     }
@@ -66,10 +66,10 @@ public final class ClusterPrivileges {
     /** Returns why the groups of the cluster refuse the visitor; empty if they do not. Ignores the role. */
     public Optional<String> refusal(Visitor visitor, Privilege privilege, String cluster) {
         Function<ClusterRight, Optional<String>> lacks =
-                right -> rules.of(cluster).refusal(right, visitor.groups());
+                right -> rules.find(cluster).refusal(right, visitor.groups());
         return switch (privilege) {
             case START, ASK_IN_ADVANCE -> lacks.apply(ClusterRight.START);
-            case PLAN_AS_EDITOR -> rules.of(cluster).editorPlanRefusal(cluster);
+            case PLAN_AS_EDITOR -> rules.find(cluster).editorPlanRefusal(cluster);
             case ABORT, STEER_SERIES, RETRY -> lacks.apply(ClusterRight.ABORT);
             case HOLD -> lacks.apply(ClusterRight.ANSWER);
             // both the requester and the approver of an approval in advance may withdraw it
@@ -84,12 +84,12 @@ public final class ClusterPrivileges {
     /** Returns why the groups of one of these clusters keep the visitor from answering; empty if none do. */
     public Optional<String> refusalToAnswer(Visitor visitor, List<String> clusters) {
         return clusters.stream()
-                .flatMap(cluster -> rules.of(cluster).refusal(ClusterRight.ANSWER, visitor.groups()).stream())
+                .flatMap(cluster -> rules.find(cluster).refusal(ClusterRight.ANSWER, visitor.groups()).stream())
                 .findFirst();
     }
 
     public boolean mayStart(Visitor visitor, String cluster) {
-        return allow(visitor, Privilege.START, cluster);
+        return isAllowed(visitor, Privilege.START, cluster);
     }
 
     /** Returns why a visitor whose role may start runs cannot start one here; empty for everybody else. */
@@ -105,15 +105,15 @@ public final class ClusterPrivileges {
     }
 
     public boolean mayHold(Visitor visitor, String cluster) {
-        return allow(visitor, Privilege.HOLD, cluster);
+        return isAllowed(visitor, Privilege.HOLD, cluster);
     }
 
     public boolean mayWithdraw(Visitor visitor, List<String> clusters) {
-        return clusters.stream().allMatch(cluster -> allow(visitor, Privilege.WITHDRAW, cluster));
+        return clusters.stream().allMatch(cluster -> isAllowed(visitor, Privilege.WITHDRAW, cluster));
     }
 
     public String whoMayAnswer(String cluster, OpenTask task) {
-        ApprovalRules its = rules.of(cluster);
+        ApprovalRules its = rules.find(cluster);
         String exception = its.secondPerson() ? questions.whoCannotApprove(task.id()) : "";
         return (its.whoMayAnswer(task.groups()) + " " + exception).strip();
     }

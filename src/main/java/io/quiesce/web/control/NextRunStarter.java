@@ -2,9 +2,9 @@ package io.quiesce.web.control;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.runbooks.deploy.CustomStartFields;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,22 +17,22 @@ import org.springframework.stereotype.Component;
 @Component
 public final class NextRunStarter {
 
-    private final Leases leases;
-    private final FurtherFields further;
+    private final ClusterLocks locks;
+    private final CustomStartFields further;
     private final RuntimeService runtime;
 
-    NextRunStarter(Leases leases, FurtherFields further, RuntimeService runtime) {
-        this.leases = leases;
+    NextRunStarter(ClusterLocks locks, CustomStartFields further, RuntimeService runtime) {
+        this.locks = locks;
         this.further = further;
         this.runtime = runtime;
     }
 
     /** Returns the run that this button has started already, so that a second click leads there. */
-    public Optional<String> begunBy(StartButton button, String cluster) {
-        return leases.of(cluster)
-                .filter(lease -> lease.runbook().equals(button.runbook()))
-                .filter(lease -> button.node().equals(lease.settings().getOrDefault(NodeSelector.NODE, "")))
-                .map(Lease::runId);
+    public Optional<String> findStartedRun(StartButton button, String cluster) {
+        return locks.findByCluster(cluster)
+                .filter(lock -> lock.runbook().equals(button.runbook()))
+                .filter(lock -> button.node().equals(lock.settings().getOrDefault(NodeSelector.NODE, "")))
+                .map(ClusterLock::runId);
     }
 
     /** Whether the runbook asks for more than {@link #startValues} gives. */
@@ -53,7 +53,7 @@ public final class NextRunStarter {
             return runtime.startProcessInstanceByKey(runbook, new HashMap<>(variables))
                     .getId();
         } catch (RuntimeException e) {
-            throw RequestRefused.among(e)
+            throw RequestRefused.findInCauses(e)
                     .map(refusal -> (RuntimeException) RequestRefused.notNow(String.valueOf(refusal.getMessage()))
                             .asRecorded())
                     .orElse(e);

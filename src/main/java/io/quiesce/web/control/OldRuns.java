@@ -8,8 +8,8 @@ import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.seal.Seals;
 import io.quiesce.record.transcript.NeededRuns;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.runbooks.deploy.DeletedHistory;
 import io.quiesce.web.search.LastRuns;
 import java.time.Clock;
@@ -102,7 +102,7 @@ final class OldRuns {
             "used_at < ? and not exists (select 1 from command c where c.script_sha256 = script_text.sha256)";
 
     /** The batch size. The next scheduled pass removes more runs. */
-    private static final int AT_ONCE = 500;
+    private static final int BATCH_SIZE = 500;
 
     /** How many routine runs of one runbook on one cluster are kept. */
     static final int ROUTINE_KEPT = 5;
@@ -170,7 +170,7 @@ final class OldRuns {
             removal.run();
         } catch (RuntimeException e) {
             // the package work already logs a database outage, once
-            if (DatabaseTrouble.of(e).isEmpty()) {
+            if (DatabaseTrouble.explain(e).isEmpty()) {
                 throw e;
             }
         }
@@ -184,7 +184,7 @@ final class OldRuns {
     int remove(Instant before) {
         Set<String> stay = lastRuns.ids();
         stay.addAll(neededRuns());
-        List<String> old = candidates(before, AT_ONCE + stay.size()).stream()
+        List<String> old = candidates(before, BATCH_SIZE + stay.size()).stream()
                 .filter(run -> !stay.contains(run) && !isInUse(run))
                 .toList();
         // first, so that no kill leaves a removal without a seal
@@ -196,7 +196,7 @@ final class OldRuns {
 
     /** Removes the routine runs that later ones have replaced, and the scripts that no stored run has sent. */
     void removeSurplus() {
-        List<String> surplus = readOnly.surplus(ROUTINE_KEPT);
+        List<String> surplus = readOnly.findSurplus(ROUTINE_KEPT);
         if (!surplus.isEmpty()) {
             remove(surplus, neededRuns());
         }
@@ -204,7 +204,7 @@ final class OldRuns {
     }
 
     private Set<String> neededRuns() {
-        return needed.stream().flatMap(runs -> runs.now().stream()).collect(Collectors.toSet());
+        return needed.stream().flatMap(runs -> runs.neededRunIds().stream()).collect(Collectors.toSet());
     }
 
     private int remove(List<String> candidates, Set<String> stay) {
@@ -217,10 +217,10 @@ final class OldRuns {
         return removed;
     }
 
-    private List<String> candidates(Instant before, int atMost) {
+    private List<String> candidates(Instant before, int limit) {
         List<String> candidates = new ArrayList<>(database.sql(
                         "select id from run where ended_at <= ? order by ended_at fetch first %d rows only"
-                                .formatted(atMost),
+                                .formatted(limit),
                         before)
                 .list(String.class));
         // the history alone may have been deleted with a deployment
@@ -231,7 +231,7 @@ final class OldRuns {
                         group by w.root_id
                         having max(w.created_at) < ?
                         fetch first %d rows only"""
-                                .formatted(atMost),
+                                .formatted(limit),
                         before)
                 .list(String.class));
         return candidates;
@@ -253,7 +253,7 @@ final class OldRuns {
         deleted.removeOperationLog(run);
         delete("command_output", OF_COMMANDS, run);
         delete("unread_command", OF_COMMANDS, run);
-        boolean routine = readOnly.of(run).filter(ReadOnlyRun::routine).isPresent();
+        boolean routine = readOnly.find(run).filter(ReadOnlyRun::routine).isPresent();
         int rows = EVIDENCE.stream()
                 .mapToInt(table -> delete(table, "root_id = ?", run))
                 .sum();

@@ -32,9 +32,9 @@ public final class RemainingNodes {
      * Returns empty unless the run is the cluster's latest series of its runbook, and has ended with unfinished nodes.
      */
     public Optional<StartButton> button(RunFacts run) {
-        return store.of(run.id())
+        return store.find(run.id())
                 .filter(series -> !run.isActive()
-                        && !series.ofSite()
+                        && !series.coversSite()
                         && !series.nodesLeft().isEmpty()
                         && isLatest(series))
                 .flatMap(series -> again.button(run)
@@ -48,11 +48,11 @@ public final class RemainingNodes {
 
     /** Returns the unfinished nodes of a series; empty for any other run. */
     public List<String> nodes(String runId) {
-        return store.of(runId).map(Series::nodesLeft).orElse(List.of());
+        return store.find(runId).map(Series::nodesLeft).orElse(List.of());
     }
 
     private boolean isLatest(Series series) {
-        return store.before("", series.cluster(), series.runbook())
+        return store.findPrevious("", series.cluster(), series.runbook())
                 .filter(latest -> latest.runId().equals(series.runId()))
                 .isPresent();
     }
@@ -71,7 +71,7 @@ public final class RemainingNodes {
         values.put("onlyRemaining", true);
         boolean isDated = values.get(NOT_AFTER) instanceof TypedValue given
                 && String.valueOf(given.getValue()).contains("-");
-        if (isDated && store.of(runId).orElseThrow().pace().isTooLate(clock.instant())) {
+        if (isDated && store.find(runId).orElseThrow().pace().isTooLate(clock.instant())) {
             values.remove(NOT_AFTER);
         }
         return values;

@@ -1,6 +1,6 @@
 package io.quiesce.web.control;
 
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.row.RunState;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunbookEnd;
@@ -72,7 +72,7 @@ public final class RepeatedRun {
     /** Whether the run has ended because every answer to its plan was a rejection, and no runbook follows its end. */
     public boolean isRejected(RunFacts run) {
         if (run.state() != RunState.ended
-                || startable.ends().of(run).flatMap(RunbookEnd::next).isPresent()) {
+                || startable.ends().findReachedBy(run).flatMap(RunbookEnd::next).isPresent()) {
             return false;
         }
         List<String> answers = jdbc.sql("select choice from decision where root_id = ? and task = 'Task_ApprovePlan'")

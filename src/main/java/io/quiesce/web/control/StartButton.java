@@ -11,7 +11,7 @@ package io.quiesce.web.control;
 public record StartButton(String label, String purpose, String runbook, String node, String action) {
 
     /** Returns a copy whose form is prefilled with this earlier run's reason. Use it only on a remedy's button. */
-    public StartButton after(String runId) {
+    public StartButton withReasonFrom(String runId) {
         return new StartButton(label, purpose, runbook, node, action + "&after=" + runId);
     }
 }

@@ -32,7 +32,7 @@ public final class StartButtons {
     }
 
     /** Returns empty if the remedy cannot be started on this cluster. */
-    public Optional<StartButton> of(String cluster, Remedy remedy, List<StartableRunbook> runbooks) {
+    public Optional<StartButton> findForRemedy(String cluster, Remedy remedy, List<StartableRunbook> runbooks) {
         try {
             return Optional.of(require(cluster, remedy, runbooks));
         } catch (RequestRefused unusable) {
@@ -45,7 +45,7 @@ public final class StartButtons {
         Cluster cluster =
                 inventory.clusterOrSite(clusterName).orElseThrow(() -> RequestRefused.unknown("cluster", clusterName));
         List<StartableRunbook> ofStack = runbooks.stream()
-                .filter(each -> cluster.stack().isOf(each.key()))
+                .filter(each -> cluster.stack().ownsRunbook(each.key()))
                 .toList();
         StartableRunbook runbook = find(remedy.runbook(), ofStack)
                 .orElseThrow(() -> notOneOf(
@@ -69,8 +69,8 @@ public final class StartButtons {
      * Returns the button for the follow-up runbook that a run's end event names. Pages fall back to it if the cluster's
      * state names no remedy.
      */
-    public Optional<StartButton> next(RunFacts run, RunbookEnds ends) {
-        Optional<RunbookEnd> end = ends.of(run);
+    public Optional<StartButton> findFollowUp(RunFacts run, RunbookEnds ends) {
+        Optional<RunbookEnd> end = ends.findReachedBy(run);
         return end.flatMap(RunbookEnd::next)
                 .flatMap(key -> find(key, ends.runbooks()))
                 .map(runbook -> {

@@ -68,7 +68,7 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
             conditions.add(how.condition);
         }
         if (changesOnly) {
-            conditions.add(Evidence.ACTS);
+            conditions.add(Evidence.CHANGES);
         }
         if (!text.isEmpty()) {
             conditions.add(

@@ -32,7 +32,7 @@ public record DrainChart(
     }
 
     /** Whether the run still waits for this drain. It does not once the phase of the latest sample has ended. */
-    public boolean isAtWork(List<TimelineSpan> spans) {
+    public boolean isInProgress(List<TimelineSpan> spans) {
         return spans.stream()
                 .filter(span -> span.kind() == SpanKind.phase && !updated.isBefore(span.started()))
                 .noneMatch(phase -> phase.ended() != null && !updated.isAfter(phase.ended()));

@@ -8,7 +8,7 @@ import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.transcript.BugReports;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.Repetition;
+import io.quiesce.record.transcript.OutputDelta;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.Decision.Confirmation;
 import io.quiesce.web.evidence.LeftOut.Treatment;
@@ -39,7 +39,7 @@ public final class Evidence {
     static final int FIRST_CHARACTERS = 4096;
 
     /** Matches commands that may have changed something. A query to a BMC counts as read-only. */
-    public static final String ACTS = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
+    public static final String CHANGES = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
 
     /** Order these by {@code root_id} first, as the index does. Otherwise H2 reads the whole run for each portion. */
     private static final String COMMANDS =
@@ -49,7 +49,7 @@ public final class Evidence {
                 (select w.instance_id from work w where w.id = c.work_id) as instance_id,
                 (select t.bytes from script_text t where t.sha256 = c.script_sha256) as script_bytes
             from command c"""
-                    .formatted(ACTS);
+                    .formatted(CHANGES);
 
     private static final String SIZES =
             """
@@ -92,8 +92,8 @@ public final class Evidence {
     }
 
     /** Returns a drain with its latest {@code limit} samples. */
-    public DrainChart drain(String runId, String name, int atMost) {
-        List<ChartSample> newestFirst = samples(runId, name, atMost);
+    public DrainChart drain(String runId, String name, int limit) {
+        List<ChartSample> newestFirst = samples(runId, name, limit);
         LatestSample last = database.sql(
                         "select rest, sentence from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only",
                         runId,
@@ -118,13 +118,13 @@ public final class Evidence {
 
     private record ChartSample(Instant at, long left, long total, String unit) {}
 
-    private List<ChartSample> samples(String runId, String drain, int atMost) {
+    private List<ChartSample> samples(String runId, String drain, int limit) {
         String sql =
                 """
                 select taken_at as at, remaining as "left", total, unit from sample
                 where root_id = ? and drain = ?
                 order by no desc fetch first %s rows only"""
-                        .formatted(atMost);
+                        .formatted(limit);
         return database.sql(sql, runId, drain).list(ChartSample.class);
     }
 
@@ -146,10 +146,10 @@ public final class Evidence {
      * @param names maps a step's id to its label
      */
     public List<ListedCommand> commands(
-            String runId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
+            String runId, CommandQuery query, int limit, long before, UnaryOperator<String> names) {
         List<ListedCommand> sent = database.sql(
                         "%s where root_id = :root and no < :before%s order by root_id desc, no desc fetch first %s rows only"
-                                .formatted(COMMANDS, query.condition(), atMost))
+                                .formatted(COMMANDS, query.condition(), limit))
                 .param("root", runId)
                 .param("before", before)
                 .namedParams(query.parameters())
@@ -161,9 +161,9 @@ public final class Evidence {
      * Returns the next commands after number {@code after}, the oldest first, with their whole stored output. It returns
      * fewer than {@code limit} if they are large, so only an empty list marks the end.
      */
-    public List<ListedCommand> commandsInFull(String runId, long after, int atMost, UnaryOperator<String> names) {
+    public List<ListedCommand> commandsInFull(String runId, long after, int limit, UnaryOperator<String> names) {
         String next = " where root_id = ? and no > ? order by root_id, no fetch first ? rows only";
-        List<Long> sizes = database.sql(SIZES + next, runId, after, atMost).list(Long.class);
+        List<Long> sizes = database.sql(SIZES + next, runId, after, limit).list(Long.class);
         int count = 0;
         for (long bytes = 0; count < sizes.size() && bytes < BYTES_AT_ONCE; count++) {
             bytes += sizes.get(count);
@@ -266,7 +266,7 @@ public final class Evidence {
 
     private static InputDigest digest(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return new InputDigest(bytes.length, Sha256.of(bytes));
+        return new InputDigest(bytes.length, Sha256.hex(bytes));
     }
 
     private Map<String, ListedOutput> outputs(List<Long> numbers, int characters) {
@@ -300,7 +300,7 @@ public final class Evidence {
         return database.sql(sql, runId, number, stream)
                 .optional((row, index) -> row.getString("repeated") == null
                         ? row.getString("text")
-                        : Repetition.whole(row.getString("text"), row.getString("repeated")));
+                        : OutputDelta.restore(row.getString("text"), row.getString("repeated")));
     }
 
     /** Returns a command's standard input, or the text of its script; empty if it had neither. */
@@ -324,11 +324,11 @@ public final class Evidence {
                 where sha256 in (select script_sha256 from command where root_id = :root)""";
         return database.sql(sql)
                 .param("root", runId)
-                .list((row, index) -> new ExportedInput(Sha256.of(row.getString(1)), row.getString(1)));
+                .list((row, index) -> new ExportedInput(Sha256.hex(row.getString(1)), row.getString(1)));
     }
 
     /** Returns the latest decisions, the newest first. */
-    public List<ListedDecision> decisions(String runId, int atMost, UnaryOperator<String> names) {
+    public List<ListedDecision> decisions(String runId, int limit, UnaryOperator<String> names) {
         String sql =
                 """
                 select no, decided_at, task, person, choice, comment_text,
@@ -336,12 +336,12 @@ public final class Evidence {
                 from decision
                 where root_id = ?
                 order by no desc fetch first %s rows only"""
-                        .formatted(atMost);
+                        .formatted(limit);
         return database.sql(sql, runId).list((row, index) -> decision(row, names));
     }
 
     /** Returns the latest decisions in the children of a series, the newest first. A standing approval has no task. */
-    public List<ChildDecision> decisionsOfChildren(String runId, int atMost, UnaryOperator<String> names) {
+    public List<ChildDecision> decisionsOfChildren(String runId, int limit, UnaryOperator<String> names) {
         String sql =
                 """
                 select root_id, no, decided_at, task, person, choice, comment_text,
@@ -350,7 +350,7 @@ public final class Evidence {
                 where k.parent_id = ?
                     and (d.task_id = '' or exists (select 1 from ACT_HI_TASKINST t where t.ID_ = d.task_id))
                 order by no desc fetch first %s rows only"""
-                        .formatted(atMost);
+                        .formatted(limit);
         return database.sql(sql, runId)
                 .list((row, index) -> new ChildDecision(row.getString("root_id"), decision(row, names)));
     }
@@ -382,7 +382,7 @@ public final class Evidence {
                   and (c.kind <> 'stop' or exists (
                     select 1 from command a where a.root_id = c.root_id and a.node = c.node and a.kind = 'act'))
                 group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc"""
-                        .formatted(ACTS);
+                        .formatted(CHANGES);
         return database.sql(sql, runId)
                 .list((row, index) -> new ChildChange(
                         row.getString(1),
@@ -395,7 +395,7 @@ public final class Evidence {
 
     /** Returns the work that people decided to skip, force or accept as it is, the earliest first. */
     public List<LeftOut> leftOut(String runId) {
-        return decisions.of(runId).stream()
+        return decisions.findByRun(runId).stream()
                 .flatMap(decision -> Treatment.of(decision).flatMap(way -> leftOut(runId, decision, way)).stream())
                 .toList();
     }
@@ -472,18 +472,18 @@ public final class Evidence {
     }
 
     /** Returns the latest notes, the newest first. */
-    public List<ListedNote> notes(String runId, int atMost) {
+    public List<ListedNote> notes(String runId, int limit) {
         String sql =
                 """
                 select noted_at as at, text from note
                 where root_id = ?
                 order by no desc fetch first %s rows only"""
-                        .formatted(atMost);
+                        .formatted(limit);
         return database.sql(sql, runId).list(ListedNote.class);
     }
 
     public List<ListedReport> reports(String runId) {
-        return reports.of(runId).stream()
+        return reports.findByRun(runId).stream()
                 .map(report -> new ListedReport(report.number(), report.at(), report.title()))
                 .toList();
     }

@@ -22,8 +22,8 @@ final class EndedRecords implements RecordsToSeal {
     }
 
     @Override
-    public List<String> pending(int atMost) {
-        return runs.unsealed(atMost);
+    public List<String> pending(int max) {
+        return runs.unsealed(max);
     }
 
     @Override

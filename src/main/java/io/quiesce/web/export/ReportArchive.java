@@ -26,7 +26,7 @@ final class ReportArchive {
      *
      * @param at when the report was made
      */
-    static byte[] of(BugReportText report, Instant at) {
+    static byte[] pack(BugReportText report, Instant at) {
         LocalDateTime time = LocalDateTime.ofInstant(at, ZoneOffset.UTC);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes, StandardCharsets.UTF_8)) {

@@ -32,7 +32,7 @@ public final class ReportFiles {
 
     /** A file; empty if the run has no report of this number. */
     public Optional<byte[]> file(String runId, int number, boolean masked, ReportFormat format) {
-        return reports.of(runId).stream()
+        return reports.findByRun(runId).stream()
                 .filter(report -> report.number() == number)
                 .findFirst()
                 .map(report -> file(runId, report, masked, format));
@@ -43,20 +43,20 @@ public final class ReportFiles {
                 .orElseThrow(() -> new IllegalStateException(
                         "the bug report %d of the run %s is not whole".formatted(report.number(), runId)));
         return format == ReportFormat.zip
-                ? ReportArchive.of(text, report.at())
+                ? ReportArchive.pack(text, report.at())
                 : text.markdown().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Lists the files of a run's reports without their content, the newest report first. */
-    List<ReportFile> of(String runId) {
+    List<ReportFile> findByRun(String runId) {
         List<ReportFile> files = new ArrayList<>();
-        for (BugReportSummary report : reports.of(runId)) {
+        for (BugReportSummary report : reports.findByRun(runId)) {
             for (boolean masked : List.of(false, true)) {
                 for (ReportFormat format : ReportFormat.values()) {
                     byte[] bytes = file(runId, report, masked, format);
                     String name = name(report.number(), masked, format);
                     String path = "/runs/%s/reports/%d.%s?masked=%s".formatted(runId, report.number(), format, masked);
-                    files.add(new ReportFile(report.number(), masked, name, path, bytes.length, Sha256.of(bytes)));
+                    files.add(new ReportFile(report.number(), masked, name, path, bytes.length, Sha256.hex(bytes)));
                 }
             }
         }

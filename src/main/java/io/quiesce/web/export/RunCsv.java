@@ -82,7 +82,7 @@ public final class RunCsv {
 
     /** Returns the text so that a spreadsheet shows all of it, and calculates nothing. */
     public static String cell(String text) {
-        return withoutFormula(VisibleText.in(text));
+        return withoutFormula(VisibleText.reveal(text));
     }
 
     static String withoutFormula(String cell) {

@@ -37,7 +37,7 @@ public final class RunExportReader {
 
     private static final int ALL = Integer.MAX_VALUE;
 
-    private static final int AT_ONCE = 200;
+    private static final int BATCH_SIZE = 200;
 
     private final RunReader reader;
     private final RunList runs;
@@ -89,13 +89,13 @@ public final class RunExportReader {
                 made,
                 Visitor.of(identity).person(),
                 run,
-                plans.of(runId).map(RunExportReader::plan).orElse(null),
+                plans.find(runId).map(RunExportReader::plan).orElse(null),
                 run.drains().stream()
                         .map(name -> evidence.drain(runId, name, ALL))
                         .toList(),
                 results.findAll(runId),
                 shown,
-                reports.of(runId),
+                reports.findByRun(runId),
                 evidence.path(runId),
                 diagrams,
                 Stream.concat(missingDiagrams(definitions, diagrams), runs.deletedPhases(runId).stream())
@@ -148,9 +148,9 @@ public final class RunExportReader {
 
     /** Reads each batch only when the iteration reaches it. */
     private Iterator<ListedCommand> allCommands(String runId, UnaryOperator<String> names) {
-        List<ListedCommand> first = evidence.commandsInFull(runId, -1, AT_ONCE, names);
+        List<ListedCommand> first = evidence.commandsInFull(runId, -1, BATCH_SIZE, names);
         UnaryOperator<List<ListedCommand>> following = batch ->
-                evidence.commandsInFull(runId, batch.get(batch.size() - 1).no(), AT_ONCE, names);
+                evidence.commandsInFull(runId, batch.get(batch.size() - 1).no(), BATCH_SIZE, names);
         return Stream.iterate(first, batch -> !batch.isEmpty(), following)
                 .flatMap(List::stream)
                 .iterator();

@@ -40,7 +40,7 @@ public final class RunExportWriter {
         values.setVariable("answer", record.run().answer());
         values.setVariable("partOf", record.run().partOf());
         values.setVariable("record", record);
-        values.setVariable("parts", SelfContained.runPage());
+        values.setVariable("parts", InlinedAssets.runPage());
         values.setVariable("place", place);
         values.setVariable("zone", TimeFormat.zone().getId());
         String page = templates.process("run-file", values);

@@ -175,7 +175,7 @@ public final class ActivityQueries {
             String runId, List<HistoricProcessInstance> history, Visited visited, boolean goesOn) {
         Map<String, List<FlowCount>> flows = flows(runId);
         Map<String, List<RunIncident>> incidents = goesOn ? incidents(runId) : Map.of();
-        Map<String, List<String>> nodes = nodesActedOn(runId);
+        Map<String, List<String>> nodes = changedNodes(runId);
         List<RunInstance> instances = new ArrayList<>();
         for (HistoricProcessInstance instance : history) {
             String id = instance.getId();
@@ -198,14 +198,14 @@ public final class ActivityQueries {
     }
 
     /** Maps each process instance's id to the nodes it acted on. Instances that only read have no entry. */
-    private Map<String, List<String>> nodesActedOn(String runId) {
+    private Map<String, List<String>> changedNodes(String runId) {
         return byInstance(
                 runId,
                 """
                 select w.instance_id, c.node from command c join work w on w.id = c.work_id
                 where c.root_id = :root and %s
                 group by w.instance_id, c.node order by min(c.no)"""
-                        .formatted(Evidence.ACTS),
+                        .formatted(Evidence.CHANGES),
                 (row, index) -> row.getString(2));
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.web.history;
 
-import io.quiesce.automation.notifications.message.NoticeQuestion;
+import io.quiesce.automation.notifications.message.NotificationQuestion;
 import io.quiesce.automation.notifications.message.RunWording;
 import io.quiesce.automation.notifications.message.RunWordings;
 import io.quiesce.runbooks.questions.PlainQuestion;
@@ -40,22 +40,22 @@ public final class PlainWordings implements RunWordings {
     }
 
     @Override
-    public Optional<RunWording> of(String run) {
+    public Optional<RunWording> describeRun(String run) {
         return runs.find(run).map(PlainWordings::wording);
     }
 
     /** Uses the task's name if its form cannot be read, so that people still hear of the question. */
     @Override
-    public NoticeQuestion question(String task, String name, String cluster) {
+    public NotificationQuestion question(String task, String name, String cluster) {
         try {
             // no person, groups or rights: they decide only who may answer, and checking them is slow
-            return Visitor.bypassingRights(identity, () -> questions.of(task, "", List.of()))
+            return Visitor.bypassingRights(identity, () -> questions.findByTask(task, "", List.of()))
                     .map(question -> PlainQuestion.of(cluster, name, question))
-                    .map(plain -> new NoticeQuestion(plain.sentence(), plain.detail()))
-                    .orElseGet(() -> new NoticeQuestion(name, ""));
+                    .map(plain -> new NotificationQuestion(plain.sentence(), plain.detail()))
+                    .orElseGet(() -> new NotificationQuestion(name, ""));
         } catch (RuntimeException unreadable) {
             log.warn("what the question {} asks cannot be read: {}", task, unreadable.toString());
-            return new NoticeQuestion(name, "");
+            return new NotificationQuestion(name, "");
         }
     }
 

@@ -2,7 +2,7 @@ package io.quiesce.web.history;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.core.basics.Durations;
-import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.core.facts.RunEnding;
 import io.quiesce.run.row.RunState;
@@ -31,7 +31,7 @@ public record RunFacts(
         @Nullable Instant ended,
         @Nullable String outcome,
         @Nullable String ending,
-        List<Debt> owed,
+        List<OutstandingItem> owed,
         RunState state) {
 
     @JsonIgnore

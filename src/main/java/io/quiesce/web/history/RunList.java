@@ -1,12 +1,12 @@
 package io.quiesce.web.history;
 
 import io.quiesce.core.database.EngineViews;
-import io.quiesce.core.facts.Debt;
+import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.record.transcript.Debts;
+import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.run.catalogue.StepCatalogue;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.run.row.RunState;
@@ -39,7 +39,7 @@ public final class RunList {
     private final HistoryService history;
     private final IdentityService identity;
     private final RunRows rows;
-    private final Debts debts;
+    private final OutstandingItems outstandingItems;
     private final DeletedHistory deleted;
     private final JdbcClient jdbc;
     private final List<String> reasonVariables;
@@ -49,7 +49,7 @@ public final class RunList {
             HistoryService history,
             IdentityService identity,
             RunRows rows,
-            Debts debts,
+            OutstandingItems outstandingItems,
             DeletedHistory deleted,
             JdbcClient jdbc,
             StepCatalogue steps,
@@ -57,7 +57,7 @@ public final class RunList {
         this.history = history;
         this.identity = identity;
         this.rows = rows;
-        this.debts = debts;
+        this.outstandingItems = outstandingItems;
         this.deleted = deleted;
         this.jdbc = jdbc;
         this.reasonVariables = steps.variables().withRole(VariableRole.END_REASON);
@@ -68,7 +68,7 @@ public final class RunList {
 
     /** The facts of these runs, in this order; one that does not exist is left out. */
     public List<RunFacts> facts(List<String> ids) {
-        Map<String, RunRow> found = rows.of(ids);
+        Map<String, RunRow> found = rows.findByIds(ids);
         if (found.isEmpty()) {
             return List.of();
         }
@@ -85,11 +85,12 @@ public final class RunList {
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Definition::id, definition -> definition));
-        Map<String, List<Debt>> owed = debts.of(List.copyOf(found.keySet()));
+        Map<String, List<OutstandingItem>> outstanding = outstandingItems.findByRuns(List.copyOf(found.keySet()));
         return ids.stream()
                 .map(found::get)
                 .filter(Objects::nonNull)
-                .map(run -> facts(run, definitions.get(run.definitionId()), owed.getOrDefault(run.id(), List.of())))
+                .map(run ->
+                        facts(run, definitions.get(run.definitionId()), outstanding.getOrDefault(run.id(), List.of())))
                 .toList();
     }
 
@@ -102,7 +103,7 @@ public final class RunList {
     }
 
     /** Returns the runs that are over and that no seal names, the latest first. Routine runs are not sealed. */
-    public List<String> unsealed(int atMost) {
+    public List<String> unsealed(int limit) {
         String sql =
                 """
                 select p.id from run p
@@ -111,13 +112,13 @@ public final class RunList {
                   and not exists (select 1 from work w where w.root_id = p.id
                                   and w.state in ('QUEUED', 'RUNNING', 'ENDED', 'STUCK'))
                 order by p.ended_at desc fetch first %d rows only""";
-        return jdbc.sql(sql.formatted(atMost))
+        return jdbc.sql(sql.formatted(limit))
                 .query((row, index) -> row.getString(1))
                 .list();
     }
 
     /** Returns the first process instances of a run, the root first; empty if there is no such run. */
-    public List<HistoricProcessInstance> instances(String runId, int atMost) {
+    public List<HistoricProcessInstance> instances(String runId, int limit) {
         var query = history.createHistoricProcessInstanceQuery()
                 .rootProcessInstanceId(runId)
                 .orderByProcessInstanceStartTime()
@@ -126,14 +127,14 @@ public final class RunList {
             // the phases of a run may outlive its own history, and must not pass for the run
             return List.of();
         }
-        return Visitor.bypassingRights(identity, () -> query.listPage(0, atMost)).stream()
+        return Visitor.bypassingRights(identity, () -> query.listPage(0, limit)).stream()
                 .sorted(Comparator.comparing(instance -> !instance.getId().equals(runId)))
                 .toList();
     }
 
     /** Returns the refusal for a run that cannot be read, which names its deletion if there was one. */
     public RequestRefused unknown(String runId) {
-        return deleted.of(runId).stream()
+        return deleted.findByRun(runId).stream()
                 .filter(DeletedInstance::isRun)
                 .map(run -> new RequestRefused(RequestRefused.Kind.UNKNOWN, run.sentence()))
                 .findFirst()
@@ -142,7 +143,7 @@ public final class RunList {
 
     /** Returns a sentence for each phase of a run whose history was deleted. */
     public List<String> deletedPhases(String runId) {
-        return deleted.phasesOf(runId);
+        return deleted.describeDeletedPhases(runId);
     }
 
     /** Why a run ended without its work done, as one of its steps said; empty if none did. */
@@ -161,7 +162,7 @@ public final class RunList {
                 .map(String.class::cast)
                 .findFirst()
                 .filter(reason -> !reason.isEmpty())
-                .or(() -> readOnly.of(runId).map(ReadOnlyRun::why).filter(why -> !why.isEmpty()));
+                .or(() -> readOnly.find(runId).map(ReadOnlyRun::why).filter(why -> !why.isEmpty()));
     }
 
     /** The run that a process instance belongs to, itself or as a called process. */
@@ -182,7 +183,7 @@ public final class RunList {
     }
 
     /** Appends the outstanding items. The end's name alone could say "off" and hide that volumes were not flushed. */
-    private static RunFacts facts(RunRow run, @Nullable Definition deployed, List<Debt> owed) {
+    private static RunFacts facts(RunRow run, @Nullable Definition deployed, List<OutstandingItem> outstanding) {
         return new RunFacts(
                 run.id(),
                 deployed == null
@@ -198,9 +199,11 @@ public final class RunList {
                 run.outcome(),
                 run.ending() == null
                         ? null
-                        : Stream.concat(Stream.of(run.ending()), owed.stream().map(Debt::phrase))
+                        : Stream.concat(
+                                        Stream.of(run.ending()),
+                                        outstanding.stream().map(OutstandingItem::phrase))
                                 .collect(Collectors.joining(", ")),
-                run.state() == RunState.running ? List.of() : owed,
+                run.state() == RunState.running ? List.of() : outstanding,
                 run.state());
     }
 

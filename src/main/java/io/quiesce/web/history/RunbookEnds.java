@@ -7,7 +7,7 @@ import java.util.Optional;
 public record RunbookEnds(List<StartableRunbook> runbooks) {
 
     /** Returns the end event that a run reached; empty if it reached none, or the latest diagram no longer has it. */
-    public Optional<RunbookEnd> of(RunFacts run) {
+    public Optional<RunbookEnd> findReachedBy(RunFacts run) {
         return runbooks.stream()
                 .filter(runbook -> runbook.key().equals(run.runbook().key()))
                 .flatMap(runbook -> runbook.ends().stream())

@@ -85,10 +85,10 @@ public final class StartableRunbooks {
         Optional<Process> process = model.getModelElementsByType(Process.class).stream()
                 .filter(each -> each.getId().equals(key))
                 .findFirst();
-        Optional<String> needsNode = process.flatMap(found -> ExtensionProperty.filled(found, "needsNode"));
+        Optional<String> needsNode = process.flatMap(found -> ExtensionProperty.findNonBlank(found, "needsNode"));
         RunbookAction action = new RunbookAction(
-                process.flatMap(found -> ExtensionProperty.filled(found, "action")),
-                process.flatMap(found -> ExtensionProperty.filled(found, "nodeAction")));
+                process.flatMap(found -> ExtensionProperty.findNonBlank(found, "action")),
+                process.flatMap(found -> ExtensionProperty.findNonBlank(found, "nodeAction")));
         return new StartableRunbook(
                 key, definition.name(), purpose(process), ends, needsNode.equals(Optional.of("on")), action);
     }
@@ -97,9 +97,9 @@ public final class StartableRunbooks {
         return new RunbookEnd(
                 end.getId(),
                 Objects.requireNonNullElse(end.getName(), end.getId()),
-                ExtensionProperty.filled(end, "result").flatMap(StartableRunbooks::tone),
-                ExtensionProperty.filled(end, "next"),
-                ExtensionProperty.filled(end, "nextName"));
+                ExtensionProperty.findNonBlank(end, "result").flatMap(StartableRunbooks::tone),
+                ExtensionProperty.findNonBlank(end, "next"),
+                ExtensionProperty.findNonBlank(end, "nextName"));
     }
 
     private static Optional<Tone> tone(String word) {

@@ -23,44 +23,44 @@ import org.springframework.stereotype.Component;
 public final class ClusterNodes {
 
     /** Sightings up to this long after a run's end still belong to the run, because its clean-up comes last. */
-    private static final Duration AFTERWARDS = Duration.ofMinutes(1);
+    private static final Duration CLEAN_UP_MARGIN = Duration.ofMinutes(1);
 
     private final Inventory inventory;
     private final SeenNodes seen;
     private final Plans plans;
-    private final PlanTypes acts;
+    private final PlanTypes planTypes;
 
-    ClusterNodes(Inventory inventory, SeenNodes seen, Plans plans, PlanTypes acts) {
+    ClusterNodes(Inventory inventory, SeenNodes seen, Plans plans, PlanTypes planTypes) {
         this.inventory = inventory;
         this.seen = seen;
         this.plans = plans;
-        this.acts = acts;
+        this.planTypes = planTypes;
     }
 
     /** Returns the nodes of each cluster, in inventory order. */
     public Map<String, List<NodeSeen>> all() {
         Map<Target, LastSighting> sightings = new HashMap<>();
-        seen.all().forEach(each -> sightings.put(each.target(), each));
+        seen.findAll().forEach(each -> sightings.put(each.target(), each));
         Map<String, List<NodeSeen>> nodes = new HashMap<>();
         inventory.clusters().forEach(cluster -> nodes.put(cluster.name(), nodesOf(cluster, sightings)));
         return nodes;
     }
 
-    List<NodeSeen> of(String cluster) {
+    List<NodeSeen> findByCluster(String cluster) {
         return all().getOrDefault(cluster, List.of());
     }
 
     /** Whether no node was probed after the run and its clean-up. */
-    static boolean areOfRun(List<NodeSeen> nodes, RunFacts run) {
-        Instant over = run.ended() == null ? Instant.MAX : run.ended().plus(AFTERWARDS);
+    static boolean wereLastProbedBy(List<NodeSeen> nodes, RunFacts run) {
+        Instant over = run.ended() == null ? Instant.MAX : run.ended().plus(CLEAN_UP_MARGIN);
         return nodes.stream().noneMatch(node -> node.at() != null && node.at().isAfter(over));
     }
 
     /** Maps each node to its remaining work. The map is empty until the plan is approved. */
     Map<String, String> workAhead(String runId, List<NodeSeen> nodes, Optional<DrainChart> awaited) {
-        return plans.of(runId)
+        return plans.find(runId)
                 .filter(plan -> plan.approvedBy() != null)
-                .map(plan -> NodesAhead.of(acts.actsOf(plan), nodes, awaited))
+                .map(plan -> RemainingNodeWork.describe(planTypes.actionsOf(plan), nodes, awaited))
                 .orElse(Map.of());
     }
 

@@ -4,10 +4,10 @@ import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.facts.Caution;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.web.control.RemainingNodes;
 import io.quiesce.web.control.RepeatedRun;
 import io.quiesce.web.control.StartButtons;
@@ -28,7 +28,7 @@ final class ClusterViews {
     private final Inventory inventory;
     private final ClusterStatus status;
     private final Cautions cautions;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final StartButtons buttons;
     private final LastRuns lastRuns;
     private final RepeatedRun again;
@@ -40,7 +40,7 @@ final class ClusterViews {
             Inventory inventory,
             ClusterStatus status,
             Cautions cautions,
-            Leases leases,
+            ClusterLocks locks,
             StartButtons buttons,
             LastRuns lastRuns,
             RepeatedRun again,
@@ -51,7 +51,7 @@ final class ClusterViews {
         this.inventory = inventory;
         this.status = status;
         this.cautions = cautions;
-        this.leases = leases;
+        this.locks = locks;
         this.buttons = buttons;
         this.lastRuns = lastRuns;
         this.again = again;
@@ -60,8 +60,8 @@ final class ClusterViews {
     }
 
     /** For a run that has made its plan and has changed nothing. An old plan-only run offers no remedy. */
-    ClusterView atPlan(RunFacts run, PlanAnswer plan) {
-        Optional<ShownState> state = status.latest(run.cluster()).map(ShownState::of);
+    ClusterView atPlan(RunFacts run, PlanVerdict plan) {
+        Optional<ShownState> state = status.findLatest(run.cluster()).map(ShownState::of);
         boolean isOutdated = !run.isActive() && again.hasSuccessor(run);
         return isOutdated
                 ? ClusterView.NONE
@@ -79,19 +79,19 @@ final class ClusterViews {
 
     /** Builds the view for the exported record. It always shows how the run left the cluster, not its current state. */
     ClusterView forRecord(RunFacts run) {
-        ShownState state = status.after(run.id()).map(ShownState::of).orElse(null);
+        ShownState state = status.findAfterRun(run.id()).map(ShownState::of).orElse(null);
         return new ClusterView(
-                state, state != null, null, false, null, null, List.of(), cautions.of(run.id()), List.of());
+                state, state != null, null, false, null, null, List.of(), cautions.findByRun(run.id()), List.of());
     }
 
     /** For a run that waits for an answer. Whoever decides needs to know what is in effect. */
     ClusterView atQuestion(RunFacts run, RunbookEnds ends) {
-        return ClusterView.of(changes.of(run, true, ends));
+        return ClusterView.of(changes.findForRun(run, true, ends));
     }
 
     /** For a series that is active. */
     ClusterView inSeries(RunFacts run, List<ShownChange> open) {
-        ShownState state = status.latest(run.cluster()).map(ShownState::of).orElse(null);
+        ShownState state = status.findLatest(run.cluster()).map(ShownState::of).orElse(null);
         return new ClusterView(state, false, null, false, null, null, List.of(), List.of(), open);
     }
 
@@ -101,30 +101,33 @@ final class ClusterViews {
             return forRecord(run);
         }
         boolean checking = status.isBeingChecked(run.cluster()) || (cleaning && status.isAwaitedAfter(run.id()));
-        var states = new Aftermath.States(status.latest(run.cluster()), status.after(run.id()), checking);
-        var offers = new Aftermath.Offers(
-                remedy -> buttons.of(run.cluster(), remedy, ends.runbooks()).map(button -> button.after(run.id())),
-                buttons.next(run, ends).filter(any -> lastRuns.determinesState(run)),
+        var states =
+                new EndedRunAdvice.States(status.findLatest(run.cluster()), status.findAfterRun(run.id()), checking);
+        var offers = new EndedRunAdvice.Offers(
+                remedy -> buttons.findForRemedy(run.cluster(), remedy, ends.runbooks())
+                        .map(button -> button.withReasonFrom(run.id())),
+                buttons.findFollowUp(run, ends).filter(any -> lastRuns.determinesState(run)),
                 again.button(run),
                 remaining.button(run),
                 again.isRejected(run));
-        Optional<String> heldBy = leases.of(run.cluster()).map(Lease::runId).filter(id -> !id.equals(run.id()));
+        Optional<String> heldBy =
+                locks.findByCluster(run.cluster()).map(ClusterLock::runId).filter(id -> !id.equals(run.id()));
         boolean isLast = again.isLast(run);
-        return new Aftermath(run.id(), ended, run.tone(ends.of(run)), isLast, heldBy, states, offers)
-                .view(cautionsOf(run, isLast), changes.of(run, isLast, ends))
-                .withReboots(run.tone(ends.of(run)) == Tone.good ? "" : NodeWords.reboots(rebootsOf(run)));
+        return new EndedRunAdvice(run.id(), ended, run.tone(ends.findReachedBy(run)), isLast, heldBy, states, offers)
+                .view(cautionsOf(run, isLast), changes.findForRun(run, isLast, ends))
+                .withReboots(run.tone(ends.findReachedBy(run)) == Tone.good ? "" : NodeWords.reboots(rebootsOf(run)));
     }
 
     /** Returns the run's reboots. For a series, returns those of its unfinished nodes. */
     private List<NodeReboot> rebootsOf(RunFacts run) {
         List<String> left = remaining.nodes(run.id());
-        return left.isEmpty() ? reboots.of(List.of(run.id())) : reboots.provedInSeries(run.id(), left);
+        return left.isEmpty() ? reboots.findByRuns(List.of(run.id())) : reboots.provedInSeries(run.id(), left);
     }
 
     /** The last run of a cluster also repeats the open warnings of earlier runs. */
     private List<Caution> cautionsOf(RunFacts run, boolean isLast) {
-        List<Caution> open = isLast ? cautions.open() : List.of();
-        return Stream.concat(cautions.of(run.id()).stream(), open.stream())
+        List<Caution> open = isLast ? cautions.findOpen() : List.of();
+        return Stream.concat(cautions.findByRun(run.id()).stream(), open.stream())
                 .filter(caution -> caution.cluster().equals(run.cluster()))
                 .distinct()
                 .toList();

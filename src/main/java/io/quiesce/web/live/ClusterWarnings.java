@@ -3,8 +3,8 @@ package io.quiesce.web.live;
 import io.quiesce.core.facts.Caution;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,22 +21,22 @@ public final class ClusterWarnings {
 
     private final Cautions cautions;
     private final OpenChanges changes;
-    private final Leases leases;
+    private final ClusterLocks locks;
 
-    ClusterWarnings(Cautions cautions, OpenChanges changes, Leases leases) {
+    ClusterWarnings(Cautions cautions, OpenChanges changes, ClusterLocks locks) {
         this.cautions = cautions;
         this.changes = changes;
-        this.leases = leases;
+        this.locks = locks;
     }
 
     /** Returns a lookup by cluster. The changes of the run that holds the lock are work in progress, and are left out. */
     public Function<String, LeftBehind> read() {
-        List<Caution> open = cautions.open();
+        List<Caution> open = cautions.findOpen();
         Map<String, List<OpenChanges.Entry>> entries = changes.findAll();
-        Set<String> ended = leases.runsWithEffectUnknown();
-        Map<String, Instant> lockedAt = leases.all().stream()
-                .filter(lease -> !ended.contains(lease.runId()))
-                .collect(Collectors.toMap(Lease::cluster, Lease::takenAt));
+        Set<String> ended = locks.runsWithEffectUnknown();
+        Map<String, Instant> lockedAt = locks.findAll().stream()
+                .filter(lock -> !ended.contains(lock.runId()))
+                .collect(Collectors.toMap(ClusterLock::cluster, ClusterLock::takenAt));
         return cluster -> new LeftBehind(
                 open.stream()
                         .filter(caution -> caution.cluster().equals(cluster))

@@ -2,7 +2,7 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.record.results.ResultSummary;
-import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.control.RetainedLockReason;
 import io.quiesce.web.evidence.CommandTally;
 import io.quiesce.web.evidence.DrainChart;
 import io.quiesce.web.evidence.LeftOut;
@@ -53,7 +53,7 @@ public record LiveRun(
         RunFacts run,
         RunSummary answer,
         ClusterView cluster,
-        @Nullable PlanAnswer plan,
+        @Nullable PlanVerdict plan,
         boolean hasPlan,
         @Nullable FinalCheck finalCheck,
         @Nullable SeriesView series,
@@ -64,7 +64,7 @@ public record LiveRun(
         List<OpenTask> tasks,
         @Nullable String noAbort,
         @Nullable String hindrance,
-        @Nullable KeptReason kept,
+        @Nullable RetainedLockReason kept,
         @Nullable DrainChart drain,
         List<String> drains,
         Map<String, Instant> drainTimes,
@@ -97,6 +97,9 @@ public record LiveRun(
 
     /** Whether the run is active, its clean-up is unfinished, or its cluster is being checked. */
     public boolean mayChange() {
-        return run.isActive() || kept == KeptReason.cleaning || kept == KeptReason.stuck || cluster.checking();
+        return run.isActive()
+                || kept == RetainedLockReason.cleaning
+                || kept == RetainedLockReason.stuck
+                || cluster.checking();
     }
 }

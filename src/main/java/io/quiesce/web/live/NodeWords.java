@@ -3,7 +3,7 @@ package io.quiesce.web.live;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lock.NodeReboot;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;

@@ -37,10 +37,10 @@ public final class RunFeed implements SmartLifecycle {
     /** How many commands an event carries. Clients request older ones separately. */
     public static final int COMMANDS = 20;
 
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** The keep-alive interval, in polls. A proxy would close a connection that stays silent for long. */
-    private static final int LOOKS_BETWEEN_SIGNS_OF_LIFE = 15;
+    private static final int POLLS_PER_KEEP_ALIVE = 15;
 
     /** The lifetime of a stream. The browser then reconnects by itself and is authenticated again. */
     private static final Duration MAX_DURATION = Duration.ofMinutes(5);
@@ -48,11 +48,11 @@ public final class RunFeed implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(RunFeed.class);
 
     private final RunReader reader;
-    private final Map<String, Watched> watched = new ConcurrentHashMap<>();
+    private final Map<String, WatchedRun> watched = new ConcurrentHashMap<>();
     private final ScheduledExecutorService poller =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("run-feed-look"));
     private final Executor senders = Executors.newCachedThreadPool(DaemonThreads.named("run-feed-send"));
-    private final AtomicLong looks = new AtomicLong();
+    private final AtomicLong pollCount = new AtomicLong();
     private volatile boolean open;
 
     RunFeed(RunReader reader) {
@@ -60,9 +60,9 @@ public final class RunFeed implements SmartLifecycle {
     }
 
     /** A run's subscribers and the JSON last sent to them. Setting {@code lastSent} to null forces a resend. */
-    private static final class Watched {
+    private static final class WatchedRun {
 
-        final Set<Onlooker> onlookers = ConcurrentHashMap.newKeySet();
+        final Set<FeedSubscriber> subscribers = ConcurrentHashMap.newKeySet();
         volatile @Nullable String lastSent;
     }
 
@@ -70,72 +70,72 @@ public final class RunFeed implements SmartLifecycle {
     public Optional<SseEmitter> follow(String runId) {
         return reader.read(runId, COMMANDS, null).map(live -> {
             SseEmitter emitter = new SseEmitter(MAX_DURATION.toMillis());
-            Onlooker onlooker = new Onlooker(runId, emitter);
-            onlooker.tell(event("run", Json.write(live)));
+            FeedSubscriber subscriber = new FeedSubscriber(runId, emitter);
+            subscriber.enqueue(event("run", Json.write(live)));
             if (open && live.mayChange()) {
-                join(onlooker);
+                join(subscriber);
             } else {
-                onlooker.end();
+                subscriber.end();
             }
             return emitter;
         });
     }
 
-    private void join(Onlooker onlooker) {
-        watched.compute(onlooker.runId, (id, known) -> {
-            Watched run = known == null ? new Watched() : known;
-            run.onlookers.add(onlooker);
+    private void join(FeedSubscriber subscriber) {
+        watched.compute(subscriber.runId, (id, known) -> {
+            WatchedRun run = known == null ? new WatchedRun() : known;
+            run.subscribers.add(subscriber);
             // force a resend: the run may have changed since this subscriber's first event
             run.lastSent = null;
             return run;
         });
-        onlooker.emitter.onCompletion(() -> leave(onlooker));
-        onlooker.emitter.onTimeout(onlooker.emitter::complete);
-        onlooker.emitter.onError(broken -> leave(onlooker));
+        subscriber.emitter.onCompletion(() -> leave(subscriber));
+        subscriber.emitter.onTimeout(subscriber.emitter::complete);
+        subscriber.emitter.onError(broken -> leave(subscriber));
         // stop() may have missed a subscriber that joined at the same moment
         if (!open) {
-            onlooker.end();
+            subscriber.end();
         }
     }
 
-    private void leave(Onlooker onlooker) {
-        onlooker.gone.set(true);
-        watched.computeIfPresent(onlooker.runId, (id, run) -> {
-            run.onlookers.remove(onlooker);
-            return run.onlookers.isEmpty() ? null : run;
+    private void leave(FeedSubscriber subscriber) {
+        subscriber.gone.set(true);
+        watched.computeIfPresent(subscriber.runId, (id, run) -> {
+            run.subscribers.remove(subscriber);
+            return run.subscribers.isEmpty() ? null : run;
         });
     }
 
     private void pollAll() {
-        boolean silentForLong = looks.incrementAndGet() % LOOKS_BETWEEN_SIGNS_OF_LIFE == 0;
+        boolean silentForLong = pollCount.incrementAndGet() % POLLS_PER_KEEP_ALIVE == 0;
         watched.forEach((runId, run) -> {
             try {
                 poll(runId, run);
             } catch (Throwable failure) {
                 // catch errors too: anything thrown from here would end the polling of all runs
                 run.lastSent = null;
-                if (DatabaseTrouble.of(failure).isEmpty()) {
+                if (DatabaseTrouble.explain(failure).isEmpty()) {
                     log.warn("the run {} cannot be read for its onlookers", runId, failure);
                 }
                 String sentence = "the database cannot be read just now";
-                run.onlookers.forEach(onlooker -> onlooker.tell(event("trouble", sentence)));
+                run.subscribers.forEach(subscriber -> subscriber.enqueue(event("trouble", sentence)));
             }
             if (silentForLong) {
-                run.onlookers.forEach(
-                        onlooker -> onlooker.tellIfIdle(SseEmitter.event().comment("on")));
+                run.subscribers.forEach(subscriber ->
+                        subscriber.enqueueIfIdle(SseEmitter.event().comment("on")));
             }
         });
     }
 
-    private void poll(String runId, Watched run) {
+    private void poll(String runId, WatchedRun run) {
         LiveRun live = reader.read(runId, COMMANDS, null).orElse(null);
         String text = live == null ? null : Json.write(live);
         if (text != null && !text.equals(run.lastSent)) {
             run.lastSent = text;
-            run.onlookers.forEach(onlooker -> onlooker.tell(event("run", text)));
+            run.subscribers.forEach(subscriber -> subscriber.enqueue(event("run", text)));
         }
         if (live == null || !live.mayChange()) {
-            run.onlookers.forEach(Onlooker::end);
+            run.subscribers.forEach(FeedSubscriber::end);
         }
     }
 
@@ -146,7 +146,8 @@ public final class RunFeed implements SmartLifecycle {
     @Override
     public void start() {
         open = true;
-        poller.scheduleWithFixedDelay(this::pollAll, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        poller.scheduleWithFixedDelay(
+                this::pollAll, POLL_INTERVAL.toMillis(), POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Stops the feed before the web server, which waits for all open requests. */
@@ -159,7 +160,7 @@ public final class RunFeed implements SmartLifecycle {
     public void stop() {
         open = false;
         poller.shutdown();
-        watched.values().forEach(run -> run.onlookers.forEach(Onlooker::end));
+        watched.values().forEach(run -> run.subscribers.forEach(FeedSubscriber::end));
     }
 
     @Override
@@ -168,7 +169,7 @@ public final class RunFeed implements SmartLifecycle {
     }
 
     /** One client of the feed. While an event is being sent, each new event replaces the pending one. */
-    private final class Onlooker {
+    private final class FeedSubscriber {
 
         private final String runId;
         private final SseEmitter emitter;
@@ -177,17 +178,17 @@ public final class RunFeed implements SmartLifecycle {
         private final AtomicBoolean ending = new AtomicBoolean();
         private final AtomicBoolean gone = new AtomicBoolean();
 
-        Onlooker(String runId, SseEmitter emitter) {
+        FeedSubscriber(String runId, SseEmitter emitter) {
             this.runId = runId;
             this.emitter = emitter;
         }
 
-        void tell(SseEventBuilder event) {
+        void enqueue(SseEventBuilder event) {
             next.set(event);
             send();
         }
 
-        void tellIfIdle(SseEventBuilder event) {
+        void enqueueIfIdle(SseEventBuilder event) {
             if (next.compareAndSet(null, event)) {
                 send();
             }

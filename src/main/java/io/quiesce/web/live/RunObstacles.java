@@ -1,8 +1,8 @@
 package io.quiesce.web.live;
 
 import io.quiesce.run.execution.Work;
-import io.quiesce.web.control.KeptCluster;
-import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.control.RetainedLockReason;
+import io.quiesce.web.control.RetainedLocks;
 import io.quiesce.web.control.RunAbort;
 import io.quiesce.web.history.RunFacts;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +14,9 @@ final class RunObstacles {
 
     private final RunAbort aborts;
     private final Work work;
-    private final KeptCluster kept;
+    private final RetainedLocks kept;
 
-    RunObstacles(RunAbort aborts, Work work, KeptCluster kept) {
+    RunObstacles(RunAbort aborts, Work work, RetainedLocks kept) {
         this.aborts = aborts;
         this.work = work;
         this.kept = kept;
@@ -33,7 +33,7 @@ final class RunObstacles {
     }
 
     @Nullable
-    KeptReason toFreeCluster(RunFacts run) {
+    RetainedLockReason toFreeCluster(RunFacts run) {
         return kept.reason(run.id(), run.isActive()).orElse(null);
     }
 }

@@ -34,6 +34,6 @@ record RunProgress(
     }
 
     Optional<DrainChart> awaitedDrain() {
-        return Optional.ofNullable(latestDrain).filter(drain -> drain.isAtWork(spans));
+        return Optional.ofNullable(latestDrain).filter(drain -> drain.isInProgress(spans));
     }
 }

@@ -3,7 +3,7 @@ package io.quiesce.web.live;
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.record.results.StepResults;
 import io.quiesce.run.finalcheck.FinalChecks;
-import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.control.RetainedLockReason;
 import io.quiesce.web.evidence.CommandQuery;
 import io.quiesce.web.evidence.DrainChart;
 import io.quiesce.web.evidence.Evidence;
@@ -92,23 +92,22 @@ public final class RunReader {
     /**
      * Searches the commands of a run.
      *
-     * @param atMost as in {@link #read}
+     * @param max as in {@link #read}
      * @param before show commands before this number only
      * @return empty if there is no such run
      */
-    public Optional<FoundCommands> commands(String runId, CommandQuery query, int atMost, long before) {
+    public Optional<FoundCommands> commands(String runId, CommandQuery query, int max, long before) {
         return inOneTransaction(
                 runId,
                 1,
                 instances -> new FoundCommands(
-                        evidence.commands(runId, query, bounded(atMost), before, activityQueries.visited(runId)::name),
+                        evidence.commands(runId, query, bounded(max), before, activityQueries.visited(runId)::name),
                         evidence.count(runId, query)));
     }
 
-    private <T> Optional<T> inOneTransaction(
-            String runId, int atMost, Function<List<HistoricProcessInstance>, T> read) {
+    private <T> Optional<T> inOneTransaction(String runId, int max, Function<List<HistoricProcessInstance>, T> read) {
         return oneConnection.execute(status -> {
-            List<HistoricProcessInstance> instances = runs.instances(runId, atMost);
+            List<HistoricProcessInstance> instances = runs.instances(runId, max);
             return instances.isEmpty() ? Optional.empty() : Optional.of(read.apply(instances));
         });
     }
@@ -129,7 +128,7 @@ public final class RunReader {
                 activityQueries.spans(runId),
                 drains,
                 drain(runId, drains, null),
-                series.of(run, entries, summaries.now()).orElse(null),
+                series.findByRun(run, entries, summaries.now()).orElse(null),
                 series.parentOf(runId).orElse(null));
     }
 
@@ -142,17 +141,19 @@ public final class RunReader {
         int entries = inFull ? ALL : MAX_ENTRIES;
         RunProgress progress = progress(runId, instances, entries);
         RunFacts run = progress.run();
-        KeptReason kept = obstacles.toFreeCluster(run);
-        List<NodeSeen> latest = nodes.of(run.cluster());
-        RunSummaries.Top top = summaries.of(progress, latest, kept, inFull);
-        boolean isPresent = (top.cluster().leads() && !inFull) || ClusterNodes.areOfRun(latest, run);
+        RetainedLockReason kept = obstacles.toFreeCluster(run);
+        List<NodeSeen> latest = nodes.findByCluster(run.cluster());
+        RunSummaries.RunPageHeader runPageHeader = summaries.summarize(progress, latest, kept, inFull);
+        boolean isPresent = (runPageHeader.cluster().leads() && !inFull) || ClusterNodes.wereLastProbedBy(latest, run);
         List<NodeSeen> sightings = isPresent ? latest : List.of();
         FinalCheck finalCheck = run.isActive() ? null : finalChecks.find(runId).result();
         return new LiveRun(
                 run,
-                finalCheck == null ? top.summary() : top.summary().advisedBy(finalCheck, top.cluster()),
-                top.cluster(),
-                top.plan(),
+                finalCheck == null
+                        ? runPageHeader.summary()
+                        : runPageHeader.summary().withFinalCheckAdvice(finalCheck, runPageHeader.cluster()),
+                runPageHeader.cluster(),
+                runPageHeader.plan(),
                 plans.exists(runId),
                 finalCheck,
                 progress.series(),

@@ -1,11 +1,11 @@
 package io.quiesce.web.live;
 
 import io.quiesce.run.execution.Work;
-import io.quiesce.run.lease.WaitingRun;
-import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.lock.WaitingRun;
+import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.row.RunState;
-import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.control.RetainedLockReason;
 import io.quiesce.web.history.ActivityQueries;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
@@ -27,7 +27,7 @@ final class RunSummaries {
 
     private final RunList runs;
     private final ClusterViews clusters;
-    private final PlanAnswers plans;
+    private final PlanVerdicts plans;
     private final StartableRunbooks startable;
     private final Work work;
     private final Clock clock;
@@ -38,7 +38,7 @@ final class RunSummaries {
     RunSummaries(
             RunList runs,
             ClusterViews clusters,
-            PlanAnswers plans,
+            PlanVerdicts plans,
             StartableRunbooks startable,
             Work work,
             Clock clock,
@@ -57,57 +57,61 @@ final class RunSummaries {
     }
 
     /** @param plan null unless the run waits for its approval or was plan-only */
-    record Top(RunSummary summary, ClusterView cluster, @Nullable PlanAnswer plan) {}
+    record RunPageHeader(RunSummary summary, ClusterView cluster, @Nullable PlanVerdict plan) {}
 
     /** @param forRecord whether to tell how the run left the cluster, instead of how the cluster is now */
-    Top of(RunProgress progress, List<NodeSeen> nodes, @Nullable KeptReason kept, boolean forRecord) {
+    RunPageHeader summarize(
+            RunProgress progress, List<NodeSeen> nodes, @Nullable RetainedLockReason kept, boolean forRecord) {
         RunFacts run = progress.run();
         RunbookEnds ends = startable.ends();
         RunSummary summary = RunSummary.of(
                 run, progress.tasks(), progress.hasIncident(), progress.latestDrain(), progress.spans(), ends, now());
         boolean planOnly = run.state() == RunState.planned;
-        if (planOnly || plans.isAskedIn(progress.tasks())) {
-            Optional<PlanAnswer> plan = plans.of(run, nodes, ends.runbooks())
+        if (planOnly || plans.containsApproval(progress.tasks())) {
+            Optional<PlanVerdict> plan = plans.findByRun(run, nodes, ends.runbooks())
                     .map(answer -> progress.partOf() == null ? answer : answer.withoutButtons());
             if (plan.isPresent()) {
                 ClusterView cluster = forRecord ? ClusterView.NONE : clusters.atPlan(run, plan.get());
-                RunSummary ofPlan = summary.about(plan.get(), planOnly, cluster.button());
-                return new Top(scheduled(run).map(ofPlan::askingFor).orElse(ofPlan), cluster, plan.get());
+                RunSummary ofPlan = summary.withPlan(plan.get(), planOnly, cluster.button());
+                return new RunPageHeader(
+                        scheduled(run).map(ofPlan::withStartTime).orElse(ofPlan), cluster, plan.get());
             }
         }
         Optional<WaitingRun> approved = scheduled(run)
                 .filter(any -> summary.tone() == Tone.work
-                        && !approvals.approvers(List.of(run.id())).isEmpty());
+                        && !approvals.findApprovers(List.of(run.id())).isEmpty());
         if (approved.isPresent()) {
-            return new Top(RunSummary.ofScheduled(run, approved.get()), ClusterView.NONE, null);
+            return new RunPageHeader(RunSummary.ofScheduled(run, approved.get()), ClusterView.NONE, null);
         }
         Instant ended = run.ended();
         if (ended == null) {
             SeriesView series = progress.series();
             RunSummary shown = series != null && summary.tone() == Tone.work
-                    ? SeriesSummary.of(summary, run.cluster(), series, activities.isAborting(run.id()), now())
+                    ? SeriesSummary.summarize(summary, run.cluster(), series, activities.isAborting(run.id()), now())
                     : summary;
             ClusterView cluster =
                     shown.tone() == Tone.waits && !forRecord ? clusters.atQuestion(run, ends) : ClusterView.NONE;
             if (series != null && series.begun() && !forRecord) {
                 cluster = clusters.inSeries(run, cluster.openChanges());
             }
-            return new Top(work.waitsForTurn(run.id()) ? shown.waitingForTurn() : shown, cluster, null);
+            return new RunPageHeader(work.waitsForThread(run.id()) ? shown.waitingForWorker() : shown, cluster, null);
         }
-        ClusterView cluster =
-                forRecord ? clusters.forRecord(run) : clusters.afterEnd(run, ended, ends, kept == KeptReason.cleaning);
-        boolean leavesWork = ends.of(run).flatMap(RunbookEnd::next).isPresent();
+        ClusterView cluster = forRecord
+                ? clusters.forRecord(run)
+                : clusters.afterEnd(run, ended, ends, kept == RetainedLockReason.cleaning);
+        boolean leavesWork = ends.findReachedBy(run).flatMap(RunbookEnd::next).isPresent();
         boolean leavesNodes = progress.series() != null
                 && summary.tone() == Tone.remarks
                 && run.owed().isEmpty();
         RunSummary ofEnd = leavesNodes
                 ? new RunSummary(summary.tone(), summary.sentence(), "Review the nodes that were left out.")
                 : summary;
-        return new Top(ofEnd.after(run, cluster, runs.endReason(run.id()), leavesWork), cluster, null);
+        return new RunPageHeader(
+                ofEnd.withClusterState(run, cluster, runs.endReason(run.id()), leavesWork), cluster, null);
     }
 
     private Optional<WaitingRun> scheduled(RunFacts run) {
-        return run.isActive() ? waiting.of(run.id()).filter(its -> !its.hasLock()) : Optional.empty();
+        return run.isActive() ? waiting.find(run.id()).filter(its -> !its.hasLock()) : Optional.empty();
     }
 
     /** Rounds down to ten seconds, because every change in a sentence sends subscribers a new event. */

@@ -2,11 +2,11 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.core.facts.Caution;
-import io.quiesce.core.facts.Debt;
-import io.quiesce.core.facts.DebtKind;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.OutstandingItem;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.evidence.DrainChart;
 import io.quiesce.web.evidence.SpanKind;
@@ -85,7 +85,7 @@ public record RunSummary(
      * @param reason why the run ended without its work done, if a step said so
      * @param leavesWork whether the run's end names a runbook to follow, as that of a shutdown does
      */
-    RunSummary after(RunFacts run, ClusterView cluster, Optional<String> reason, boolean leavesWork) {
+    RunSummary withClusterState(RunFacts run, ClusterView cluster, Optional<String> reason, boolean leavesWork) {
         ShownState state = cluster.leads() ? cluster.state() : null;
         boolean isUnexpected = state != null && !state.problems().isEmpty() && !leavesWork;
         Tone shown = tone == Tone.good && isUnexpected ? Tone.remarks : tone;
@@ -101,7 +101,7 @@ public record RunSummary(
     }
 
     /** Adds advice on what the final check found missing. Another run's lock or an open warning takes precedence. */
-    RunSummary advisedBy(FinalCheck check, ClusterView cluster) {
+    RunSummary withFinalCheckAdvice(FinalCheck check, ClusterView cluster) {
         String advice = check.rows().stream()
                 .map(FinalCheck.Compared::advice)
                 .filter(text -> !text.isEmpty())
@@ -128,7 +128,8 @@ public record RunSummary(
         }
         if (tone == Tone.remarks) {
             return cluster.cautions().stream().anyMatch(caution -> caution.clearedAt() != null)
-                            && run.owed().stream().anyMatch(debt -> debt.kind() == DebtKind.UNFLUSHED)
+                            && run.owed().stream()
+                                    .anyMatch(outstandingItem -> outstandingItem.kind() == OutstandingKind.UNFLUSHED)
                     ? adviceAfterWarning(run)
                     : todo;
         }
@@ -154,11 +155,11 @@ public record RunSummary(
      * outstanding.
      */
     private static String adviceAfterWarning(RunFacts run) {
-        List<Debt> rest = run.owed().stream()
-                .filter(debt -> debt.kind() != DebtKind.UNFLUSHED)
+        List<OutstandingItem> rest = run.owed().stream()
+                .filter(outstandingItem -> outstandingItem.kind() != OutstandingKind.UNFLUSHED)
                 .toList();
         return "The warning about unflushed data no longer applies: a later check has cleared it."
-                + (rest.isEmpty() ? "" : " " + debtAdvice(rest));
+                + (rest.isEmpty() ? "" : " " + outstandingAdvice(rest));
     }
 
     /** Returns the text that introduces the repair button of an unfinished run. */
@@ -173,7 +174,7 @@ public record RunSummary(
     }
 
     /** Uses the plan's summary as the headline, for a run that waits for its approval or was plan-only. */
-    RunSummary about(PlanAnswer plan, boolean planOnly, @Nullable StartButton remedy) {
+    RunSummary withPlan(PlanVerdict plan, boolean planOnly, @Nullable StartButton remedy) {
         if (plan.blocked()) {
             String advice = remedy == null ? "Fix what blocks the plan, then check again." : "";
             return new RunSummary(Tone.bad, "Blocked", sentence, plan.headline(), advice, nextOf(remedy));
@@ -188,7 +189,7 @@ public record RunSummary(
     }
 
     /** Adds the scheduled start time to the question that asks for the approval. */
-    RunSummary askingFor(WaitingRun run) {
+    RunSummary withStartTime(WaitingRun run) {
         String question =
                 headline.replaceFirst("\\?$", ", starting at %s?".formatted(TimeFormat.text(run.notBefore())));
         return new RunSummary(tone, word, sentence, question, todo, next);
@@ -211,33 +212,35 @@ public record RunSummary(
     }
 
     /** Adds that a step waits for a free worker. Changes nothing if the run needs a person. */
-    RunSummary waitingForTurn() {
+    RunSummary waitingForWorker() {
         String turn = " A step is queued, because all workers are busy.";
         return tone == Tone.work ? new RunSummary(tone, sentence + turn, todo) : this;
     }
 
     private static RunSummary ofEnded(RunFacts run, RunbookEnds ends) {
-        Tone tone = run.tone(ends.of(run));
+        Tone tone = run.tone(ends.findReachedBy(run));
         String sentence = "%s: %s.".formatted(run.place(), Objects.requireNonNullElse(run.ending(), "ended"));
         String todo =
                 switch (tone) {
-                    case remarks -> debtAdvice(run.owed());
+                    case remarks -> outstandingAdvice(run.owed());
                     case bad -> "The decisions and the last step show the reason.";
                     default -> NO_ACTION;
                 };
         return new RunSummary(tone, sentence, todo);
     }
 
-    private static boolean hasLoss(List<Debt> owed) {
-        return owed.stream().anyMatch(debt -> debt.kind() == DebtKind.FINAL_CHECK);
+    private static boolean hasLoss(List<OutstandingItem> outstanding) {
+        return outstanding.stream().anyMatch(outstandingItem -> outstandingItem.kind() == OutstandingKind.FINAL_CHECK);
     }
 
-    private static String debtAdvice(List<Debt> owed) {
-        String things = owed.stream()
-                .filter(debt -> !debt.things().isEmpty() && debt.kind() != DebtKind.FINAL_CHECK)
-                .map(debt -> "%s (%s)".formatted(debt.phrase(), Naming.firstFew(debt.things(), MAX_NAMED)))
+    private static String outstandingAdvice(List<OutstandingItem> outstanding) {
+        String things = outstanding.stream()
+                .filter(outstandingItem ->
+                        !outstandingItem.things().isEmpty() && outstandingItem.kind() != OutstandingKind.FINAL_CHECK)
+                .map(outstandingItem -> "%s (%s)"
+                        .formatted(outstandingItem.phrase(), Naming.firstFew(outstandingItem.things(), MAX_NAMED)))
                 .collect(Collectors.joining("; "));
-        if (things.isEmpty() && hasLoss(owed)) {
+        if (things.isEmpty() && hasLoss(outstanding)) {
             return "Bring back what is missing. The run that found it has the details under Before and after.";
         }
         return things.isEmpty()
@@ -259,7 +262,7 @@ public record RunSummary(
 
     /** Describes the progress of the current drain. Ignores a drain that an earlier phase left unfinished. */
     private static String drainProgress(@Nullable DrainChart drain, List<TimelineSpan> spans, Instant now) {
-        return drain == null || drain.left() == 0 || NOT_COUNTED.contains(drain.unit()) || !drain.isAtWork(spans)
+        return drain == null || drain.left() == 0 || NOT_COUNTED.contains(drain.unit()) || !drain.isInProgress(spans)
                 ? ""
                 : " %s.".formatted(drain.progressSentence(now));
     }

@@ -24,7 +24,7 @@ final class SeriesSummary {
     private SeriesSummary() {}
 
     /** @param usual the summary that any run would have */
-    static RunSummary of(RunSummary usual, String cluster, SeriesView series, boolean isAborted, Instant now) {
+    static RunSummary summarize(RunSummary usual, String cluster, SeriesView series, boolean isAborted, Instant now) {
         if (!series.begun()) {
             int all = series.turns(TurnState.WAITING).size();
             return series.planned() < all

@@ -3,7 +3,7 @@ package io.quiesce.web.live;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.ChildRuns;
+import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.RunFacts;
@@ -37,13 +37,13 @@ public final class ShownChanges {
     }
 
     /** The last run of a cluster lists all its open changes. An earlier one lists its own and those of its children. */
-    List<ShownChange> of(RunFacts run, boolean isLast, RunbookEnds ends) {
+    List<ShownChange> findForRun(RunFacts run, boolean isLast, RunbookEnds ends) {
         List<OpenChanges.Entry> open = changes.entries(run.cluster());
         if (open.isEmpty()) {
             return List.of();
         }
         Set<String> own = new HashSet<>(Set.of(run.id()));
-        children.ofParent(run.id()).forEach(child -> own.add(child.id()));
+        children.findByParent(run.id()).forEach(child -> own.add(child.id()));
         List<OpenChanges.Entry> listed = open.stream()
                 .filter(entry -> isLast || own.contains(entry.runId()))
                 .toList();
@@ -68,8 +68,8 @@ public final class ShownChanges {
                 .map(entry -> {
                     OpenChange change = entry.change();
                     StartButton repair = remedy(change, makers.get(entry.runId()), ends)
-                            .flatMap(remedy -> buttons.of(cluster, remedy, ends.runbooks()))
-                            .map(button -> button.after(reasonFrom.apply(entry)))
+                            .flatMap(remedy -> buttons.findForRemedy(cluster, remedy, ends.runbooks()))
+                            .map(button -> button.withReasonFrom(reasonFrom.apply(entry)))
                             .orElse(null);
                     return new ShownChange(
                             change.node(), change.kind(), change.phrase(), entry.runId(), entry.since(), repair);
@@ -86,7 +86,7 @@ public final class ShownChanges {
                     .map(patcher -> new Remedy(patcher.runbook().key(), change.node()));
         }
         return Optional.ofNullable(change.remedy()).or(() -> Optional.ofNullable(maker)
-                .flatMap(ends::of)
+                .flatMap(ends::findReachedBy)
                 .flatMap(RunbookEnd::next)
                 .map(next -> new Remedy(next, change.node().isEmpty() ? null : change.node())));
     }

@@ -64,7 +64,7 @@ public record ShownState(
                 .filter(check -> check.status() == CheckStatus.OK)
                 .map(check ->
                         state.problems().stream().anyMatch(other -> other.name().equals(check.name()))
-                                ? StateWords.located(state, check)
+                                ? StateWords.sentenceWithHosts(state, check)
                                 : StateWords.sentence(check))
                 .distinct()
                 .toList();

@@ -19,7 +19,8 @@ public final class StateWords {
     /** Such as {@code ceph-lab is down: 5 of 5 OSDs are down.} The reason is the worst result. */
     public static String headline(ClusterState state) {
         List<CheckResult> problems = state.problems();
-        return verdict(state) + (problems.isEmpty() || state.shutDown() ? "." : ": " + located(state, problems.get(0)));
+        return verdict(state)
+                + (problems.isEmpty() || state.shutDown() ? "." : ": " + sentenceWithHosts(state, problems.get(0)));
     }
 
     /** Like {@link #headline}, for whoever decides while a run is at work. It always says whether data is served. */
@@ -37,7 +38,7 @@ public final class StateWords {
                 : verdict(state);
         return state.problems().stream()
                 .filter(problem -> !repeats(problem, listed))
-                .map(problem -> located(state, problem))
+                .map(problem -> sentenceWithHosts(state, problem))
                 .distinct()
                 .limit(MAX_PROBLEMS)
                 .collect(Collectors.joining(" ", verdict + ". ", ""))
@@ -58,7 +59,7 @@ public final class StateWords {
     }
 
     /** Returns a check's sentence. For a per-host check, appends the hosts that gave the same result. */
-    static String located(ClusterState state, CheckResult result) {
+    static String sentenceWithHosts(ClusterState state, CheckResult result) {
         String sentence = sentence(result);
         List<String> hosts = state.checks().stream()
                 .filter(other ->

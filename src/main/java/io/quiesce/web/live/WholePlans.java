@@ -19,15 +19,15 @@ public final class WholePlans {
     }
 
     public boolean exists(String runId) {
-        return views.of(runId).isPresent();
+        return views.findOrRebuild(runId).isPresent();
     }
 
     /** @throws RequestRefused if there is no such run, or if it has no plan */
-    public JsonNode whole(String runId) {
+    public JsonNode requireByRun(String runId) {
         if (runs.rootOf(runId).isEmpty()) {
             throw runs.unknown(runId);
         }
-        return views.of(runId)
+        return views.findOrRebuild(runId)
                 .orElseThrow(() -> RequestRefused.unknown("plan of the run", runId))
                 .whole();
     }

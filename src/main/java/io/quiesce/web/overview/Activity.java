@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
  * @param sign null if the text needs nobody's attention
  * @param runId the run to link to; null if there is none, or the cluster's button opens it
  */
-record Activity(@Nullable Sign sign, String text, String detail, @Nullable String runId) {
+record Activity(@Nullable StatusIcon sign, String text, String detail, @Nullable String runId) {
 
     /** The worst answer first. */
     private static final List<Answer> GRAVITY = List.of(Answer.BLOCKED, Answer.UNKNOWN, Answer.WARNINGS, Answer.READY);
 
     static Activity of(ClusterNow cluster, List<StartableRunbook> runbooks, PageTime time) {
-        ClusterUse use = cluster.use();
+        ClusterLockHolder use = cluster.use();
         if (use != null) {
             String who = "%s, for %s"
-                    .formatted(use.lease().person(), time.since(use.lease().takenAt()));
-            return new Activity(Sign.of(use.tone()), use.stateWithNode(), who, null);
+                    .formatted(use.lock().person(), time.since(use.lock().takenAt()));
+            return new Activity(StatusIcon.of(use.tone()), use.stateWithNode(), who, null);
         }
         RunFacts last = cluster.last();
         if (last != null && (cluster.readiness().isEmpty() || explainsState(cluster))) {
@@ -91,7 +91,8 @@ record Activity(@Nullable Sign sign, String text, String detail, @Nullable Strin
         // a colour only where the state does not show the problem already
         boolean isNews =
                 readiness.answer() == Answer.BLOCKED && !cluster.state().sign().isTrouble();
-        return new Activity(isNews ? Sign.warning : null, text, detail(cluster, readiness, time), readiness.runId());
+        return new Activity(
+                isNews ? StatusIcon.warning : null, text, detail(cluster, readiness, time), readiness.runId());
     }
 
     /** Begins with the age, because the page cuts a long reason short. */

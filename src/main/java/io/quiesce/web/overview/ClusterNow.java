@@ -29,7 +29,7 @@ record ClusterNow(
         StateNow state,
         Hosts hosts,
         List<Readiness> readiness,
-        @Nullable ClusterUse use,
+        @Nullable ClusterLockHolder use,
         @Nullable RunFacts last,
         Optional<RunbookEnd> end) {
 
@@ -43,7 +43,7 @@ record ClusterNow(
     }
 
     /** Returns the last run if nothing newer is known: no run holds the cluster, and no check has found its state. */
-    Optional<RunFacts> lastWord() {
+    Optional<RunFacts> lastRunIfStateUnknown() {
         boolean isKnown = state.valid().isPresent() && !state.is(Service.UNKNOWN);
         return use == null && !isKnown ? Optional.ofNullable(last) : Optional.empty();
     }
@@ -60,7 +60,7 @@ record ClusterNow(
     /** Returns the cluster's part of the headline; empty if there is nothing to report. */
     Optional<Statement> trouble() {
         if (use != null && use.kept() != null) {
-            return Optional.of(new Statement(Sign.bad, name + ": " + use.state() + "."));
+            return Optional.of(new Statement(StatusIcon.bad, name + ": " + use.state() + "."));
         }
         // a restart powers hosts on long before the next state is taken
         boolean isStillOff = state.age() != StateNow.Age.BEFORE_RUN
@@ -68,10 +68,11 @@ record ClusterNow(
         if (state.sign().isTrouble() || isStillOff) {
             return state.valid().map(found -> new Statement(state.sign(), StateWords.verdict(found) + "."));
         }
-        return lastWord()
+        return lastRunIfStateUnknown()
                 .filter(run -> lastLeftWork() || run.state() == RunState.deleted)
                 .map(run -> new Statement(
-                        lastTone() == Tone.bad ? Sign.bad : Sign.over, run.place() + ": " + ending(run) + "."));
+                        lastTone() == Tone.bad ? StatusIcon.bad : StatusIcon.over,
+                        run.place() + ": " + ending(run) + "."));
     }
 
     static String ending(RunFacts run) {

@@ -6,10 +6,10 @@ import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Readiness;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.web.control.KeptCluster;
-import io.quiesce.web.control.KeptReason;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.web.control.RetainedLockReason;
+import io.quiesce.web.control.RetainedLocks;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunbookEnds;
@@ -31,8 +31,8 @@ final class ClusterStates {
     private final Inventory inventory;
     private final ClusterStatus status;
     private final Readinesses readinesses;
-    private final Leases leases;
-    private final KeptCluster kept;
+    private final ClusterLocks locks;
+    private final RetainedLocks kept;
     private final RunList runs;
     private final LastRuns lastRuns;
     private final ClusterNodes nodes;
@@ -41,15 +41,15 @@ final class ClusterStates {
             Inventory inventory,
             ClusterStatus status,
             Readinesses readinesses,
-            Leases leases,
-            KeptCluster kept,
+            ClusterLocks locks,
+            RetainedLocks kept,
             RunList runs,
             LastRuns lastRuns,
             ClusterNodes nodes) {
         this.inventory = inventory;
         this.status = status;
         this.readinesses = readinesses;
-        this.leases = leases;
+        this.locks = locks;
         this.kept = kept;
         this.runs = runs;
         this.lastRuns = lastRuns;
@@ -58,16 +58,16 @@ final class ClusterStates {
 
     /** @param asking the ids of the runs that wait for a person */
     List<ClusterNow> all(Set<String> asking, RunbookEnds ends) {
-        Map<String, ClusterUse> uses = uses(asking);
+        Map<String, ClusterLockHolder> uses = uses(asking);
         Map<String, RunFacts> lastByCluster = lastRuns.all(ends);
         Set<String> checking = status.beingChecked();
-        Map<String, ClusterState> states = status.all();
-        List<Readiness> readiness = readinesses.all();
+        Map<String, ClusterState> states = status.findAll();
+        List<Readiness> readiness = readinesses.findAll();
         Map<String, List<NodeSeen>> sightings = nodes.all();
         List<ClusterNow> clusters = new ArrayList<>();
         for (Cluster cluster : inventory.clustersAndSites()) {
             String name = cluster.name();
-            ClusterUse use = uses.get(name);
+            ClusterLockHolder use = uses.get(name);
             RunFacts last = lastByCluster.get(name);
             clusters.add(new ClusterNow(
                     name,
@@ -79,24 +79,24 @@ final class ClusterStates {
                             .toList(),
                     use,
                     last,
-                    last == null ? Optional.empty() : ends.of(last)));
+                    last == null ? Optional.empty() : ends.findReachedBy(last)));
         }
         return clusters;
     }
 
-    private Map<String, ClusterUse> uses(Set<String> asking) {
-        List<Lease> held = leases.all();
-        Map<String, RunFacts> holders = runs.factsById(held.stream().map(Lease::runId));
-        Set<String> effectUnknown = leases.runsWithEffectUnknown();
-        Map<String, ClusterUse> uses = new HashMap<>();
-        for (Lease lease : held) {
-            RunFacts holder = holders.get(lease.runId());
+    private Map<String, ClusterLockHolder> uses(Set<String> asking) {
+        List<ClusterLock> held = locks.findAll();
+        Map<String, RunFacts> holders = runs.factsById(held.stream().map(ClusterLock::runId));
+        Set<String> effectUnknown = locks.runsWithEffectUnknown();
+        Map<String, ClusterLockHolder> uses = new HashMap<>();
+        for (ClusterLock lock : held) {
+            RunFacts holder = holders.get(lock.runId());
             boolean isActive = holder != null && holder.isActive();
             // only the rare lock that outlasts its run costs queries of its own
-            KeptReason reason = isActive && !effectUnknown.contains(lease.runId())
+            RetainedLockReason reason = isActive && !effectUnknown.contains(lock.runId())
                     ? null
-                    : kept.reason(lease.runId(), isActive).orElse(null);
-            uses.put(lease.cluster(), new ClusterUse(lease, holder, asking.contains(lease.runId()), reason));
+                    : kept.reason(lock.runId(), isActive).orElse(null);
+            uses.put(lock.cluster(), new ClusterLockHolder(lock, holder, asking.contains(lock.runId()), reason));
         }
         return uses;
     }

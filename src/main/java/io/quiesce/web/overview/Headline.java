@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param detail the second line
  */
-record Headline(Sign sign, String sentence, String detail) {
+record Headline(StatusIcon sign, String sentence, String detail) {
 
     /** How many clusters are named for their problems, and how many for their active runs. The page lists them all. */
     private static final int NAMED = 3;
@@ -39,14 +39,16 @@ record Headline(Sign sign, String sentence, String detail) {
             activity.add(questions(questions, longest));
         }
         String noQuestion = questions == 0 ? "No open questions." : "";
-        Sign gravest = Stream.concat(troubles.stream(), activity.stream())
+        StatusIcon gravest = Stream.concat(troubles.stream(), activity.stream())
                 .map(Statement::sign)
                 .min(Comparator.naturalOrder())
-                .orElse(Sign.over);
+                .orElse(StatusIcon.over);
         if (!troubles.isEmpty()) {
             return new Headline(gravest, text(troubles), (text(activity) + " " + noQuestion).strip());
         }
-        return activity.isEmpty() ? calm(clusters, noQuestion, now) : new Headline(gravest, text(activity), noQuestion);
+        return activity.isEmpty()
+                ? withoutProblems(clusters, noQuestion, now)
+                : new Headline(gravest, text(activity), noQuestion);
     }
 
     /** Adds the nodes that have not yet obeyed a shutdown or a reboot. A headline with such a node is never green. */
@@ -57,7 +59,7 @@ record Headline(Sign sign, String sentence, String detail) {
         String warning = Naming.firstFew(nodes, NAMED) + " may still go down.";
         return sign.isTrouble()
                 ? new Headline(sign, sentence + " " + warning, detail)
-                : new Headline(Sign.warning, warning, (sentence + " " + detail).strip());
+                : new Headline(StatusIcon.warning, warning, (sentence + " " + detail).strip());
     }
 
     /** Names the clusters with a warning, because "off, as planned" alone would hide unflushed data. */
@@ -65,7 +67,7 @@ record Headline(Sign sign, String sentence, String detail) {
         String warning = "Read the warnings for %s below. ".formatted(Naming.firstFew(clusters, NAMED));
         return clusters.isEmpty()
                 ? this
-                : new Headline(sign.isTrouble() ? sign : Sign.warning, sentence, (warning + detail).strip());
+                : new Headline(sign.isTrouble() ? sign : StatusIcon.warning, sentence, (warning + detail).strip());
     }
 
     private static List<Statement> troubles(List<ClusterNow> clusters, long stuck) {
@@ -77,7 +79,7 @@ record Headline(Sign sign, String sentence, String detail) {
                 "need attention."));
         if (stuck > 0) {
             String steps = Naming.counted(stuck, "step") + " " + Naming.verb(stuck, "is", "are");
-            troubles.add(new Statement(Sign.bad, steps + " stuck."));
+            troubles.add(new Statement(StatusIcon.bad, steps + " stuck."));
         }
         return troubles;
     }
@@ -85,9 +87,9 @@ record Headline(Sign sign, String sentence, String detail) {
     private static List<Statement> runsAtWork(List<ClusterNow> clusters) {
         List<Statement> runs = new ArrayList<>();
         for (ClusterNow cluster : clusters) {
-            ClusterUse use = cluster.use();
+            ClusterLockHolder use = cluster.use();
             if (use != null && use.tone() == Tone.work) {
-                runs.add(new Statement(Sign.work, "%s: %s.".formatted(use.place(), use.state())));
+                runs.add(new Statement(StatusIcon.work, "%s: %s.".formatted(use.place(), use.state())));
             }
         }
         // the run of a site holds several clusters
@@ -110,29 +112,29 @@ record Headline(Sign sign, String sentence, String detail) {
     private static Statement questions(long count, Duration longest) {
         String time = Durations.roughText(longest);
         return new Statement(
-                Sign.waits,
+                StatusIcon.waits,
                 count == 1
                         ? "1 open question, asked %s ago.".formatted(time)
                         : "%d open questions, the oldest asked %s ago.".formatted(count, time));
     }
 
-    private static Headline calm(List<ClusterNow> clusters, String noQuestion, Instant now) {
+    private static Headline withoutProblems(List<ClusterNow> clusters, String noQuestion, Instant now) {
         List<ClusterState> serving = clusters.stream()
                 .filter(cluster -> cluster.use() == null)
                 .flatMap(cluster -> cluster.state().valid().stream())
                 .toList();
         int count = serving.size();
         if (count == 0) {
-            return new Headline(Sign.over, "No active runs. No cluster has a current check.", noQuestion);
+            return new Headline(StatusIcon.over, "No active runs. No cluster has a current check.", noQuestion);
         }
         String detail = noQuestion + oldCheck(serving, now).orElse("");
         if (count < clusters.size()) {
             String sentence = "%d of %d clusters %s healthy. The rest have no current check."
                     .formatted(count, clusters.size(), Naming.verb(count, "is", "are"));
-            return new Headline(Sign.over, sentence, detail);
+            return new Headline(StatusIcon.over, sentence, detail);
         }
         String all = count == 1 ? clusters.get(0).name() + " is" : "All " + count + " clusters are";
-        return new Headline(Sign.good, all + " healthy.", detail);
+        return new Headline(StatusIcon.good, all + " healthy.", detail);
     }
 
     private static Optional<String> oldCheck(List<ClusterState> states, Instant now) {

@@ -1,6 +1,6 @@
 package io.quiesce.web.overview;
 
-import io.quiesce.automation.notifications.message.NoticeQuestion;
+import io.quiesce.automation.notifications.message.NotificationQuestion;
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.database.SqlTimes;
 import io.quiesce.web.history.ActivityQueries;
@@ -49,12 +49,12 @@ public final class LongestWaits {
     private record TaskOfRun(String runId, String taskId) {}
 
     /** Questions that wait for a person's answer. */
-    ListHead<AskingRun> questions(int atMost) {
+    ListHead<AskingRun> questions(int limit) {
         List<TaskOfRun> oldest = jdbc.sql(
                         """
                         select run, id %s
                         order by since, id fetch first %s rows only"""
-                                .formatted(OPEN_TASKS, atMost))
+                                .formatted(OPEN_TASKS, limit))
                 .query((row, index) -> new TaskOfRun(row.getString(1), row.getString(2)))
                 .list();
         Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(TaskOfRun::runId));
@@ -66,7 +66,7 @@ public final class LongestWaits {
             OpenTask task = tasks.get(question.taskId());
             // the question may have been answered since the first query
             if (run != null && task != null) {
-                NoticeQuestion summary = wordings.question(task.id(), task.name(), run.cluster());
+                NotificationQuestion summary = wordings.question(task.id(), task.name(), run.cluster());
                 asking.add(new AskingRun(run, task, summary.sentence()));
             }
         }
@@ -91,12 +91,12 @@ public final class LongestWaits {
     }
 
     /** Returns the steps that have an incident and need a person. */
-    ListHead<RunWithIncident> stuck(int atMost) {
+    ListHead<RunWithIncident> stuck(int limit) {
         List<IncidentOfRun> oldest = jdbc.sql(
                         """
                         select run, definition_id, element, kind, message, since %s
                         order by since, id fetch first %s rows only"""
-                                .formatted(INCIDENTS, atMost))
+                                .formatted(INCIDENTS, limit))
                 .query(LongestWaits::incident)
                 .list();
         Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(IncidentOfRun::runId));

@@ -38,8 +38,8 @@ record MainButton(Kind kind, @Nullable StartButton start) {
                 .flatMap(ofRemedy)
                 .map(button -> cluster.last() == null
                         ? button
-                        : button.after(cluster.last().id()))
-                .or(() -> cluster.lastWord()
+                        : button.withReasonFrom(cluster.last().id()))
+                .or(() -> cluster.lastRunIfStateUnknown()
                         .filter(run -> !cluster.state().isAwaited())
                         .flatMap(after))
                 .map(start -> new MainButton(Kind.START, start))

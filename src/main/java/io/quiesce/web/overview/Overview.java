@@ -7,8 +7,8 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
-import io.quiesce.run.lease.WaitingRun;
-import io.quiesce.run.lease.WaitingRuns;
+import io.quiesce.run.lock.WaitingRun;
+import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.RunFacts;
@@ -44,16 +44,16 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class Overview {
 
     /** The default length of each list, short enough to keep the clusters in view. The page counts the rest. */
-    private static final int AT_FIRST = 10;
+    private static final int DEFAULT_ROWS = 10;
 
     /** The maximum length of each list when the user asks for all entries. */
-    private static final int AT_MOST = 10_000;
+    private static final int MAX_ROWS = 10_000;
 
     /** The default length of the list on the page of questions. */
     private static final int QUESTIONS = 50;
 
     /** How many ended runs are shown. A link leads to the others. */
-    private static final int LATELY = 5;
+    private static final int MAX_ENDED_RUNS = 5;
 
     private static final RunQuery RUNNING = RunQuery.of(Map.of("state", "running"), ZoneOffset.UTC);
 
@@ -69,7 +69,7 @@ public final class Overview {
     private final Clock clock;
     private final TransactionTemplate oneConnection;
     private final Inventory inventory;
-    private final InventoryNotices notices;
+    private final InventoryMessages inventoryMessages;
     private final WaitingRuns waitingRuns;
     private final Plans plans;
     private final ShownChanges changes;
@@ -88,7 +88,7 @@ public final class Overview {
             Clock clock,
             PlatformTransactionManager transactions,
             Inventory inventory,
-            InventoryNotices notices,
+            InventoryMessages inventoryMessages,
             WaitingRuns waitingRuns,
             Plans plans,
             ShownChanges changes,
@@ -108,7 +108,7 @@ public final class Overview {
         this.oneConnection = new TransactionTemplate(transactions);
         this.oneConnection.setReadOnly(true);
         this.inventory = inventory;
-        this.notices = notices;
+        this.inventoryMessages = inventoryMessages;
         this.waitingRuns = waitingRuns;
         this.plans = plans;
     }
@@ -133,7 +133,7 @@ public final class Overview {
             ListHead<AskingRun> waiting,
             ListHead<RunWithIncident> stuck,
             List<EndedRun> ended,
-            InventoryNotices.Notices inventory) {
+            InventoryMessages.FaultsAndRemarks inventory) {
 
         public FrontPageContent {
             clusters = List.copyOf(clusters);
@@ -150,16 +150,16 @@ public final class Overview {
 
     /** @param all whether to return the full list instead of its first entries */
     public OpenQuestions questions(boolean all) {
-        return new OpenQuestions(new PageTime(clock.instant(), zone), waits.questions(all ? AT_MOST : QUESTIONS));
+        return new OpenQuestions(new PageTime(clock.instant(), zone), waits.questions(all ? MAX_ROWS : QUESTIONS));
     }
 
     /** @param all whether to return the full lists instead of their first entries */
-    public FrontPageContent now(boolean all) {
-        int atMost = all ? AT_MOST : AT_FIRST;
+    public FrontPageContent frontPage(boolean all) {
+        int max = all ? MAX_ROWS : DEFAULT_ROWS;
         // outside the transaction, which an unreadable form or diagram would roll back
-        ListHead<AskingRun> waiting = waits.questions(atMost);
-        ListHead<RunWithIncident> stuck = waits.stuck(atMost);
-        return Objects.requireNonNull(oneConnection.execute(transaction -> read(waiting, stuck, atMost)));
+        ListHead<AskingRun> waiting = waits.questions(max);
+        ListHead<RunWithIncident> stuck = waits.stuck(max);
+        return Objects.requireNonNull(oneConnection.execute(transaction -> read(waiting, stuck, max)));
     }
 
     /** Returns the content of a cluster's page. */
@@ -171,7 +171,7 @@ public final class Overview {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> RequestRefused.unknown("cluster", name));
-        List<RunFacts> recent = runs.facts(search.all(RunQuery.of(Map.of("cluster", name), zone), AT_FIRST));
+        List<RunFacts> recent = runs.facts(search.all(RunQuery.of(Map.of("cluster", name), zone), DEFAULT_ROWS));
         Optional<Site> site = inventory.sites().stream()
                 .filter(each -> each.clusters().contains(name))
                 .findFirst();
@@ -186,10 +186,10 @@ public final class Overview {
                         .filter(each -> places.contains(each.run().cluster()))
                         .toList(),
                 recent,
-                tones.of(recent));
+                tones.byRunId(recent));
     }
 
-    private FrontPageContent read(ListHead<AskingRun> waiting, ListHead<RunWithIncident> stuck, int atMost) {
+    private FrontPageContent read(ListHead<AskingRun> waiting, ListHead<RunWithIncident> stuck, int max) {
         PageTime time = new PageTime(clock.instant(), zone);
         RunbookEnds ends = startable.ends();
         List<ClusterNow> all = states.all(waits.askingRunIds(), ends);
@@ -220,12 +220,12 @@ public final class Overview {
                                 .toList()),
                 rows,
                 sites,
-                runsWithoutCluster(all, scheduled, atMost),
+                runsWithoutCluster(all, scheduled, max),
                 scheduled,
                 waiting,
                 stuck,
                 endedRuns(ends),
-                notices.now(ends.runbooks()));
+                inventoryMessages.collect(ends.runbooks()));
     }
 
     private ClusterRow row(ClusterNow cluster, RunbookEnds ends, LeftBehind left, PageTime time) {
@@ -235,41 +235,41 @@ public final class Overview {
                 Activity.of(cluster, runbooks, time),
                 MainButton.of(
                         cluster,
-                        remedy -> buttons.of(cluster.name(), remedy, runbooks),
-                        run -> buttons.next(run, ends)),
+                        remedy -> buttons.findForRemedy(cluster.name(), remedy, runbooks),
+                        run -> buttons.findFollowUp(run, ends)),
                 StartMenu.of(cluster, runbooks, time.now()),
                 left);
     }
 
     private List<EndedRun> endedRuns(RunbookEnds ends) {
-        List<String> ids = search.recentlyEndedIds(LATELY);
-        Map<String, ClusterState> after = status.afterEach(ids);
+        List<String> ids = search.recentlyEndedIds(MAX_ENDED_RUNS);
+        Map<String, ClusterState> after = status.findAfterRuns(ids);
         return runs.facts(ids).stream()
-                .map(run -> new EndedRun(run, run.tone(ends.of(run)), after.get(run.id())))
+                .map(run -> new EndedRun(run, run.tone(ends.findReachedBy(run)), after.get(run.id())))
                 .toList();
     }
 
     private List<ScheduledRun> scheduledRuns() {
-        List<WaitingRun> waiting = waitingRuns.withoutLock();
-        List<String> ids = waiting.stream().map(run -> run.lease().runId()).toList();
+        List<WaitingRun> waiting = waitingRuns.findWithoutLock();
+        List<String> ids = waiting.stream().map(run -> run.lock().runId()).toList();
         Map<String, RunFacts> facts = runs.factsById(ids.stream());
-        Map<String, String> approvers = plans.approvers(ids);
+        Map<String, String> approvers = plans.findApprovers(ids);
         return waiting.stream()
-                .flatMap(run -> Stream.ofNullable(facts.get(run.lease().runId()))
+                .flatMap(run -> Stream.ofNullable(facts.get(run.lock().runId()))
                         .map(its -> new ScheduledRun(
                                 its, TimeFormat.text(run.notBefore()), approvers.get(its.id()), run.obstacle())))
                 .toList();
     }
 
-    private ListHead<RunFacts> runsWithoutCluster(List<ClusterNow> clusters, List<ScheduledRun> scheduled, int atMost) {
-        List<String> ids = new ArrayList<>(search.all(RUNNING, AT_MOST));
+    private ListHead<RunFacts> runsWithoutCluster(List<ClusterNow> clusters, List<ScheduledRun> scheduled, int max) {
+        List<String> ids = new ArrayList<>(search.all(RUNNING, MAX_ROWS));
         scheduled.forEach(each -> ids.remove(each.run().id()));
         for (ClusterNow cluster : clusters) {
             if (cluster.use() != null) {
-                ids.remove(cluster.use().lease().runId());
+                ids.remove(cluster.use().lock().runId());
             }
         }
-        List<RunFacts> first = runs.facts(ids.subList(0, Math.min(ids.size(), atMost)));
-        return new ListHead<>(first, Math.max(0, ids.size() - atMost));
+        List<RunFacts> first = runs.facts(ids.subList(0, Math.min(ids.size(), max)));
+        return new ListHead<>(first, Math.max(0, ids.size() - max));
     }
 }

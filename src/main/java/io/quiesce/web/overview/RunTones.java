@@ -23,7 +23,7 @@ public final class RunTones {
     }
 
     /** Maps each run's id to its status. */
-    public Map<String, Tone> of(List<RunFacts> runs) {
+    public Map<String, Tone> byRunId(List<RunFacts> runs) {
         Set<String> broken = waits.stuckRunIds();
         Set<String> asking = waits.askingRunIds();
         RunbookEnds ends = startable.ends();
@@ -32,7 +32,7 @@ public final class RunTones {
 
     private static Tone tone(RunFacts run, Set<String> broken, Set<String> asking, RunbookEnds ends) {
         if (!run.isActive()) {
-            return run.tone(ends.of(run));
+            return run.tone(ends.findReachedBy(run));
         }
         if (broken.contains(run.id())) {
             return Tone.bad;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param use null if no run holds the site
  * @param next the id of the runbook that should follow its last run; empty if none should
  */
-record SiteRow(Site site, @Nullable ClusterUse use, Activity activity, StartMenu menu, String next) {
+record SiteRow(Site site, @Nullable ClusterLockHolder use, Activity activity, StartMenu menu, String next) {
 
     static SiteRow of(
             Site site, ClusterNow now, List<ClusterNow> clusters, List<StartableRunbook> runbooks, PageTime time) {

@@ -35,7 +35,7 @@ record StartMenu(List<StartableRunbook> possible, List<NotNow> notNow) {
     /** @param all the runbooks of all stacks */
     static StartMenu of(ClusterNow cluster, List<StartableRunbook> all, Instant now) {
         List<StartableRunbook> own = all.stream()
-                .filter(runbook -> cluster.stack().isOf(runbook.key()))
+                .filter(runbook -> cluster.stack().ownsRunbook(runbook.key()))
                 .toList();
         List<StartableRunbook> possible = new ArrayList<>();
         List<NotNow> notNow = new ArrayList<>();
@@ -55,8 +55,9 @@ record StartMenu(List<StartableRunbook> possible, List<NotNow> notNow) {
         if (runbook.needsNodes() || waysBack(runbook).findAny().isPresent()) {
             return whyOff(cluster, now);
         }
-        boolean bringsBack =
-                own.stream().flatMap(StartMenu::waysBack).anyMatch(back -> Originals.isOf(runbook.key(), back));
+        boolean bringsBack = own.stream()
+                .flatMap(StartMenu::waysBack)
+                .anyMatch(back -> Originals.isOriginalOrCopy(runbook.key(), back));
         boolean isWhole = cluster.state().is(Service.SERVES_DATA)
                 && cluster.hosts().count(NodePresence.UP)
                         == cluster.hosts().all().size();

@@ -32,18 +32,18 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
     }
 
     static StateNow of(
-            @Nullable ClusterState state, boolean checking, @Nullable ClusterUse use, @Nullable RunFacts last) {
+            @Nullable ClusterState state, boolean checking, @Nullable ClusterLockHolder use, @Nullable RunFacts last) {
         return new StateNow(state, state == null ? Age.NEVER : age(state.checkedAt(), use, last), checking);
     }
 
-    private static Age age(Instant checked, @Nullable ClusterUse use, @Nullable RunFacts last) {
+    private static Age age(Instant checked, @Nullable ClusterLockHolder use, @Nullable RunFacts last) {
         if (last != null && last.ended() != null && last.ended().isAfter(checked)) {
             return Age.OUTDATED;
         }
         if (use == null) {
             return Age.CURRENT;
         }
-        return checked.isBefore(use.lease().takenAt()) ? Age.BEFORE_RUN : Age.DURING_RUN;
+        return checked.isBefore(use.lock().takenAt()) ? Age.BEFORE_RUN : Age.DURING_RUN;
     }
 
     /** Whether there is no valid state, and one is about to come. */
@@ -81,14 +81,14 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
                 .isPresent();
     }
 
-    public Sign sign() {
+    public StatusIcon sign() {
         return valid().map(state -> switch (state.service()) {
-                    case SERVES_DATA -> age == Age.BEFORE_RUN ? Sign.over : Sign.ok;
-                    case DEGRADED -> age == Age.DURING_RUN ? Sign.expected : Sign.warning;
-                    case UNKNOWN -> Sign.unknown;
-                    case SERVES_NO_DATA -> state.shutDown() ? Sign.over : Sign.bad;
+                    case SERVES_DATA -> age == Age.BEFORE_RUN ? StatusIcon.over : StatusIcon.ok;
+                    case DEGRADED -> age == Age.DURING_RUN ? StatusIcon.expected : StatusIcon.warning;
+                    case UNKNOWN -> StatusIcon.unknown;
+                    case SERVES_NO_DATA -> state.shutDown() ? StatusIcon.over : StatusIcon.bad;
                 })
-                .orElse(Sign.over);
+                .orElse(StatusIcon.over);
     }
 
     public String label() {
@@ -100,7 +100,7 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
             case OUTDATED -> "Not checked since the last run";
             case BEFORE_RUN -> "Before this run: " + words;
             default ->
-                sign() == Sign.expected
+                sign() == StatusIcon.expected
                         ? "Degraded during the run"
                         : Character.toUpperCase(words.charAt(0)) + words.substring(1);
         };

@@ -1,4 +1,4 @@
 package io.quiesce.web.overview;
 
 /** One sentence of the headline. */
-record Statement(Sign sign, String sentence) {}
+record Statement(StatusIcon sign, String sentence) {}

@@ -38,7 +38,7 @@ final class ClusterPage {
         Cluster cluster = inventory.cluster(name).orElseThrow(() -> RequestRefused.unknown("cluster", name));
         model.addAttribute("detail", overview.cluster(cluster));
         model.addAttribute("privileges", privileges);
-        model.addAttribute("hold", holds.all().get(name));
+        model.addAttribute("hold", holds.findAll().get(name));
         model.addAttribute("mayAudit", visitor.has(Privilege.SEE_AUDIT));
         return "cluster";
     }

@@ -6,7 +6,7 @@ import io.quiesce.automation.powerfailure.Outlooks;
 import io.quiesce.automation.powerfailure.PowerFailures;
 import io.quiesce.record.transcript.RefusedAttempts;
 import io.quiesce.run.approval.Holds;
-import io.quiesce.runbooks.deploy.NotDeployed;
+import io.quiesce.runbooks.deploy.FolderRefusals;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.overview.Overview;
@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 final class FrontPage {
 
     private final Overview overview;
-    private final NotDeployed notDeployed;
+    private final FolderRefusals folderRefusals;
     private final RefusedAttempts refused;
     private final MissingAddresses addresses;
     private final Approvals approvals;
@@ -33,7 +33,7 @@ final class FrontPage {
 
     FrontPage(
             Overview overview,
-            NotDeployed notDeployed,
+            FolderRefusals folderRefusals,
             RefusedAttempts refused,
             MissingAddresses addresses,
             Approvals approvals,
@@ -43,7 +43,7 @@ final class FrontPage {
             Holds holds,
             Outlooks outlooks) {
         this.overview = overview;
-        this.notDeployed = notDeployed;
+        this.folderRefusals = folderRefusals;
         this.refused = refused;
         this.addresses = addresses;
         this.approvals = approvals;
@@ -61,18 +61,18 @@ final class FrontPage {
      */
     @GetMapping("/")
     String home(@RequestParam(defaultValue = "false") boolean all, Model model, Visitor visitor) {
-        model.addAttribute("notDeployed", notDeployed.now());
+        model.addAttribute("notDeployed", folderRefusals.current());
         model.addAttribute("unreleased", edited.waiting());
         if (visitor.mayView()) {
-            model.addAttribute("now", overview.now(all));
+            model.addAttribute("now", overview.frontPage(all));
             model.addAttribute("privileges", privileges);
-            model.addAttribute("holds", holds.all());
-            model.addAttribute("refusedTimers", refused.ofTimers());
+            model.addAttribute("holds", holds.findAll());
+            model.addAttribute("refusedTimers", refused.findRecentTimerStarts());
             model.addAttribute("toSetUp", addresses.sentences());
             model.addAttribute("canFail", !failures.clusters().isEmpty());
             model.addAttribute("failures", failures);
             model.addAttribute("outlooks", outlooks);
-            model.addAttribute("inAdvance", approvals.open());
+            model.addAttribute("inAdvance", approvals.findOpen());
         }
         return "home";
     }

@@ -34,7 +34,7 @@ final class HoldPages {
 
     @GetMapping("/holds")
     String show(@RequestParam(defaultValue = "") String cluster, Model model, Visitor visitor) {
-        SortedMap<String, Hold> held = holds.all();
+        SortedMap<String, Hold> held = holds.findAll();
         model.addAttribute("holds", List.copyOf(held.values()));
         model.addAttribute(
                 "clusters",

@@ -59,8 +59,8 @@ final class InAdvancePages {
     @GetMapping("/in-advance")
     String show(Model model, Visitor visitor) {
         LocalDate today = LocalDate.ofInstant(Instant.now(clock), zone);
-        List<Approval> openThenPast = new ArrayList<>(approvals.open());
-        openThenPast.addAll(approvals.past());
+        List<Approval> openThenPast = new ArrayList<>(approvals.findOpen());
+        openThenPast.addAll(approvals.findPast());
         model.addAttribute("approvals", openThenPast);
         model.addAttribute("failures", failures);
         model.addAttribute("same", same);
@@ -69,9 +69,9 @@ final class InAdvancePages {
         model.addAttribute(
                 "clusters",
                 failures.clusters().stream()
-                        .filter(cluster -> privileges.allow(visitor, Privilege.ASK_IN_ADVANCE, cluster))
+                        .filter(cluster -> privileges.isAllowed(visitor, Privilege.ASK_IN_ADVANCE, cluster))
                         .toList());
-        model.addAttribute("areTold", requests.areTold());
+        model.addAttribute("areTold", requests.canNotifyApprovers());
         model.addAttribute("first", today);
         model.addAttribute("last", today.plusYears(1));
         model.addAttribute("longestReason", RunAbort.MAX_REASON);

@@ -143,7 +143,7 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
             Optional<String> run = variables instanceof Map<?, ?> map && map.get("runId") instanceof String id
                     ? runs.rootOf(id)
                     : Optional.empty();
-            attempts.keep(run, Visitor.of(identity).person(), refused.sentence());
+            attempts.save(run, Visitor.of(identity).person(), refused.sentence());
         }
     }
 

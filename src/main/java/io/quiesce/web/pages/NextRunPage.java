@@ -82,7 +82,7 @@ final class NextRunPage {
                 .filter(run -> !run.isActive() && run.cluster().equals(cluster))
                 .map(RunFacts::reason)
                 .orElse("");
-        return starter.begunBy(button, cluster)
+        return starter.findStartedRun(button, cluster)
                 .map(NextRunPage::toRun)
                 .orElseGet(() -> start(button, cluster, offered, request));
     }
@@ -98,12 +98,14 @@ final class NextRunPage {
             return again(runId, visitor, request);
         }
 
-        StartButton button = buttons.next(run, startable.ends())
+        StartButton button = buttons.findFollowUp(run, startable.ends())
                 .orElseThrow(() -> RequestRefused.notNow("No runbook follows the end of this run."));
-        return starter.begunBy(button, run.cluster()).map(NextRunPage::toRun).orElseGet(() -> {
-            requireCurrent(lastRuns.determinesState(run), run);
-            return start(button, run.cluster(), run.reason(), request);
-        });
+        return starter.findStartedRun(button, run.cluster())
+                .map(NextRunPage::toRun)
+                .orElseGet(() -> {
+                    requireCurrent(lastRuns.determinesState(run), run);
+                    return start(button, run.cluster(), run.reason(), request);
+                });
     }
 
     /** Starts the runbook of an ended run with the same values. */
@@ -119,10 +121,12 @@ final class NextRunPage {
         if (run.state() == RunState.planned) {
             return askOrStart(button, run.cluster(), run.reason(), again.values(runId), request);
         }
-        return starter.begunBy(button, run.cluster()).map(NextRunPage::toRun).orElseGet(() -> {
-            requireCurrent(again.isLast(run), run);
-            return askOrStart(button, run.cluster(), run.reason(), again.values(runId), request);
-        });
+        return starter.findStartedRun(button, run.cluster())
+                .map(NextRunPage::toRun)
+                .orElseGet(() -> {
+                    requireCurrent(again.isLast(run), run);
+                    return askOrStart(button, run.cluster(), run.reason(), again.values(runId), request);
+                });
     }
 
     /** Starts a new series for the nodes that an ended one has left. */
@@ -136,7 +140,7 @@ final class NextRunPage {
                 .button(run)
                 .orElseThrow(() -> RequestRefused.notNow(
                         "This run is not the latest series, is still running, or has left no node."));
-        return starter.begunBy(button, run.cluster())
+        return starter.findStartedRun(button, run.cluster())
                 .map(NextRunPage::toRun)
                 .orElseGet(() -> askOrStart(button, run.cluster(), run.reason(), remaining.values(runId), request));
     }

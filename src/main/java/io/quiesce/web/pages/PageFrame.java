@@ -1,6 +1,6 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.web.bar.Bars;
+import io.quiesce.web.bar.NavigationBars;
 import io.quiesce.web.visitor.Visitor;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
@@ -20,7 +20,7 @@ final class PageFrame {
     private final ZoneId zone;
     private final Clock clock;
     private final IdentityService identity;
-    private final Bars bars;
+    private final NavigationBars bars;
     private final boolean lab;
     private final boolean hasSingleSignOn;
 
@@ -28,7 +28,7 @@ final class PageFrame {
             ZoneId zone,
             Clock clock,
             IdentityService identity,
-            Bars bars,
+            NavigationBars bars,
             @Value("${quiesce.lab:false}") boolean lab,
             @Value("${quiesce.ldap.url:}${quiesce.oidc.issuer:}") String sources) {
         this.zone = zone;

@@ -29,7 +29,7 @@ final class PageRefusals {
     ModelAndView refused(RequestRefused refused, HttpServletRequest request, Visitor visitor, Model model) {
         boolean isAttempt = request.getMethod().equals("POST");
         if (isAttempt && !refused.attempt().isRecorded()) {
-            attempts.keep(Optional.empty(), visitor.person(), refused.sentence());
+            attempts.save(Optional.empty(), visitor.person(), refused.sentence());
         }
         HttpStatus status = HttpStatus.valueOf(refused.status());
         ModelAndView page = new ModelAndView("run-refused", status);

@@ -78,15 +78,15 @@ final class PowerFailureApi {
             return new Ready(cluster, false, RunSentences.cannotShutDown(known), null);
         }
         String obstacle = RunSentences.NOT_APPROVED;
-        for (Approval approval : approvals.open()) {
+        for (Approval approval : approvals.findOpen()) {
             if (approval.clusters().contains(cluster) && approval.state(Instant.now(clock)) == ApprovalState.APPROVED) {
-                Optional<String> lack = failures.lacks(approval);
+                Optional<String> lack = failures.whyInvalid(approval);
                 if (lack.isEmpty()) {
                     return new Ready(
                             cluster,
                             true,
                             "Its shutdown is approved until %s.".formatted(approval.until()),
-                            outlooks.of(cluster).orElse(null));
+                            outlooks.find(cluster).orElse(null));
                 }
                 obstacle = lack.get();
             }
@@ -103,7 +103,7 @@ final class PowerFailureApi {
         // the script of earlier releases leaves curl's own name in place
         boolean mayBeEarlierScript = client.startsWith("curl/");
         List<PowerReportOutcome> outcomes =
-                report(clusters, visitor, own -> failures.begin(own, visitor.person(), mayBeEarlierScript));
+                report(clusters, visitor, own -> failures.reportFailure(own, visitor.person(), mayBeEarlierScript));
         return ResponseEntity.status(status(outcomes)).body(outcomes);
     }
 
@@ -120,7 +120,7 @@ final class PowerFailureApi {
     @DeleteMapping("/power-failure")
     List<PowerReportOutcome> back(
             @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
-        return report(clusters, visitor, own -> failures.back(own, visitor.person()));
+        return report(clusters, visitor, own -> failures.reportRestored(own, visitor.person()));
     }
 
     /** Handles a report without the caller's rights in the engine, because a power supply's login sees no runs. */
@@ -135,7 +135,7 @@ final class PowerFailureApi {
             }
         }
         List<String> own = clusters.stream()
-                .filter(cluster -> privileges.allow(visitor, Privilege.REPORT_POWER_FAILURE, cluster))
+                .filter(cluster -> privileges.isAllowed(visitor, Privilege.REPORT_POWER_FAILURE, cluster))
                 .toList();
         // one cluster of another team must not keep the others from going down
         List<PowerReportOutcome> outcomes = own.isEmpty() && !clusters.isEmpty()

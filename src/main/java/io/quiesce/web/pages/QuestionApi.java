@@ -27,7 +27,7 @@ final class QuestionApi {
 
     @GetMapping("/runs/{runId}/questions")
     List<OpenQuestion> open(@PathVariable String runId, Visitor visitor) {
-        return questions.open(runId, visitor);
+        return questions.findOpen(runId, visitor);
     }
 
     /** Confirms that an answer was accepted. */

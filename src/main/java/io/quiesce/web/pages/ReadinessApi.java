@@ -24,13 +24,13 @@ final class ReadinessApi {
 
     @GetMapping("/readiness")
     List<Readiness> list(@RequestParam Optional<String> cluster) {
-        return cluster.map(this::of).orElseGet(readinesses::all);
+        return cluster.map(this::findByCluster).orElseGet(readinesses::findAll);
     }
 
-    private List<Readiness> of(String cluster) {
+    private List<Readiness> findByCluster(String cluster) {
         if (inventory.clusterOrSite(cluster).isEmpty()) {
             throw RequestRefused.unknown("cluster", cluster);
         }
-        return readinesses.of(cluster);
+        return readinesses.findByCluster(cluster);
     }
 }

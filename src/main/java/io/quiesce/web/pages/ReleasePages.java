@@ -1,7 +1,7 @@
 package io.quiesce.web.pages;
 
 import io.quiesce.web.control.RunAbort;
-import io.quiesce.web.releasing.ReleaseDesk;
+import io.quiesce.web.releasing.ReleaseRequests;
 import io.quiesce.web.visitor.Visitor;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -14,9 +14,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 final class ReleasePages {
 
-    private final ReleaseDesk releases;
+    private final ReleaseRequests releases;
 
-    ReleasePages(ReleaseDesk releases) {
+    ReleasePages(ReleaseRequests releases) {
         this.releases = releases;
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.web.control.KeptCluster;
+import io.quiesce.web.control.RetainedLocks;
 import io.quiesce.web.control.RunAbort;
-import io.quiesce.web.control.StuckRun;
+import io.quiesce.web.control.RunRetry;
 import io.quiesce.web.visitor.RunSentences;
 import io.quiesce.web.visitor.Visitor;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +18,10 @@ import org.springframework.web.bind.annotation.RestController;
 final class RunControlApi {
 
     private final RunAbort aborts;
-    private final StuckRun stuck;
-    private final KeptCluster kept;
+    private final RunRetry stuck;
+    private final RetainedLocks kept;
 
-    RunControlApi(RunAbort aborts, StuckRun stuck, KeptCluster kept) {
+    RunControlApi(RunAbort aborts, RunRetry stuck, RetainedLocks kept) {
         this.aborts = aborts;
         this.stuck = stuck;
         this.kept = kept;
@@ -46,7 +46,7 @@ final class RunControlApi {
     /** Releases the cluster that an ended run still holds, after an administrator has inspected it. */
     @PostMapping(path = "/runs/{runId}/give-back", consumes = MediaType.APPLICATION_JSON_VALUE)
     ControlReceipt giveBack(@PathVariable String runId, @RequestBody ReasonBody request, Visitor visitor) {
-        kept.giveBack(runId, visitor, request.reason());
+        kept.release(runId, visitor, request.reason());
         return new ControlReceipt(runId, "The cluster is unlocked.");
     }
 }

@@ -34,7 +34,7 @@ final class RunDownloads {
     private static final Duration A_VERSION_NEVER_CHANGES = Duration.ofDays(1);
 
     /** Stops browsers from guessing the content type or running scripts. The files contain output from hosts. */
-    private static final Map<String, String> AS_IT_IS =
+    private static final Map<String, String> SANDBOX_HEADERS =
             Map.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox; default-src 'none'");
 
     private final RunList runs;
@@ -78,7 +78,7 @@ final class RunDownloads {
     /** The latest plan of a run, with no list cut. */
     @GetMapping("/runs/{runId}/plan.json")
     JsonNode plan(@PathVariable String runId) {
-        return plans.whole(runId);
+        return plans.requireByRun(runId);
     }
 
     /** The record of a run as a page that needs no server. */
@@ -110,7 +110,7 @@ final class RunDownloads {
     }
 
     private static ResponseEntity<byte[]> text(String text) {
-        return asItIs(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+        return sandboxed(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
                 .body(text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -136,7 +136,7 @@ final class RunDownloads {
     private ResponseEntity<byte[]> file(MediaType type, String runId, int number, boolean masked, ReportFormat format) {
         byte[] bytes = reports.file(runId, number, masked, format)
                 .orElseThrow(() -> RequestRefused.unknown("bug report in this run", number));
-        return asItIs(type)
+        return sandboxed(type)
                 .header(HttpHeaders.CONTENT_DISPOSITION, attachment(ReportFiles.name(number, masked, format)))
                 .body(bytes);
     }
@@ -144,7 +144,7 @@ final class RunDownloads {
     /** Reads the record of a run and sets the headers of its download. */
     private RunExport beginDownload(String runId, HttpServletResponse response, MediaType type) {
         RunExport export = exports.read(runId).orElseThrow(() -> runs.unknown(runId));
-        AS_IT_IS.forEach(response::setHeader);
+        SANDBOX_HEADERS.forEach(response::setHeader);
         response.setContentType(type.toString());
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
         RunFacts run = export.run().run();
@@ -157,7 +157,7 @@ final class RunDownloads {
         return ContentDisposition.attachment().filename(name).build().toString();
     }
 
-    private static BodyBuilder asItIs(MediaType type) {
-        return ResponseEntity.ok().contentType(type).headers(headers -> headers.setAll(AS_IT_IS));
+    private static BodyBuilder sandboxed(MediaType type) {
+        return ResponseEntity.ok().contentType(type).headers(headers -> headers.setAll(SANDBOX_HEADERS));
     }
 }

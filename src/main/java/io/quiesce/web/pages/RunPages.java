@@ -61,13 +61,13 @@ final class RunPages {
         model.addAttribute("partOf", live.partOf());
         String cluster = live.run().cluster();
         List<String> clusters = inventory.site(cluster).map(Site::clusters).orElse(List.of(cluster));
-        SortedMap<String, Hold> held = holds.all();
+        SortedMap<String, Hold> held = holds.findAll();
         model.addAttribute(
                 "holds",
                 clusters.stream().filter(held::containsKey).map(held::get).toList());
         model.addAttribute("mayStart", privileges.mayStart(visitor, cluster) && !held.containsKey(cluster));
-        model.addAttribute("maySteer", privileges.allow(visitor, Privilege.STEER_SERIES, cluster));
-        model.addAttribute("mayAbort", privileges.allow(visitor, Privilege.ABORT, cluster));
+        model.addAttribute("maySteer", privileges.isAllowed(visitor, Privilege.STEER_SERIES, cluster));
+        model.addAttribute("mayAbort", privileges.isAllowed(visitor, Privilege.ABORT, cluster));
         model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
         model.addAttribute("longestReason", RunAbort.MAX_REASON);
         return "run";
@@ -77,14 +77,15 @@ final class RunPages {
     @GetMapping("/runs/{runId}/plan")
     String plan(@PathVariable String runId, Model model) {
         model.addAttribute("runId", runId);
-        model.addAttribute("title", "Plan: " + plans.whole(runId).path("title").asText());
+        model.addAttribute(
+                "title", "Plan: " + plans.requireByRun(runId).path("title").asText());
         return "plan";
     }
 
     /** Lists refused attempts outside any run, such as starts and deployments. */
     @GetMapping("/runs/refused")
     String refusedAttempts(Model model) {
-        model.addAttribute("attempts", attempts.latest(LATEST_ATTEMPTS));
+        model.addAttribute("attempts", attempts.findLatest(LATEST_ATTEMPTS));
         return "refused";
     }
 }

@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 final class RunSearchPage {
 
     private static final int MAX_IN_A_FILE = 100_000;
-    private static final int AT_ONCE = 500;
+    private static final int BATCH_SIZE = 500;
 
     /** Without this mark, a spreadsheet decodes the file with a legacy code page. */
     static final char BYTE_ORDER_MARK = '\uFEFF';
@@ -74,7 +74,7 @@ final class RunSearchPage {
             PageOfRuns found = search.find(query, visitor);
             model.addAttribute("query", query);
             model.addAttribute("found", found);
-            model.addAttribute("tones", tones.of(found.runs()));
+            model.addAttribute("tones", tones.byRunId(found.runs()));
         } catch (RequestRefused refused) {
             response.setStatus(refused.status());
             model.addAttribute("refused", refused.sentence());
@@ -120,9 +120,9 @@ final class RunSearchPage {
             response.getWriter().write(BYTE_ORDER_MARK);
         }
         RunCsv file = new RunCsv(response.getWriter(), zone);
-        for (int from = 0; from < ids.size(); from += AT_ONCE) {
-            List<String> batch = ids.subList(from, Math.min(from + AT_ONCE, ids.size()));
-            file.add(runs.facts(batch), plans.approvers(batch));
+        for (int from = 0; from < ids.size(); from += BATCH_SIZE) {
+            List<String> batch = ids.subList(from, Math.min(from + BATCH_SIZE, ids.size()));
+            file.add(runs.facts(batch), plans.findApprovers(batch));
         }
     }
 }

@@ -49,19 +49,19 @@ final class SeriesApi {
 
     @PostMapping("/runs/{runId}/pause")
     ControlReceipt pause(@PathVariable String runId, Visitor visitor) {
-        String person = permitted(runId, visitor);
+        String person = requireMaySteer(runId, visitor);
         return receipt(runId, control.pause(runId, person), "The series pauses before its next node.");
     }
 
     @PostMapping("/runs/{runId}/resume")
     ControlReceipt resume(@PathVariable String runId, Visitor visitor) {
-        String person = permitted(runId, visitor);
+        String person = requireMaySteer(runId, visitor);
         return receipt(runId, control.resume(runId, person), "The request for a pause is withdrawn.");
     }
 
     @PostMapping(path = "/runs/{runId}/skip", consumes = MediaType.APPLICATION_JSON_VALUE)
     ControlReceipt skip(@PathVariable String runId, @RequestBody TurnBody body, Visitor visitor) {
-        String person = permitted(runId, visitor);
+        String person = requireMaySteer(runId, visitor);
         String turn = body.turn();
         String reason = RunAbort.requireReason(body.reason(), RunSentences.SKIP_NEEDS_REASON);
         return receipt(runId, control.skip(runId, turn, person, reason), turn + " is skipped.");
@@ -69,12 +69,12 @@ final class SeriesApi {
 
     @PostMapping(path = "/runs/{runId}/requeue", consumes = MediaType.APPLICATION_JSON_VALUE)
     ControlReceipt requeue(@PathVariable String runId, @RequestBody TurnBody body, Visitor visitor) {
-        String person = permitted(runId, visitor);
+        String person = requireMaySteer(runId, visitor);
         return receipt(runId, control.requeue(runId, body.turn(), person), body.turn() + " is back in the series.");
     }
 
     /** Checks that the run exists and that the visitor may control it, and returns the visitor's login. */
-    private String permitted(String runId, Visitor visitor) {
+    private String requireMaySteer(String runId, Visitor visitor) {
         privileges.requireOnRun(visitor, Privilege.STEER_SERIES, runId);
         if (runs.rootOf(runId).isEmpty()) {
             throw runs.unknown(runId);

@@ -9,7 +9,7 @@ import io.quiesce.web.control.PlanOnlyStarter;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.StartableRunbook;
 import io.quiesce.web.history.StartableRunbooks;
-import io.quiesce.web.releasing.ReleaseDesk;
+import io.quiesce.web.releasing.ReleaseRequests;
 import io.quiesce.web.starting.GivenValues;
 import io.quiesce.web.starting.StartForm;
 import io.quiesce.web.starting.StartFormReader;
@@ -39,7 +39,7 @@ final class StartPage {
     private final StartButtons buttons;
     private final StartFormReader forms;
     private final NextRunStarter starter;
-    private final ReleaseDesk releases;
+    private final ReleaseRequests releases;
     private final ClusterPrivileges privileges;
     private final Holds holds;
     private final PlanOnlyStarter plans;
@@ -49,7 +49,7 @@ final class StartPage {
             StartButtons buttons,
             StartFormReader forms,
             NextRunStarter starter,
-            ReleaseDesk releases,
+            ReleaseRequests releases,
             ClusterPrivileges privileges,
             Holds holds,
             PlanOnlyStarter plans) {
@@ -130,7 +130,7 @@ final class StartPage {
                                 "rule",
                                 releases.beforeStart(runbook.key(), form.cluster())))
                 .addObject("planOnly", planOnly)
-                .addObject("hold", holds.all().get(form.cluster()));
+                .addObject("hold", holds.findAll().get(form.cluster()));
     }
 
     /** Redirects to Tasklist's start form. The key and the cluster are already validated, and need no escaping. */

@@ -6,7 +6,7 @@ import io.quiesce.core.api.Release.ReleaseContent;
 import io.quiesce.runbooks.deploy.RunbookContent;
 import io.quiesce.runbooks.rules.drawn.DiagramDifference;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,14 +18,15 @@ public final class ReleaseContents {
 
     private ReleaseContents() {}
 
-    static ReleaseContent of(DrawnRunbook runbook, RunbookContent content) {
+    static ReleaseContent describe(DrawnRunbook runbook, RunbookContent content) {
         return new ReleaseContent(
                 runbook.outline().hasApproval(),
                 runbook.differences().stream()
                         .flatMap(ReleaseContents::sentences)
                         .toList(),
-                runbook.outline().acts().stream()
-                        .map(act -> new DrawnCommand(act.name(), act.step().name(), inputs(act)))
+                runbook.outline().actions().stream()
+                        .map(action ->
+                                new DrawnCommand(action.name(), action.step().name(), inputs(action)))
                         .toList(),
                 content.edited().stream()
                         .map(name -> new EditedFile(
@@ -36,8 +37,8 @@ public final class ReleaseContents {
                         .toList());
     }
 
-    private static List<String> inputs(DrawnAct act) {
-        return new TreeMap<>(act.inputs())
+    private static List<String> inputs(DrawnAction action) {
+        return new TreeMap<>(action.inputs())
                 .entrySet().stream()
                         .map(input -> input.getKey() + " = " + input.getValue())
                         .toList();

@@ -31,7 +31,7 @@ final class AnswerApi {
     @Operation(summary = "List the open questions of a run, and those of its current children.")
     @GetMapping(Routes.QUESTIONS)
     List<Question> listQuestions(@PathVariable String runId, Visitor visitor) {
-        return questions.open(runId, visitor).stream()
+        return questions.findOpen(runId, visitor).stream()
                 .map(QuestionBodies::question)
                 .toList();
     }
@@ -43,7 +43,8 @@ final class AnswerApi {
             @PathVariable String taskId,
             @RequestBody AnswerRequest request,
             Visitor visitor) {
-        Map<String, @Nullable Object> answer = QuestionBodies.answer(questions.one(runId, taskId, visitor), request);
+        Map<String, @Nullable Object> answer =
+                QuestionBodies.answer(questions.requireOpen(runId, taskId, visitor), request);
         questions.answer(runId, taskId, Optional.ofNullable(request.planHash()), answer);
         return new Receipt(runId, "Your answer was recorded.");
     }

@@ -17,7 +17,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.approval.Hold;
 import io.quiesce.run.approval.Holds;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.web.control.HoldRequests;
 import io.quiesce.web.live.ClusterNodes;
 import io.quiesce.web.live.ClusterWarnings;
@@ -51,7 +51,7 @@ final class ClusterApi {
     private final ClusterStatus status;
     private final ClusterWarnings warnings;
     private final ClusterNodes nodes;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Holds holds;
     private final HoldRequests holdRequests;
 
@@ -60,14 +60,14 @@ final class ClusterApi {
             ClusterStatus status,
             ClusterWarnings warnings,
             ClusterNodes nodes,
-            Leases leases,
+            ClusterLocks locks,
             Holds holds,
             HoldRequests holdRequests) {
         this.inventory = inventory;
         this.status = status;
         this.warnings = warnings;
         this.nodes = nodes;
-        this.leases = leases;
+        this.locks = locks;
         this.holds = holds;
         this.holdRequests = holdRequests;
     }
@@ -114,12 +114,12 @@ final class ClusterApi {
     private List<ClusterEntry> entries(List<Cluster> clusters) {
         // first, so that "not checking" never comes with a state from before the check
         Set<String> checking = status.beingChecked();
-        Map<String, ClusterState> states = status.all();
+        Map<String, ClusterState> states = status.findAll();
         Function<String, LeftBehind> left = warnings.read();
         Map<String, List<NodeSeen>> seen = nodes.all();
         Map<String, String> holders = new HashMap<>();
-        leases.all().forEach(lease -> holders.put(lease.cluster(), lease.runId()));
-        Map<String, Hold> held = holds.all();
+        locks.findAll().forEach(lock -> holders.put(lock.cluster(), lock.runId()));
+        Map<String, Hold> held = holds.findAll();
         return clusters.stream()
                 .map(cluster -> entry(
                         cluster,

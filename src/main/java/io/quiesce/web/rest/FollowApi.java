@@ -103,7 +103,7 @@ final class FollowApi {
     @GetMapping(Routes.RUNS)
     RunPage listRuns(@Parameter(hidden = true) @RequestParam Map<String, String> parameters, Visitor visitor) {
         PageOfRuns found = search.find(RunQuery.of(parameters, zone), visitor);
-        return new RunPage(entries.of(found.runs()), found.page(), found.hasNext());
+        return new RunPage(entries.toEntries(found.runs()), found.page(), found.hasNext());
     }
 
     @Operation(summary = "Read a run and its progress. To follow it, poll each second until it is settled.")
@@ -116,13 +116,13 @@ final class FollowApi {
         }
         LiveRun live = reader.read(meant.isEmpty() ? runId : meant.get(0), 0, null)
                 .orElseThrow(() -> RequestRefused.unknown("run", runId));
-        return RunBodies.detail(entries.of(live.run()), live);
+        return RunBodies.detail(entries.toEntry(live.run()), live);
     }
 
     @Operation(summary = "Read the latest plan of a run. The answer is 404 while there is none.")
     @GetMapping(Routes.PLAN)
     Plan readPlan(@PathVariable String runId) {
-        return PlanBodies.plan(plans.whole(runId));
+        return PlanBodies.plan(plans.requireByRun(runId));
     }
 
     @Operation(summary = "Abort a run. This undoes nothing, and is refused past a point of no return.")

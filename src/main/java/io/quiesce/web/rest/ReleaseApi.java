@@ -3,7 +3,7 @@ package io.quiesce.web.rest;
 import io.quiesce.core.api.Release;
 import io.quiesce.core.api.Release.ReleaseRequest;
 import io.quiesce.core.api.Routes;
-import io.quiesce.web.releasing.ReleaseDesk;
+import io.quiesce.web.releasing.ReleaseRequests;
 import io.quiesce.web.visitor.Visitor;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
@@ -19,9 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class ReleaseApi {
 
-    private final ReleaseDesk releases;
+    private final ReleaseRequests releases;
 
-    ReleaseApi(ReleaseDesk releases) {
+    ReleaseApi(ReleaseRequests releases) {
         this.releases = releases;
     }
 

@@ -9,7 +9,7 @@ import io.quiesce.core.api.RunDetail.Turn;
 import io.quiesce.core.api.RunEntry;
 import io.quiesce.core.api.RunStatus;
 import io.quiesce.core.facts.Caution;
-import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.control.RetainedLockReason;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.history.NextRunbook;
 import io.quiesce.web.history.RunFacts;
@@ -75,11 +75,11 @@ final class RunBodies {
                 summary.headline(),
                 advice(summary),
                 // a stuck clean-up waits for a person, perhaps for days
-                !live.mayChange() || live.kept() == KeptReason.stuck,
+                !live.mayChange() || live.kept() == RetainedLockReason.stuck,
                 Optional.ofNullable(summary.next()).map(NextRunbook::key).orElse(null),
                 live.noAbort(),
                 live.hindrance(),
-                Optional.ofNullable(live.kept()).map(KeptReason::label).orElse(null),
+                Optional.ofNullable(live.kept()).map(RetainedLockReason::label).orElse(null),
                 live.partOf(),
                 live.instances().stream()
                         .flatMap(instance -> instance.incidents().stream())
@@ -121,7 +121,7 @@ final class RunBodies {
                 .map(CurrentChild::progress)
                 .map(wait -> new Progress(wait.sentence(), wait.left(), wait.total()))
                 .or(() -> Optional.ofNullable(live.drain())
-                        .filter(drain -> drain.left() > 0 && drain.isAtWork(live.spans()))
+                        .filter(drain -> drain.left() > 0 && drain.isInProgress(live.spans()))
                         .map(drain ->
                                 new Progress(drain.progressSentence(drain.updated()), drain.left(), drain.total())));
     }

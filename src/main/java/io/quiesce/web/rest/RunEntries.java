@@ -21,16 +21,16 @@ final class RunEntries {
         this.tones = tones;
     }
 
-    RunEntry of(String runId) {
-        return of(runs.find(runId).orElseThrow(() -> runs.unknown(runId)));
+    RunEntry requireById(String runId) {
+        return toEntry(runs.find(runId).orElseThrow(() -> runs.unknown(runId)));
     }
 
-    RunEntry of(RunFacts run) {
-        return of(List.of(run)).get(0);
+    RunEntry toEntry(RunFacts run) {
+        return toEntries(List.of(run)).get(0);
     }
 
-    List<RunEntry> of(List<RunFacts> found) {
-        Map<String, Tone> byId = tones.of(found);
+    List<RunEntry> toEntries(List<RunFacts> found) {
+        Map<String, Tone> byId = tones.byRunId(found);
         return found.stream()
                 .map(run -> RunBodies.entry(run, byId.getOrDefault(run.id(), Tone.over)))
                 .toList();

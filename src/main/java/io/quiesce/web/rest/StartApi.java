@@ -8,7 +8,7 @@ import io.quiesce.core.facts.Remedy;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.web.control.PlanOnlyStarter;
 import io.quiesce.web.control.StartButtons;
@@ -46,7 +46,7 @@ final class StartApi {
     private final StartableRunbooks startable;
     private final StartButtons buttons;
     private final StartFormReader forms;
-    private final FurtherFields diagrams;
+    private final CustomStartFields diagrams;
     private final RuntimeService runtime;
     private final RunEntries entries;
     private final PlanOnlyStarter plans;
@@ -56,7 +56,7 @@ final class StartApi {
             StartableRunbooks startable,
             StartButtons buttons,
             StartFormReader forms,
-            FurtherFields diagrams,
+            CustomStartFields diagrams,
             RuntimeService runtime,
             RunEntries entries,
             PlanOnlyStarter plans) {
@@ -75,7 +75,7 @@ final class StartApi {
     List<RunbookEntry> listRunbooks(@PathVariable String cluster) {
         Cluster found = inventory.clusterOrSite(cluster).orElseThrow(() -> RequestRefused.unknown("cluster", cluster));
         return startable.runbooks().stream()
-                .filter(runbook -> found.stack().isOf(runbook.key()))
+                .filter(runbook -> found.stack().ownsRunbook(runbook.key()))
                 .map(runbook -> new RunbookEntry(
                         runbook.key(),
                         runbook.name(),
@@ -113,7 +113,7 @@ final class StartApi {
         }
         Map<String, Object> variables = GivenValues.variables(values);
         try {
-            return entries.of(
+            return entries.requireById(
                     planOnly
                             ? plans.start(visitor, runbook, cluster, variables)
                             : runtime.startProcessInstanceByKey(runbook, variables)

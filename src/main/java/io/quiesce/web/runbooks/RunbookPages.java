@@ -2,8 +2,8 @@ package io.quiesce.web.runbooks;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.deploy.DeployedVersion;
-import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.history.StartableRunbook;
 import io.quiesce.web.history.StartableRunbooks;
@@ -26,14 +26,14 @@ final class RunbookPages {
 
     private final RunbookViews views;
     private final StartableRunbooks startable;
-    private final FurtherFields diagrams;
+    private final CustomStartFields diagrams;
     private final Inventory inventory;
     private final ClusterPrivileges privileges;
 
     RunbookPages(
             RunbookViews views,
             StartableRunbooks startable,
-            FurtherFields diagrams,
+            CustomStartFields diagrams,
             Inventory inventory,
             ClusterPrivileges privileges) {
         this.views = views;
@@ -84,7 +84,7 @@ final class RunbookPages {
             return List.of();
         }
         return inventory.clustersAndSites().stream()
-                .filter(cluster -> cluster.stack().isOf(runbook))
+                .filter(cluster -> cluster.stack().ownsRunbook(runbook))
                 .map(Cluster::name)
                 .map(name -> new PlanTarget(
                         name,

@@ -21,7 +21,7 @@ public final class ClusterHistory {
             """
             select n.root_id from plan n where n.root_id in (:ids) and n.approved_by is null
                 and not exists (select 1 from command c where c.root_id = n.root_id and %s)"""
-                    .formatted(Evidence.ACTS);
+                    .formatted(Evidence.CHANGES);
 
     private final JdbcClient jdbc;
     private final RunRows runs;

@@ -61,7 +61,7 @@ public final class LastRuns implements RunResults {
     @Override
     public boolean endedWell(String runId) {
         return runs.find(runId)
-                .filter(run -> run.tone(startable.ends().of(run)).isDone())
+                .filter(run -> run.tone(startable.ends().findReachedBy(run)).isDone())
                 .isPresent();
     }
 
@@ -83,7 +83,7 @@ public final class LastRuns implements RunResults {
         for (int age = 0; age < ended.size(); age++) {
             RunFacts run = ended.get(age);
             boolean counts = age < RECENT || !run.node().isEmpty();
-            Optional<RunbookEnd> end = ends.of(run);
+            Optional<RunbookEnd> end = ends.findReachedBy(run);
             String next = end.flatMap(RunbookEnd::next).orElse(null);
             if (counts && next != null && !doneLater.contains(next) && !doneLater.contains(next + "/" + run.node())) {
                 return Optional.of(run);

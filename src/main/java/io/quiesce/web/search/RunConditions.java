@@ -1,7 +1,7 @@
 package io.quiesce.web.search;
 
 import io.quiesce.core.database.EngineViews;
-import io.quiesce.record.transcript.Words;
+import io.quiesce.record.transcript.SearchWords;
 import io.quiesce.run.row.OwnPlanRuns;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.evidence.CommandQuery;
@@ -27,7 +27,7 @@ final class RunConditions {
             (exists (select 1 from command c where c.root_id = p.id and %1$s and (? = '' or c.node = ?))
                 or exists (select 1 from child_run k join command c on c.root_id = k.child_id
                     where k.parent_id = p.id and %1$s and (? = '' or c.node = ?)))"""
-                    .formatted(Evidence.ACTS);
+                    .formatted(Evidence.CHANGES);
 
     private final List<String> conditions = new ArrayList<>(List.of("true"));
     private final List<Object> parameters = new ArrayList<>();
@@ -48,7 +48,7 @@ final class RunConditions {
         }
         String person = query.value("person");
         if (!person.isEmpty()) {
-            byte[] word = Words.person(person).getBytes(StandardCharsets.UTF_8);
+            byte[] word = SearchWords.person(person).getBytes(StandardCharsets.UTF_8);
             add(PERSON_TOOK_PART, person, person, person, word);
         }
 

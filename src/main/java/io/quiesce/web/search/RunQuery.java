@@ -1,7 +1,7 @@
 package io.quiesce.web.search;
 
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.record.transcript.Words;
+import io.quiesce.record.transcript.SearchWords;
 import io.quiesce.run.row.RunState;
 import io.quiesce.web.visitor.RunSentences;
 import java.time.DateTimeException;
@@ -80,7 +80,7 @@ public record RunQuery(
      */
     public static RunQuery of(Map<String, String> parameters, ZoneId zone) {
         Map<String, String> given = filledParameters(parameters);
-        int words = Words.searchPrefixes(given.getOrDefault("text", "")).size();
+        int words = SearchWords.searchPrefixes(given.getOrDefault("text", "")).size();
         if (words > MAX_WORDS) {
             throw RequestRefused.wrong(RunSentences.tooLong("text", words, "words", MAX_WORDS));
         }
@@ -91,8 +91,8 @@ public record RunQuery(
         return new RunQuery(
                 number(given, "version", 0),
                 Optional.ofNullable(given.get("state")).map(RunQuery::parseState),
-                moment(given, "from", zone, 0),
-                moment(given, "to", zone, 1),
+                parseTime(given, "from", zone, 0),
+                parseTime(given, "to", zone, 1),
                 parseOrder(given.getOrDefault("sort", NEWEST_FIRST)),
                 number(given, "page", 1),
                 given);
@@ -120,14 +120,15 @@ public record RunQuery(
         Map<String, String> given = new LinkedHashMap<>(parameters);
         given.replaceAll((name, value) -> value.strip());
         given.values().removeIf(String::isEmpty);
-        Optional<Instant> from = momentIfValid(given, "from", zone, 0);
-        Optional<Instant> to = momentIfValid(given, "to", zone, 1);
+        Optional<Instant> from = parseTimeIfValid(given, "from", zone, 0);
+        Optional<Instant> to = parseTimeIfValid(given, "to", zone, 1);
         return new RunQuery(0, Optional.empty(), from, to, Order.STARTED, 1, given);
     }
 
-    private static Optional<Instant> momentIfValid(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
+    private static Optional<Instant> parseTimeIfValid(
+            Map<String, String> given, String name, ZoneId zone, int daysAfter) {
         try {
-            return moment(given, name, zone, daysAfter);
+            return parseTime(given, name, zone, daysAfter);
         } catch (RequestRefused wrong) {
             return Optional.empty();
         }
@@ -167,7 +168,7 @@ public record RunQuery(
     }
 
     /** A date without a time means the start of that day. As an upper bound it means the start of the next day. */
-    public static Optional<Instant> moment(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
+    public static Optional<Instant> parseTime(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
         String value = given.get(name);
         if (value == null) {
             return Optional.empty();
@@ -189,7 +190,7 @@ public record RunQuery(
 
     /** Returns the prefixes that must all occur in the run's reason, comments, notes, commands or outputs. */
     List<String> prefixes() {
-        return Words.searchPrefixes(value("text"));
+        return SearchWords.searchPrefixes(value("text"));
     }
 
     public boolean descending() {
@@ -212,7 +213,7 @@ public record RunQuery(
 
     /** Whether a number is among the words. */
     public boolean hasNumber() {
-        return prefixes().stream().anyMatch(Words::isNumber);
+        return prefixes().stream().anyMatch(SearchWords::isNumber);
     }
 
     /** Whether any filter other than the search text is set. */

@@ -1,6 +1,6 @@
 package io.quiesce.web.search;
 
-import io.quiesce.record.transcript.Words;
+import io.quiesce.record.transcript.SearchWords;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
@@ -73,29 +73,29 @@ public final class RunSearch {
     }
 
     /** Returns the ids of the matching runs, in the query's sort order. */
-    public List<String> all(RunQuery query, int atMost) {
-        return all(query, new RunConditions(query), atMost);
+    public List<String> all(RunQuery query, int limit) {
+        return all(query, new RunConditions(query), limit);
     }
 
     /** Like {@link #all(RunQuery, int)}, among the runs that this visitor may read. */
-    public List<String> all(RunQuery query, Visitor visitor, int atMost) {
-        return all(query, new RunConditions(query).visibleTo(visitor), atMost);
+    public List<String> all(RunQuery query, Visitor visitor, int limit) {
+        return all(query, new RunConditions(query).visibleTo(visitor), limit);
     }
 
-    private List<String> all(RunQuery query, RunConditions conditions, int atMost) {
+    private List<String> all(RunQuery query, RunConditions conditions, int limit) {
         List<WordRange> words = wordRanges(query);
         return words.isEmpty()
-                ? ids(query, conditions, " fetch first " + atMost + " rows only")
-                : byWord.having(words, ids(query, conditions, "")).limit(atMost).toList();
+                ? ids(query, conditions, " fetch first " + limit + " rows only")
+                : byWord.filter(words, ids(query, conditions, "")).limit(limit).toList();
     }
 
     /** Returns the ids of the most recently ended runs, the latest first. Routine runs and children are left out. */
-    public List<String> recentlyEndedIds(int atMost) {
+    public List<String> recentlyEndedIds(int limit) {
         return jdbc.sql(
                         """
                         select id from run where ended_at is not null and not routine and %s
                         order by ended_at desc, id fetch first %s rows only"""
-                                .formatted(RunRows.WITHOUT_PARENT, atMost))
+                                .formatted(RunRows.WITHOUT_PARENT, limit))
                 .query(String.class)
                 .list();
     }
@@ -104,7 +104,7 @@ public final class RunSearch {
     private static List<WordRange> wordRanges(RunQuery query) {
         List<WordRange> words = new ArrayList<>();
         if (!query.value("node").isEmpty()) {
-            words.add(WordRange.whole(Words.node(query.value("node"))));
+            words.add(WordRange.whole(SearchWords.node(query.value("node"))));
         }
         query.prefixes().forEach(word -> words.add(isWhole(word) ? WordRange.whole(word) : WordRange.beginning(word)));
         return words;
@@ -112,7 +112,7 @@ public final class RunSearch {
 
     /** A single letter would match too many words as a prefix, and 10.0.0.1 must not match 10.0.0.12. */
     private static boolean isWhole(String word) {
-        return word.codePointCount(0, word.length()) == 1 || Words.isAddress(word);
+        return word.codePointCount(0, word.length()) == 1 || SearchWords.isAddress(word);
     }
 
     private int count(RunConditions conditions) {

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RunsByWord {
 
-    private static final int ASKED_AT_ONCE = 200;
+    private static final int BATCH_SIZE = 200;
 
     /** Avoids "exists": PostgreSQL would read all runs that have the word, again for each batch. */
     private static final String HAS_WORD =
@@ -52,7 +52,7 @@ public final class RunsByWord {
     }
 
     /** Returns the runs that have all the words, in the given order. The stream may query the database lazily. */
-    public Stream<String> having(List<WordRange> words, List<String> runs) {
+    public Stream<String> filter(List<WordRange> words, List<String> runs) {
         List<String> candidates = runs;
         List<WordRange> frequent = new ArrayList<>();
         for (WordRange word : words) {
@@ -76,8 +76,8 @@ public final class RunsByWord {
     }
 
     private Stream<String> filterInBatches(List<WordRange> words, List<String> runs) {
-        return IntStream.iterate(0, from -> from < runs.size(), from -> from + ASKED_AT_ONCE)
-                .mapToObj(from -> runs.subList(from, Math.min(from + ASKED_AT_ONCE, runs.size())))
+        return IntStream.iterate(0, from -> from < runs.size(), from -> from + BATCH_SIZE)
+                .mapToObj(from -> runs.subList(from, Math.min(from + BATCH_SIZE, runs.size())))
                 .flatMap(batch -> filterBatch(batch, words).stream());
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.web.starting;
 
-import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.deploy.StartForms;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.web.visitor.Visitor;
@@ -23,7 +23,7 @@ public final class StartFormReader {
     private final RepositoryService repository;
     private final FormService forms;
     private final IdentityService identity;
-    private final FurtherFields runbooks;
+    private final CustomStartFields runbooks;
     private final StartForms lists;
     private final FormReader reader = new FormReader();
 
@@ -31,7 +31,7 @@ public final class StartFormReader {
             RepositoryService repository,
             FormService forms,
             IdentityService identity,
-            FurtherFields runbooks,
+            CustomStartFields runbooks,
             StartForms lists) {
         this.repository = repository;
         this.forms = forms;

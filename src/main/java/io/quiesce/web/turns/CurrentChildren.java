@@ -1,8 +1,8 @@
 package io.quiesce.web.turns;
 
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.web.evidence.ChildChange;
 import io.quiesce.web.evidence.Evidence;
@@ -37,7 +37,7 @@ final class CurrentChildren {
     record Found(CurrentChild child, int stage) {}
 
     /** @param changes of all children, the newest first */
-    Found of(ChildRun child, Stages stages, List<NodeReboot> reboots, List<ChildChange> changes, Instant now) {
+    Found read(ChildRun child, Stages stages, List<NodeReboot> reboots, List<ChildChange> changes, Instant now) {
         String id = child.id();
         List<TimelineSpan> spans = activities.spans(id);
         boolean asks = spans.stream().anyMatch(span -> span.kind() == SpanKind.task && span.ended() == null);
@@ -79,7 +79,7 @@ final class CurrentChildren {
         return evidence.drains(runId).stream()
                 .reduce((earlier, later) -> later)
                 .map(name -> evidence.drain(runId, name, SAMPLES))
-                .filter(drain -> drain.left() > 0 && drain.isAtWork(spans))
+                .filter(drain -> drain.left() > 0 && drain.isInProgress(spans))
                 .map(drain -> new CurrentChild.Progress(
                         drain.progressSentence(now), drain.left(), drain.total(), drain.updated()));
     }

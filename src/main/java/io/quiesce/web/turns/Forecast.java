@@ -1,6 +1,6 @@
 package io.quiesce.web.turns;
 
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.TurnState;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.quiesce.web.turns;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.series.Pace;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
@@ -61,34 +61,35 @@ public final class SeriesViews {
 
     /** Returns the id of the series that has started this run; empty if none has. */
     public Optional<String> parentOf(String runId) {
-        return children.of(runId).map(ChildRun::parentId);
+        return children.find(runId).map(ChildRun::parentId);
     }
 
     /**
      * @param decisions how many decisions of the children to list
      * @return empty if the run is no series, or has not listed its turns yet
      */
-    public Optional<SeriesView> of(RunFacts run, int decisions, Instant now) {
-        return store.of(run.id()).map(series -> view(series, run.isActive(), decisions, now));
+    public Optional<SeriesView> findByRun(RunFacts run, int decisions, Instant now) {
+        return store.find(run.id()).map(series -> view(series, run.isActive(), decisions, now));
     }
 
     private SeriesView view(Series series, boolean isActive, int decisions, Instant now) {
-        List<ChildRun> started = children.ofParent(series.runId());
+        List<ChildRun> started = children.findByParent(series.runId());
         Optional<ChildRun> latest = started.stream().reduce((earlier, later) -> later);
         boolean patches = latest.filter(this::patches).isPresent();
-        Stages drawn = series.ofSite()
+        Stages drawn = series.coversSite()
                 ? Stages.namesOf(started.stream()
                         .map(ChildRun::definitionId)
                         .distinct()
-                        .map(diagrams::of)
+                        .map(diagrams::readStages)
                         .toList())
-                : latest.map(child -> diagrams.of(child.definitionId())).orElse(Stages.NONE);
+                : latest.map(child -> diagrams.readStages(child.definitionId())).orElse(Stages.NONE);
         Stages stages = patches ? drawn : drawn.withoutPatch();
-        List<NodeReboot> known = reboots.of(started.stream().map(ChildRun::id).toList());
+        List<NodeReboot> known =
+                reboots.findByRuns(started.stream().map(ChildRun::id).toList());
         List<ChildChange> changes = evidence.changesOfChildren(series.runId(), stages::name);
         List<Found> running = series.turns(TurnState.RUNNING).stream()
                 .flatMap(turn -> Stream.ofNullable(turn.child()))
-                .map(child -> currents.of(child, stages, known, changes, now))
+                .map(child -> currents.read(child, stages, known, changes, now))
                 .toList();
         Optional<Found> current = running.stream()
                 .filter(found -> found.child().asks() || found.child().broken())
@@ -111,7 +112,7 @@ public final class SeriesViews {
                                 && !pace.pauseBetween().isZero()
                                 && end.isAfter(now))
                         .orElse(null),
-                isActive && !series.ofSite() ? Forecast.of(series, now).orElse(null) : null,
+                isActive && !series.coversSite() ? Forecast.of(series, now).orElse(null) : null,
                 stages.columns(),
                 rows(series, stages, known, current.map(Found::stage).orElse(0)),
                 untouched(series),

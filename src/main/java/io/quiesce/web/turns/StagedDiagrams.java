@@ -50,7 +50,7 @@ final class StagedDiagrams {
     }
 
     /** Returns no stages if the definition was deleted. */
-    Stages of(String definitionId) {
+    Stages readStages(String definitionId) {
         return byDefinition.computeIfAbsent(
                 definitionId,
                 id -> Visitor.bypassingRights(identity, () -> {
@@ -105,7 +105,7 @@ final class StagedDiagrams {
         }
 
         private void visit(FlowNode node, ProcessDefinition definition) {
-            ExtensionProperty.filled(node, "stage").ifPresent(label -> {
+            ExtensionProperty.findNonBlank(node, "stage").ifPresent(label -> {
                 String step =
                         node instanceof ServiceTask task ? String.valueOf(task.getCamundaDelegateExpression()) : "";
                 labels.put(node.getId(), label);

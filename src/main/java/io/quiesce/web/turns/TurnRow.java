@@ -1,7 +1,7 @@
 package io.quiesce.web.turns;
 
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.series.Turn;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;

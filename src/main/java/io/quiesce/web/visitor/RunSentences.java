@@ -43,8 +43,8 @@ public final class RunSentences {
                 .formatted(name, String.join(", ", new TreeSet<>(known)));
     }
 
-    public static String tooLong(String name, int length, String unit, int atMost) {
-        return "'%s' has %d %s, expected at most %d.".formatted(name, length, unit, atMost);
+    public static String tooLong(String name, int length, String unit, int max) {
+        return "'%s' has %d %s, expected at most %d.".formatted(name, length, unit, max);
     }
 
     /**

@@ -31,7 +31,7 @@ public record Visitor(String person, Set<String> groups) {
     }
 
     public boolean isAdministrator() {
-        return Administrators.isOne(groups);
+        return Administrators.isAdministrator(groups);
     }
 
     public boolean mayView() {
@@ -57,7 +57,7 @@ public record Visitor(String person, Set<String> groups) {
 
     /** Refuses a service account. */
     public void requirePerson() {
-        if (ServiceAccounts.isOne(groups)) {
+        if (ServiceAccounts.isServiceAccount(groups)) {
             throw RequestRefused.notAllowed(ServiceAccounts.NO_PERSON);
         }
     }
@@ -72,14 +72,14 @@ public record Visitor(String person, Set<String> groups) {
      * Runs {@code action} without authentication, so that the engine checks no permissions. Our own code must have
      * checked the person's right before.
      */
-    public static <T> T bypassingRights(IdentityService identity, Supplier<T> act) {
+    public static <T> T bypassingRights(IdentityService identity, Supplier<T> action) {
         Authentication before = identity.getCurrentAuthentication();
         if (before == null) {
-            return act.get();
+            return action.get();
         }
         identity.clearAuthentication();
         try {
-            return act.get();
+            return action.get();
         } finally {
             identity.setAuthentication(before.getUserId(), before.getGroupIds(), before.getTenantIds());
         }

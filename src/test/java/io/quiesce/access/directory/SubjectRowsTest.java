@@ -22,22 +22,23 @@ class SubjectRowsTest {
     @Test
     void keepsOneSubjectForEachUserAndSource() throws IOException {
         SubjectRows rows = new SubjectRows(database());
-        Subject jane = new Subject(
+        DirectorySubject jane = new DirectorySubject(
                 "ldap", "1", "jane", "jane", "j@example.org", true, Set.of("a", "b"), Set.of("0f"), NOW, NOW, true);
-        Subject gone = new Subject("ldap", "1", "jane", "jane.roe", "", false, Set.of(), null, null, null, false);
+        DirectorySubject gone =
+                new DirectorySubject("ldap", "1", "jane", "jane.roe", "", false, Set.of(), null, null, null, false);
 
         rows.insert(jane);
         assertThat(rows.lock("jane")).containsExactly(jane);
-        assertThatThrownBy(() -> rows.insert(Subject.unasked("ldap", "2", "jane", "jane", "")))
+        assertThatThrownBy(() -> rows.insert(DirectorySubject.unasked("ldap", "2", "jane", "jane", "")))
                 .isInstanceOf(DuplicateKeyException.class);
         rows.update(gone);
         assertThat(rows.find("ldap", "1")).contains(gone);
-        Subject request = Subject.unasked("oidc", "7", "jane", "jane", "");
+        DirectorySubject request = DirectorySubject.unasked("oidc", "7", "jane", "jane", "");
         rows.insertRequest(request);
-        assertThat(rows.requests()).containsExactly(request);
+        assertThat(rows.findJoinRequests()).containsExactly(request);
 
         rows.delete("jane");
-        assertThat(rows.requests()).isEmpty();
-        assertThat(rows.all()).isEmpty();
+        assertThat(rows.findJoinRequests()).isEmpty();
+        assertThat(rows.findAll()).isEmpty();
     }
 }

@@ -12,21 +12,21 @@ class SubjectUpdatesTest extends StoreFixture {
     @Test
     void aSubjectIsSuspendedAndDeleted() {
         SubjectRows rows = new SubjectRows(jdbc);
-        Subject subject =
-                new Subject("ldap", "id", "olga", "Olga", "mail", false, Set.of("a"), Set.of("b"), at(1), at(2), true);
+        DirectorySubject subject = new DirectorySubject(
+                "ldap", "id", "olga", "Olga", "mail", false, Set.of("a"), Set.of("b"), at(1), at(2), true);
         rows.insert(subject);
         rows.insertRequest(subject);
-        assertThat(rows.all()).containsExactly(subject);
+        assertThat(rows.findAll()).containsExactly(subject);
 
         rows.suspend("ldap", "id");
         rows.settleDoubt("olga");
-        assertThat(rows.ofUser("olga"))
-                .extracting(Subject::confirmedAt, Subject::isInDoubt)
+        assertThat(rows.findByUser("olga"))
+                .extracting(DirectorySubject::confirmedAt, DirectorySubject::isInDoubt)
                 .containsExactly(tuple(null, false));
 
         rows.delete(subject);
         rows.deleteRequest("ldap", "id");
-        assertThat(rows.all()).isEmpty();
-        assertThat(rows.requests()).isEmpty();
+        assertThat(rows.findAll()).isEmpty();
+        assertThat(rows.findJoinRequests()).isEmpty();
     }
 }

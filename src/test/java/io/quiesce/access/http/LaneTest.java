@@ -32,7 +32,7 @@ class LaneTest {
         request.setServletPath(path);
         request.setContent(new byte[bytes]);
 
-        assertThat(Lane.of(request).stream().map(Lane::name).collect(Collectors.joining(" ")))
+        assertThat(Lane.neededBy(request).stream().map(Lane::name).collect(Collectors.joining(" ")))
                 .isEqualTo(lanes);
     }
 
@@ -53,14 +53,14 @@ class LaneTest {
             request.addHeader("Transfer-Encoding", encoding);
         }
 
-        assertThat(Lane.of(request).contains(Lane.LARGE_BODY)).isEqualTo(isLarge);
+        assertThat(Lane.neededBy(request).contains(Lane.LARGE_BODY)).isEqualTo(isLarge);
     }
 
     @ParameterizedTest
     @EnumSource
     void oneCallerGetsItsShareAndAllTogetherGetThePlaces(Lane lane) {
-        LanePlaces places = new LanePlaces(lane);
-        for (int taken = 0; taken < lane.places; taken++) {
+        LaneSlots places = new LaneSlots(lane);
+        for (int taken = 0; taken < lane.slots; taken++) {
             places.take("caller " + taken / lane.share, Duration.ZERO);
         }
 
@@ -72,7 +72,7 @@ class LaneTest {
         assertRefused(places, "latecomer", RequestRefused.Kind.UNAVAILABLE);
     }
 
-    private static void assertRefused(LanePlaces places, String caller, RequestRefused.Kind kind) {
+    private static void assertRefused(LaneSlots places, String caller, RequestRefused.Kind kind) {
         assertThatThrownBy(() -> places.take(caller, Duration.ZERO))
                 .isInstanceOfSatisfying(RequestRefused.class, refused -> assertThat(refused.kind())
                         .isEqualTo(kind));

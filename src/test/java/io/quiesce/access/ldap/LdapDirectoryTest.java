@@ -8,9 +8,9 @@ import static org.awaitility.Awaitility.await;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
 import io.quiesce.access.directory.DirectoryPerson;
+import io.quiesce.access.directory.InvalidSsoSettingException;
 import io.quiesce.access.directory.PasswordDirectory.Answer;
 import io.quiesce.access.directory.SsoSettings;
-import io.quiesce.access.directory.WrongSsoSetting;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.remote.secrets.SecretFetcher;
 import java.net.InetAddress;
@@ -267,7 +267,7 @@ class LdapDirectoryTest {
 
         assertThatThrownBy(this::client)
                 .extracting(NestedExceptionUtils::getMostSpecificCause)
-                .isInstanceOfSatisfying(
-                        WrongSsoSetting.class, wrong -> assertThat(wrong).hasMessageStartingWith("quiesce." + message));
+                .isInstanceOfSatisfying(InvalidSsoSettingException.class, wrong -> assertThat(wrong)
+                        .hasMessageStartingWith("quiesce." + message));
     }
 }

@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LdapStandingTest {
 
     private static Standing standing(String attribute, String value) {
-        return new LdapStanding(name -> name.equals(attribute) ? value : "").at(Instant.parse("2026-03-01T00:00:00Z"));
+        return new LdapStanding(name -> name.equals(attribute) ? value : "")
+                .evaluateAt(Instant.parse("2026-03-01T00:00:00Z"));
     }
 
     @ParameterizedTest

@@ -14,7 +14,7 @@ import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
-import io.quiesce.access.oidc.OidcFailure.Reason;
+import io.quiesce.access.oidc.OidcException.Reason;
 import io.quiesce.access.oidc.OidcProvider.Identified;
 import io.quiesce.remote.secrets.SecretFetcher;
 import java.net.URI;
@@ -291,7 +291,7 @@ class OidcProviderTest {
     private static void assertFails(ThrowingCallable call, Reason reason, String named) {
         assertThatThrownBy(call)
                 .hasMessageContaining(named)
-                .isInstanceOfSatisfying(OidcFailure.class, failure -> assertThat(failure.reason())
+                .isInstanceOfSatisfying(OidcException.class, failure -> assertThat(failure.reason())
                         .isEqualTo(reason));
     }
 }

@@ -3,7 +3,7 @@ package io.quiesce.access.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.access.directory.WrongSsoSetting;
+import io.quiesce.access.directory.InvalidSsoSettingException;
 import io.quiesce.remote.secrets.SecretFetcher;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,7 +51,7 @@ class OidcSettingsTest {
         assertThatThrownBy(() -> new OidcConfiguration("https://localhost", settings(name, value))
                         .oidcProvider(settings(name, value), new SecretFetcher(Map.of())))
                 .extracting(NestedExceptionUtils::getMostSpecificCause)
-                .isInstanceOfSatisfying(WrongSsoSetting.class, wrong -> assertThat(wrong)
+                .isInstanceOfSatisfying(InvalidSsoSettingException.class, wrong -> assertThat(wrong)
                         .hasMessageStartingWith("quiesce.oidc." + message));
     }
 
@@ -59,7 +59,7 @@ class OidcSettingsTest {
     @ValueSource(strings = {"", "http://quiesce.example.org", "http://localhost.example.org"})
     void peopleAreSentBackOnlyToAnAddressWithTls(String address) {
         assertThatThrownBy(() -> new OidcConfiguration(address, settings()))
-                .isInstanceOf(WrongSsoSetting.class)
+                .isInstanceOf(InvalidSsoSettingException.class)
                 .hasMessageStartingWith("quiesce.address is");
     }
 }

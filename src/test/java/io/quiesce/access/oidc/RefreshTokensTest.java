@@ -28,19 +28,19 @@ class RefreshTokensTest {
         jdbc = database();
         tokens = new RefreshTokens(jdbc, "issuer");
         jane = tokens.encrypt("jane", "first-token", "secret");
-        tokens.put(jane, NOW);
+        tokens.save(jane, NOW);
     }
 
     @Test
     void aTokenCanOnlyBeReadWithTheClientSecretAndForItsSubjectAndIssuer() {
         RefreshTokens ofAnotherIssuer = new RefreshTokens(jdbc, "other");
 
-        assertThat(tokens.dueAt(NOW)).containsExactly(jane);
+        assertThat(tokens.findDue(NOW)).containsExactly(jane);
         assertThat(tokens.decrypt(jane, "secret")).contains("first-token");
         assertThat(tokens.decrypt(jane, "another secret")).isEmpty();
         assertThat(tokens.decrypt(new Row("eve", jane.encrypted()), "secret")).isEmpty();
         assertThat(ofAnotherIssuer.decrypt(jane, "secret")).isEmpty();
-        assertThat(ofAnotherIssuer.dueAt(NOW)).isEmpty();
+        assertThat(ofAnotherIssuer.findDue(NOW)).isEmpty();
     }
 
     @Test
@@ -49,19 +49,19 @@ class RefreshTokensTest {
 
         assertThat(tokens.claim(jane, NOW, LATER)).isTrue();
         assertThat(otherEngine.claim(jane, NOW, LATER)).isFalse();
-        assertThat(otherEngine.dueAt(NOW)).isEmpty();
+        assertThat(otherEngine.findDue(NOW)).isEmpty();
         assertThat(otherEngine.claim(jane, LATER, LATER.plusSeconds(60))).isTrue();
     }
 
     @Test
     void theResultForAnOldTokenLeavesANewLoginAlone() {
         Row newLogin = tokens.encrypt("jane", "second-token", "secret");
-        tokens.put(newLogin, NOW);
+        tokens.save(newLogin, NOW);
 
         assertThat(tokens.claim(jane, NOW, LATER)).isFalse();
         assertThat(tokens.replace(jane, tokens.encrypt("jane", "rotated", "secret"), LATER))
                 .isFalse();
         assertThat(tokens.delete(jane)).isFalse();
-        assertThat(tokens.dueAt(NOW)).containsExactly(newLogin);
+        assertThat(tokens.findDue(NOW)).containsExactly(newLogin);
     }
 }

@@ -30,10 +30,10 @@ class TokenRowsTest {
 
     @Test
     void findsATokenByItsHashAndListsItUntilItsEnd() {
-        assertThat(rows.withHash("hash")).contains(LAPTOP);
-        assertThat(rows.withHash("other")).isEmpty();
-        assertThat(rows.notEndedBy(END.minusSeconds(1))).containsExactly(LAPTOP);
-        assertThat(rows.notEndedBy(END)).isEmpty();
+        assertThat(rows.findByHash("hash")).contains(LAPTOP);
+        assertThat(rows.findByHash("other")).isEmpty();
+        assertThat(rows.findValidAt(END.minusSeconds(1))).containsExactly(LAPTOP);
+        assertThat(rows.findValidAt(END)).isEmpty();
     }
 
     @Test
@@ -41,7 +41,7 @@ class TokenRowsTest {
         assertThat(rows.revoke("1", "adam", NOW)).isTrue();
         assertThat(rows.revoke("1", "olga", NOW)).isFalse();
 
-        assertThat(rows.withId("1")).map(Row::revokedBy).contains("adam");
-        assertThat(rows.notEndedBy(NOW)).isEmpty();
+        assertThat(rows.findById("1")).map(Row::revokedBy).contains("adam");
+        assertThat(rows.findValidAt(NOW)).isEmpty();
     }
 }

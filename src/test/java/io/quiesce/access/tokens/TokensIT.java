@@ -3,7 +3,7 @@ package io.quiesce.access.tokens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.access.People;
+import io.quiesce.access.InitialLogins;
 import io.quiesce.access.Rights;
 import io.quiesce.core.api.IssuedToken;
 import io.quiesce.core.api.TokenEntry;
@@ -50,8 +50,8 @@ class TokensIT {
     private final IdentityService identities = engine.getIdentityService();
     private final DataSource database = TestRows.migratedDatabase();
     private final JdbcClient jdbc = JdbcClient.create(database);
-    private final People people =
-            new People(identities, engine.getManagementService(), new PrintStream(OutputStream.nullOutputStream()));
+    private final InitialLogins initialLogins = new InitialLogins(
+            identities, engine.getManagementService(), new PrintStream(OutputStream.nullOutputStream()));
     private final Tokens tokens = at(NOON);
 
     @BeforeAll
@@ -74,7 +74,7 @@ class TokensIT {
     @BeforeEach
     void theLoginsOfALabAndAServiceAccount() {
         identities.createUserQuery().list().forEach(user -> identities.deleteUser(user.getId()));
-        people.establishLab(false);
+        initialLogins.establishLab(false);
         serviceAccountWithoutPassword();
     }
 
@@ -86,7 +86,7 @@ class TokensIT {
     private Tokens at(Instant now) {
         return new Tokens(
                 new TokenRows(jdbc),
-                new Owners(identities),
+                new TokenOwners(identities),
                 Clock.fixed(now, ZoneOffset.UTC),
                 ZoneId.of("Europe/Berlin"),
                 AuditInMemory.log(database, Clock.fixed(now, ZoneOffset.UTC)),
@@ -119,9 +119,9 @@ class TokensIT {
     void onlyTheHashOfTheSecretIsStored() {
         IssuedToken issued = issue(OPERATOR, "laptop", "");
 
-        assertThat(Tokens.looksLikeOne(issued.secret())).isTrue();
+        assertThat(Tokens.hasTokenFormat(issued.secret())).isTrue();
         assertThat(jdbc.sql("select * from api_token").query().singleRow().toString() + issued)
-                .contains(Sha256.of(issued.secret()))
+                .contains(Sha256.hex(issued.secret()))
                 .doesNotContain(issued.secret().substring(4));
     }
 
@@ -144,10 +144,10 @@ class TokensIT {
     @Test
     void noTokenOfALabSurvivesTheFirstRealStart() {
         List<IssuedToken> issued = List.of(issue(OPERATOR, "a", ""), issue(ADMIN, "b", ""), issue(ADMIN, "c", "ci"));
-        people.establishLab(false);
+        initialLogins.establishLab(false);
         assertThat(issued).allMatch(token -> tokens.use(token.secret()).isPresent());
 
-        people.establishAdministrator(false);
+        initialLogins.establishAdministrator(false);
 
         assertThat(issued).noneMatch(token -> tokens.use(token.secret()).isPresent());
         assertThat(tokens.list(ADMIN)).extracting(TokenEntry::state).containsOnly(State.lapsed);

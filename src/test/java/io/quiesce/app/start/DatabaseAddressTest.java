@@ -1,27 +1,27 @@
 package io.quiesce.app.start;
 
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.IntStream;
-import java.util.concurrent.CompletableFuture;
-import java.sql.SQLException;
-import java.sql.DriverManager;
-import java.sql.Connection;
-import java.nio.file.Path;
-import io.quiesce.core.database.DurablePath;
 import static io.quiesce.app.start.DatabaseAddress.addedProperties;
 import static io.quiesce.app.start.DatabaseAddress.reliableUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.database.DurablePath;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 class DatabaseAddressTest {
 
@@ -57,16 +57,25 @@ class DatabaseAddressTest {
                 Connection reading = DriverManager.getConnection(url)) {
             JdbcClient writer = JdbcClient.create(new SingleConnectionDataSource(writing, true));
             JdbcClient reader = JdbcClient.create(new SingleConnectionDataSource(reading, true));
-            writer.sql("create table plan as select 0 version; create table task as select 0 version").update();
+            writer.sql("create table plan as select 0 version; create table task as select 0 version")
+                    .update();
             writing.setAutoCommit(false);
 
-            CompletableFuture<Void> commits = CompletableFuture.runAsync(() -> IntStream.rangeClosed(1, 200).forEach(version ->
-                    writer.sql("update plan set version = ?; update task set version = ?; commit").params(version, version).update()));
+            CompletableFuture<Void> commits = CompletableFuture.runAsync(() -> IntStream.rangeClosed(1, 200)
+                    .forEach(version -> writer.sql("update plan set version = ?; update task set version = ?; commit")
+                            .params(version, version)
+                            .update()));
 
             for (int read = 1; !commits.isDone(); read++) {
                 // the changing parameter keeps H2 from reusing this result
-                int task = reader.sql("select version from task where version > ?").param(-read).query(Integer.class).single();
-                assertThat(reader.sql("select version from plan").query(Integer.class).single()).isGreaterThanOrEqualTo(task);
+                int task = reader.sql("select version from task where version > ?")
+                        .param(-read)
+                        .query(Integer.class)
+                        .single();
+                assertThat(reader.sql("select version from plan")
+                                .query(Integer.class)
+                                .single())
+                        .isGreaterThanOrEqualTo(task);
             }
             commits.join();
         }

@@ -50,7 +50,7 @@ class PrivateFilesTest {
     void aNewDatabaseIsReadByItsOwnerOnly() throws IOException, SQLException {
         Path database = folder.resolve("data/quiesce.mv.db");
 
-        PrivateFiles.make(database);
+        PrivateFiles.createOrRestrict(database);
         try (Connection h2 = DriverManager.getConnection("jdbc:h2:async:" + folder.resolve("data/quiesce"), "sa", "")) {
             h2.createStatement().execute("create table t (n int)");
         }
@@ -69,7 +69,7 @@ class PrivateFilesTest {
         Files.setPosixFilePermissions(database, PosixFilePermissions.fromString("rw-r--r--"));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
 
-        PrivateFiles.closeFolder(folder);
+        PrivateFiles.restrictFolder(folder);
 
         assertThat(rightsOf(folder)).isEqualTo("rwx------");
         assertThat(rightsOf(database)).isEqualTo("rw-------");
@@ -80,7 +80,7 @@ class PrivateFilesTest {
     void aDatabaseInAFolderOfOthersLeavesTheFolderAlone() throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
 
-        PrivateFiles.make(folder.resolve("db.mv.db"));
+        PrivateFiles.createOrRestrict(folder.resolve("db.mv.db"));
 
         assertThat(rightsOf(folder)).isEqualTo("rwxrwxrwx");
     }
@@ -91,7 +91,8 @@ class PrivateFilesTest {
         try (FileSystem archive = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", "true"))) {
             Path database = Files.writeString(archive.getPath("/quiesce.mv.db"), "");
 
-            assertThatThrownBy(() -> PrivateFiles.make(database)).isInstanceOf(UnsupportedOperationException.class);
+            assertThatThrownBy(() -> PrivateFiles.createOrRestrict(database))
+                    .isInstanceOf(UnsupportedOperationException.class);
         }
     }
 

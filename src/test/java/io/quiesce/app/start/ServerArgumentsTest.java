@@ -3,7 +3,7 @@ package io.quiesce.app.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Exit;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +88,7 @@ class ServerArgumentsTest {
     void aMistakeIsRefusedWithTheRightSpelling(String typed, String advice) {
         assertThatThrownBy(() -> accepted(typed))
                 .hasMessageContaining(advice)
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.exitCode())
+                .isInstanceOfSatisfying(CliException.class, failure -> assertThat(failure.exitCode())
                         .isEqualTo(Exit.USAGE));
     }
 

@@ -7,7 +7,7 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.power.Power;
-import io.quiesce.remote.power.Switched;
+import io.quiesce.remote.power.SwitchResult;
 import io.quiesce.support.InEngine;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -26,14 +26,14 @@ class WireIT {
 
     @Test
     void asksThePowerControlOfTheInventory() {
-        assertThat(new Power(wire).on(NODE))
-                .isInstanceOfSatisfying(
-                        Switched.SwitchRefused.class, it -> assertThat(it.why()).contains("n1 has no usable BMC"));
+        assertThat(new Power(wire).switchOn(NODE))
+                .isInstanceOfSatisfying(SwitchResult.SwitchRefused.class, it -> assertThat(it.why())
+                        .contains("n1 has no usable BMC"));
     }
 
     @Test
     void sendsEverythingElseToTheNodesShell() {
-        assertThat(wire.run(NODE, Command.read("a", "true", Duration.ofSeconds(5))))
+        assertThat(wire.run(NODE, Command.readOnly("a", "true", Duration.ofSeconds(5))))
                 .isInstanceOf(NotStarted.class);
     }
 }

@@ -17,7 +17,7 @@ class CountQueriesTest extends StoreFixture {
         insert("lease", "cluster", "west");
         insert("sample", "remaining", 7);
 
-        assertThat(new CountQueries(jdbc, transactions, clock).now())
+        assertThat(new CountQueries(jdbc, transactions, clock).countNow())
                 .isEqualTo(new Counts(
                         NOW,
                         List.of(new RunCount("runbook", "east", 1)),

@@ -10,8 +10,8 @@ import io.quiesce.core.facts.DueReboots;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.Diagrams;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
@@ -64,7 +64,7 @@ class GaugesIT {
     ToldSteps steps;
 
     @Autowired
-    Leases leases;
+    ClusterLocks locks;
 
     @Autowired
     Transcript transcript;
@@ -91,7 +91,7 @@ class GaugesIT {
     @AfterEach
     void nothingIsLeft() {
         steps.letAllGo();
-        leases.of("test-ovs").ifPresent(lease -> leases.release(lease.runId()));
+        locks.findByCluster("test-ovs").ifPresent(lock -> locks.release(lock.runId()));
         started.stream()
                 .filter(run -> !runs.isOver(run))
                 .forEach(run -> runtime.deleteProcessInstance(run, "the test is over"));
@@ -110,7 +110,7 @@ class GaugesIT {
         String draining = runs.start(Diagrams.oneStep(), "watched, at work");
         String broken = runs.start(Diagrams.oneStep(), "watched, breaks");
         started.add(broken);
-        leases.take(new Lease("test-ovs", draining, "oneStep", "olga", "a reason", Map.of(), Instant.now()));
+        locks.take(new ClusterLock("test-ovs", draining, "oneStep", "olga", "a reason", Map.of(), Instant.now()));
         transcript.recordSample(draining, "flush", new Sample(Instant.now(), 5, 9, "volumes", "[]"));
         transcript.recordSample(draining, "flush", new Sample(Instant.now(), 4, 9, "volumes", "[]"));
         jdbc.sql(

@@ -30,7 +30,7 @@ class GaugesTest {
     @Test
     void scrapesWithinSomeSecondsShareOneCount() {
         figures.collect();
-        clock.now = NOON.plus(Gauges.SHARED_FOR);
+        clock.now = NOON.plus(Gauges.CACHE_DURATION);
         figures.collect();
         assertThat(counted).hasSize(1);
 

@@ -44,7 +44,7 @@ class MeasuredRunnerTest {
     }
 
     private static Command read(String line) {
-        return Command.read(line, line, Duration.ofSeconds(1));
+        return Command.readOnly(line, line, Duration.ofSeconds(1));
     }
 
     private Map<String, Long> counts() {

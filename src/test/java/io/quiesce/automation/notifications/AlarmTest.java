@@ -1,15 +1,15 @@
 package io.quiesce.automation.notifications;
 
-import static io.quiesce.automation.notifications.message.Notices.THREE;
+import static io.quiesce.automation.notifications.message.SampleNotifications.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.automation.notifications.NoticeRows.QueuedNotice;
+import io.quiesce.automation.notifications.NotificationRows.QueuedNotification;
 import io.quiesce.automation.notifications.channels.HomeAddress;
 import io.quiesce.automation.notifications.channels.Receivers;
 import io.quiesce.automation.notifications.channels.ReceiversTest;
-import io.quiesce.automation.notifications.message.NoticeChannel;
-import io.quiesce.automation.notifications.message.NoticeStage;
+import io.quiesce.automation.notifications.message.NotificationChannel;
+import io.quiesce.automation.notifications.message.NotificationStage;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import java.time.Clock;
@@ -31,7 +31,7 @@ class AlarmTest {
 
     private final DataSource database = database();
     private final JdbcClient jdbc = JdbcClient.create(database);
-    private final NoticeRows rows = new NoticeRows(jdbc);
+    private final NotificationRows rows = new NotificationRows(jdbc);
 
     DataSource database() {
         return TestRows.migratedDatabase();
@@ -46,15 +46,15 @@ class AlarmTest {
         atHour(2).resolve("east", "Back", "");
         atHour(3).raise("d", "", "east", "Cannot begin", "");
 
-        assertThat(waiting(NoticeChannel.MAIL))
-                .extracting(queued -> queued.notice().subject(), queued -> queued.notice()
+        assertThat(waiting(NotificationChannel.MAIL))
+                .extracting(queued -> queued.notification().subject(), queued -> queued.notification()
                         .stage())
                 .containsExactly(
-                        tuple("alarm-a", NoticeStage.FIRST),
-                        tuple("alarm-a", NoticeStage.AGAIN),
-                        tuple("alarm-c", NoticeStage.FIRST),
-                        tuple("alarm-a", NoticeStage.OVER),
-                        tuple("alarm-d", NoticeStage.FIRST));
+                        tuple("alarm-a", NotificationStage.FIRST),
+                        tuple("alarm-a", NotificationStage.AGAIN),
+                        tuple("alarm-c", NotificationStage.FIRST),
+                        tuple("alarm-a", NotificationStage.OVER),
+                        tuple("alarm-d", NotificationStage.FIRST));
     }
 
     @Test
@@ -63,8 +63,8 @@ class AlarmTest {
 
         atHour(48).raise("b", "", "east", "Cannot begin", "");
 
-        assertThat(waiting(NoticeChannel.MAIL))
-                .extracting(queued -> queued.notice().subject())
+        assertThat(waiting(NotificationChannel.MAIL))
+                .extracting(queued -> queued.notification().subject())
                 .containsExactly("alarm-a", "alarm-b");
     }
 
@@ -72,20 +72,20 @@ class AlarmTest {
     void noLateCallFiresAResolvedAlertAgain() {
         atHour(0).raise("a", "", "east", "Cannot begin", "");
         atHour(0).raise("b", "r1", "east", "Begins", "");
-        QueuedNotice inFlight = waiting(NoticeChannel.WEBHOOK).get(0);
+        QueuedNotification inFlight = waiting(NotificationChannel.WEBHOOK).get(0);
         rows.claim(inFlight, "one");
 
         atHour(1).resolve("east", "Back", "");
 
-        QueuedNotice over = waiting(NoticeChannel.WEBHOOK).get(0);
+        QueuedNotification over = waiting(NotificationChannel.WEBHOOK).get(0);
         assertThat(rows.claim(over, "two")).as("overtaking").isFalse();
-        rows.putOff(inFlight, "one", THREE);
-        assertThat(waiting(NoticeChannel.WEBHOOK)).containsExactly(over);
-        assertThat(over.notice().stage()).isEqualTo(NoticeStage.OVER);
+        rows.postpone(inFlight, "one", THREE);
+        assertThat(waiting(NotificationChannel.WEBHOOK)).containsExactly(over);
+        assertThat(over.notification().stage()).isEqualTo(NotificationStage.OVER);
     }
 
-    private List<QueuedNotice> waiting(NoticeChannel channel) {
-        return rows.due(THREE.plus(Duration.ofDays(7))).stream()
+    private List<QueuedNotification> waiting(NotificationChannel channel) {
+        return rows.findDue(THREE.plus(Duration.ofDays(7))).stream()
                 .filter(queued -> queued.route().channel() == channel)
                 .toList();
     }
@@ -98,7 +98,7 @@ class AlarmTest {
                 receivers,
                 TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), clock));
         return new Alarm(
-                new MatterRows(jdbc),
+                new NotificationThreadRows(jdbc),
                 new AlarmRows(jdbc),
                 outbox,
                 receivers,

@@ -2,10 +2,10 @@ package io.quiesce.automation.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.automation.notifications.message.NoticeChannel;
-import io.quiesce.automation.notifications.message.NoticeKind;
-import io.quiesce.automation.notifications.message.NoticeRoute;
-import io.quiesce.automation.notifications.message.Notices;
+import io.quiesce.automation.notifications.message.NotificationChannel;
+import io.quiesce.automation.notifications.message.NotificationKind;
+import io.quiesce.automation.notifications.message.NotificationRoute;
+import io.quiesce.automation.notifications.message.SampleNotifications;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.support.StoreFixture;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class NotificationStoresTest extends StoreFixture {
 
-    private final MatterRows threads = new MatterRows(jdbc);
+    private final NotificationThreadRows threads = new NotificationThreadRows(jdbc);
 
     @Test
     void followsAQuestionUntilItIsAnswered() {
@@ -22,16 +22,16 @@ class NotificationStoresTest extends StoreFixture {
         openTask();
         threads.recordNew(NOW);
 
-        Matter thread = new Matter(1, "run", NoticeKind.QUESTION, "task", at(-5), 0);
-        assertThat(threads.due(NOW)).containsExactly(thread);
-        assertThat(threads.question("task")).contains(new MatterRows.UnansweredTask("Ask", "olga"));
+        NotificationThread thread = new NotificationThread(1, "run", NotificationKind.QUESTION, "task", at(-5), 0);
+        assertThat(threads.findDue(NOW)).containsExactly(thread);
+        assertThat(threads.findQuestion("task")).contains(new NotificationThreadRows.UnansweredTask("Ask", "olga"));
         assertThat(threads.candidateGroups("task")).containsExactly("operator");
 
         jdbc.sql("delete from ACT_RU_TASK").update();
         insert("decision", "task_id", "task");
 
-        assertThat(threads.gone()).containsExactly(thread);
-        assertThat(threads.answer("task")).contains("person answered: choice");
+        assertThat(threads.findResolved()).containsExactly(thread);
+        assertThat(threads.findAnswer("task")).contains("person answered: choice");
         assertThat(threads.countNotification(thread, at(9))).isTrue();
         assertThat(threads.close(thread, NOW)).isTrue();
     }
@@ -44,28 +44,34 @@ class NotificationStoresTest extends StoreFixture {
         threads.recordNew(NOW);
         threads.recordEnd("ended", NOW);
 
-        assertThat(threads.due(NOW))
+        assertThat(threads.findDue(NOW))
                 .containsExactly(
-                        new Matter(1, "run", NoticeKind.STUCK, "incident", at(-2), 0),
-                        new Matter(2, "root_id", NoticeKind.STUCK, "id", at(-1), 0),
-                        new Matter(3, "ended", NoticeKind.END, "ended", NOW, 0));
-        assertThat(threads.stuckCause("id"))
-                .contains(new MatterRows.StuckCause(Optional.empty(), "Cleaning up", "full"));
+                        new NotificationThread(1, "run", NotificationKind.STUCK, "incident", at(-2), 0),
+                        new NotificationThread(2, "root_id", NotificationKind.STUCK, "id", at(-1), 0),
+                        new NotificationThread(3, "ended", NotificationKind.END, "ended", NOW, 0));
+        assertThat(threads.findStuckCause("id"))
+                .contains(new NotificationThreadRows.StuckCause(Optional.empty(), "Cleaning up", "full"));
     }
 
     @Test
     void aFailedWebhookCountsAsCalled() {
-        NoticeRows queue = new NoticeRows(jdbc);
-        Matter thread = threads.recordAppeal("subject", NOW);
-        queue.insert(thread, NoticeRoute.of(NoticeChannel.WEBHOOK, List.of("operator")), Notices.question());
-        queue.insert(thread, NoticeRoute.of(NoticeChannel.MAIL, List.of("approver")), Notices.question());
-        var call = queue.due(at(99)).get(0);
+        NotificationRows queue = new NotificationRows(jdbc);
+        NotificationThread thread = threads.recordAppeal("subject", NOW);
+        queue.insert(
+                thread,
+                NotificationRoute.of(NotificationChannel.WEBHOOK, List.of("operator")),
+                SampleNotifications.question());
+        queue.insert(
+                thread,
+                NotificationRoute.of(NotificationChannel.MAIL, List.of("approver")),
+                SampleNotifications.question());
+        var call = queue.findDue(at(99)).get(0);
         queue.claim(call, "one");
         queue.giveUp(call, "one");
         queue.dropWaiting(thread);
 
-        assertThat(queue.calledGroups(thread)).containsExactly("operator");
-        assertThat(queue.last(thread)).contains(Notices.question());
+        assertThat(queue.findCalledGroups(thread)).containsExactly("operator");
+        assertThat(queue.findLatest(thread)).contains(SampleNotifications.question());
         assertThat(TestRows.texts(jdbc, "select state from notice")).containsExactly("DROPPED", "DROPPED");
     }
 
@@ -74,9 +80,9 @@ class NotificationStoresTest extends StoreFixture {
         AlarmRows alarms = new AlarmRows(jdbc);
         alarms.add(
                 "east",
-                threads.recordOnce(NoticeKind.ALARM, "first", "run", NOW).orElseThrow());
+                threads.recordOnce(NotificationKind.ALARM, "first", "run", NOW).orElseThrow());
 
-        assertThat(alarms.open("east")).contains(new AlarmRows.OpenAlarm("east", "first", NOW, "run"));
-        assertThat(alarms.clustersWithEndedRun()).containsExactly("east");
+        assertThat(alarms.findOpen("east")).contains(new AlarmRows.OpenAlarm("east", "first", NOW, "run"));
+        assertThat(alarms.findClustersWithEndedRun()).containsExactly("east");
     }
 }

@@ -71,27 +71,30 @@ class ApprovalTest {
 
     @Test
     void coversAPlanThatOnlyInforms() {
-        assertThat(asked(false).missing(false, List.of(Finding.informs("n1", SampleCode.TEXT, "Fine."))))
+        assertThat(asked(false).whyNotCovered(false, List.of(Finding.informs("n1", SampleCode.TEXT, "Fine."))))
                 .isEmpty();
     }
 
     @Test
     void coversNoRiskThatNobodyKnewOf() {
-        assertThat(asked(false).missing(false, List.of(Finding.needsConsent("n1", SampleCode.TEXT, "It is silent."))))
+        assertThat(asked(false)
+                        .whyNotCovered(false, List.of(Finding.needsConsent("n1", SampleCode.TEXT, "It is silent."))))
                 .contains("n1: It is silent.");
-        assertThat(asked(false).missing(false, List.of(Finding.blocks("n2", SampleCode.TEXT, "It has another name."))))
+        assertThat(asked(false)
+                        .whyNotCovered(false, List.of(Finding.blocks("n2", SampleCode.TEXT, "It has another name."))))
                 .contains("n2: It has another name.");
     }
 
     @Test
     void coversTheBackendOnlyIfThatWasAskedFor() {
-        assertThat(asked(false).missing(true, List.of())).isPresent();
-        assertThat(asked(true).missing(true, List.of())).isEmpty();
+        assertThat(asked(false).whyNotCovered(true, List.of())).isPresent();
+        assertThat(asked(true).whyNotCovered(true, List.of())).isEmpty();
     }
 
     @Test
     void namesFiveFindingsAndSaysHowManyMoreThereAre() {
-        assertThat(asked(false).missing(false, Collections.nCopies(7, Finding.blocks("n1", SampleCode.TEXT, "No."))))
+        assertThat(asked(false)
+                        .whyNotCovered(false, Collections.nCopies(7, Finding.blocks("n1", SampleCode.TEXT, "No."))))
                 .hasValueSatisfying(why -> assertThat(why).endsWith("n1: No. And 2 more."));
     }
 }

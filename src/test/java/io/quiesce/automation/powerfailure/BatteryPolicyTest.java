@@ -2,8 +2,8 @@ package io.quiesce.automation.powerfailure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.automation.powerfailure.BatteryPolicy.Worker;
 import io.quiesce.automation.powerfailure.BatteryPolicy.Yield;
+import io.quiesce.automation.powerfailure.BatteryPolicy.YieldingRunState;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -47,16 +47,16 @@ class BatteryPolicyTest {
             int seconds,
             boolean urgent,
             Yield expected) {
-        Worker worker = new Worker(onNode, changed, changing, asks, asksToReboot, true);
+        YieldingRunState yieldingRunState = new YieldingRunState(onNode, changed, changing, asks, asksToReboot, true);
 
-        assertThat(BatteryPolicy.howToEnd(worker, Duration.ofSeconds(seconds), urgent))
+        assertThat(BatteryPolicy.howToEnd(yieldingRunState, Duration.ofSeconds(seconds), urgent))
                 .as(name)
                 .isEqualTo(expected);
     }
 
     @Test
     void aRefusedStopEndsAlsoWhenThePowerIsBack() {
-        Worker stop = new Worker(true, true, false, true, true, false);
+        YieldingRunState stop = new YieldingRunState(true, true, false, true, true, false);
 
         assertThat(BatteryPolicy.howToEnd(stop, Duration.ZERO, false)).isEqualTo(Yield.ABORT);
     }

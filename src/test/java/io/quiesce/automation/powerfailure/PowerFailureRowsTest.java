@@ -37,7 +37,7 @@ class PowerFailureRowsTest {
         report(0, "lab");
         report(0, "other");
 
-        after(1).back("lab", "ups");
+        after(1).markPowerBack("lab", "ups");
 
         assertThat(report(2, "lab").failedAt()).isEqualTo(FIRST.plusSeconds(2));
         assertThat(report(2, "other").failedAt()).isEqualTo(FIRST);
@@ -50,7 +50,7 @@ class PowerFailureRowsTest {
 
         after(61).renew("lab");
 
-        assertThat(after(61).of("lab").orElseThrow().failedAt()).isEqualTo(FIRST.plusSeconds(60));
+        assertThat(after(61).find("lab").orElseThrow().failedAt()).isEqualTo(FIRST.plusSeconds(60));
     }
 
     @ParameterizedTest
@@ -58,23 +58,23 @@ class PowerFailureRowsTest {
     void onlyAReportInTheRhythmOfTheEarlierScriptIsARetry(long seconds, boolean isRetry) {
         assertThat(report(0, "lab").expectsRetry(FIRST.plusSeconds(seconds))).isFalse();
 
-        after(0).refused("lab");
+        after(0).markRefused("lab");
 
-        assertThat(after(0).of("lab").orElseThrow().expectsRetry(FIRST.plusSeconds(seconds)))
+        assertThat(after(0).find("lab").orElseThrow().expectsRetry(FIRST.plusSeconds(seconds)))
                 .isEqualTo(isRetry);
     }
 
     @Test
     void aNewReportEndsTheDoubtAndBeginsANewFailure() {
         PowerFailure first = report(0, "lab");
-        after(1).doubt(first);
-        assertThat(after(1).of("lab").orElseThrow().isInDoubt()).isTrue();
+        after(1).markInDoubt(first);
+        assertThat(after(1).find("lab").orElseThrow().isInDoubt()).isTrue();
 
         PowerFailure second = report(2, "lab");
-        after(3).doubt(first);
+        after(3).markInDoubt(first);
 
         assertThat(second.failedAt()).isEqualTo(FIRST.plusSeconds(2));
-        assertThat(after(3).of("lab").orElseThrow().isInDoubt()).isFalse();
+        assertThat(after(3).find("lab").orElseThrow().isInDoubt()).isFalse();
     }
 
     @Test
@@ -88,7 +88,7 @@ class PowerFailureRowsTest {
     @Test
     void noMoveIsMadeThatWasDecidedBeforeThePowerCameBack() {
         PowerFailure seen = report(0, "lab");
-        after(1).back("lab", "ups");
+        after(1).markPowerBack("lab", "ups");
 
         assertThat(after(1).claim(seen, false)).isFalse();
     }
@@ -112,7 +112,7 @@ class PowerFailureRowsTest {
 
         TestRows.migrate(database, "69");
 
-        assertThat(new PowerFailureRows(old, Clock.systemUTC()).unsettled())
+        assertThat(new PowerFailureRows(old, Clock.systemUTC()).findUnsettled())
                 .allMatch(failure -> failure.reportedBy().equals("ups"))
                 .extracting(PowerFailure::cluster)
                 .containsExactlyInAnyOrder("running", "yielding", "before-v32");
@@ -120,7 +120,7 @@ class PowerFailureRowsTest {
 
     private PowerFailure report(long seconds, String cluster) {
         after(seconds).report(cluster, "ups");
-        return after(seconds).of(cluster).orElseThrow();
+        return after(seconds).find(cluster).orElseThrow();
     }
 
     private PowerFailureRows after(long seconds) {

@@ -20,14 +20,14 @@ class PowerFailureStoresTest extends StoreFixture {
     @Test
     void anApprovalKeepsWhoDidWhatAndWhen() {
         Approvals approvals = new Approvals(jdbc, clockAt(2));
-        long no =
-                new Approvals(jdbc, clock).ask(List.of("east", "west"), true, IfNotReady.GO_ON, "storm", at(9), "olga");
-        assertThat(new Approvals(jdbc, clockAt(10)).lapsed()).containsExactly(no);
+        long no = new Approvals(jdbc, clock)
+                .saveRequest(List.of("east", "west"), true, IfNotReady.GO_ON, "storm", at(9), "olga");
+        assertThat(new Approvals(jdbc, clockAt(10)).findLapsed()).containsExactly(no);
 
         assertThat(new Approvals(jdbc, clockAt(1)).approve(no, "bob")).isTrue();
-        assertThat(approvals.open()).extracting(Approval::no).containsExactly(no);
-        assertThat(approvals.of("west")).extracting(Approval::no).containsExactly(no);
-        assertThat(approvals.stillCounts(no)).isTrue();
+        assertThat(approvals.findOpen()).extracting(Approval::no).containsExactly(no);
+        assertThat(approvals.findCovering("west")).extracting(Approval::no).containsExactly(no);
+        assertThat(approvals.lockUnlessWithdrawn(no)).isTrue();
 
         assertThat(approvals.withdraw(no, "eve")).isTrue();
         Approval expected = new Approval(
@@ -44,22 +44,22 @@ class PowerFailureStoresTest extends StoreFixture {
                 "eve",
                 at(2));
         assertThat(approvals.find(no)).contains(expected);
-        assertThat(approvals.past()).containsExactly(expected);
+        assertThat(approvals.findPast()).containsExactly(expected);
     }
 
     @Test
     void anOutlookIsMissingUntilItsCheckEnds() {
         OutlookRows rows = new OutlookRows(jdbc, clock);
         assertThat(rows.claim("east", 6, Optional.empty())).isTrue();
-        assertThat(rows.claim("east", 7, rows.of("east"))).isTrue();
-        rows.started("east", "run");
-        assertThat(rows.all()).containsExactly(new OutlookRows.Row("east", 7, "run", NOW, null));
-        assertThat(rows.approvalOf("run")).contains(7L);
+        assertThat(rows.claim("east", 7, rows.find("east"))).isTrue();
+        rows.saveRun("east", "run");
+        assertThat(rows.findAll()).containsExactly(new OutlookRows.Row("east", 7, "run", NOW, null));
+        assertThat(rows.findApproval("run")).contains(7L);
 
         Outlook outlook = new Outlook(at(1), List.of());
-        rows.keep("east", outlook);
+        rows.save("east", outlook);
         rows.outdate("east");
-        assertThat(rows.of("east")).contains(new OutlookRows.Row("east", 7, "run", Instant.EPOCH, outlook));
+        assertThat(rows.find("east")).contains(new OutlookRows.Row("east", 7, "run", Instant.EPOCH, outlook));
         assertThat(rows.remove("east")).isTrue();
     }
 
@@ -70,11 +70,11 @@ class PowerFailureStoresTest extends StoreFixture {
         rows.lock("east");
         rows.renew("east");
         new PowerFailureRows(jdbc, clockAt(1)).report("east", "ups");
-        rows.doubt(rows.of("east").orElseThrow());
-        new PowerFailureRows(jdbc, clockAt(2)).refused("east");
-        new PowerFailureRows(jdbc, clockAt(3)).back("east", "olga");
+        rows.markInDoubt(rows.find("east").orElseThrow());
+        new PowerFailureRows(jdbc, clockAt(2)).markRefused("east");
+        new PowerFailureRows(jdbc, clockAt(3)).markPowerBack("east", "olga");
 
-        assertThat(rows.unsettled())
+        assertThat(rows.findUnsettled())
                 .containsExactly(new PowerFailure("east", "olga", NOW, at(1), at(2), at(3), true, false, 5));
     }
 
@@ -84,17 +84,17 @@ class PowerFailureStoresTest extends StoreFixture {
         openTask();
         insert("run", "id", "run");
         insert("power_failure", "cluster, settled", "east", false);
-        runs.join("run", FAILURE, true, 2);
+        runs.link("run", FAILURE, true, 2);
 
         var link = new PowerFailureRuns.Link("run", "east", true, at(-8), 2);
         var task = new PowerFailureRuns.OpenTask("task", "Task_Ask", "Ask", "run", true, false);
-        assertThat(runs.of("run")).contains(link);
-        assertThat(runs.of(FAILURE)).containsExactly(link);
-        assertThat(runs.tasksOf("run")).containsExactly(task);
+        assertThat(runs.findLink("run")).contains(link);
+        assertThat(runs.findShutdowns(FAILURE)).containsExactly(link);
+        assertThat(runs.findOpenTasks("run")).containsExactly(task);
 
-        runs.told("run", task);
+        runs.markNotified("run", task);
         assertThat(runs.pendingTasks()).isEmpty();
-        runs.tellAgain("run");
+        runs.clearNotified("run");
         assertThat(runs.pendingTasks()).containsExactly("task");
     }
 
@@ -105,7 +105,7 @@ class PowerFailureStoresTest extends StoreFixture {
         runs.addYielding("run", FAILURE);
 
         assertThat(runs.yields("run")).isTrue();
-        assertThat(runs.yielding()).containsExactly(new PowerFailureRuns.Yielding("run", "east", "ups", NOW));
-        assertThat(runs.bootRequests(FAILURE)).isEqualTo(Map.of(new Target("cluster", "node"), at(3)));
+        assertThat(runs.findYielding()).containsExactly(new PowerFailureRuns.Yielding("run", "east", "ups", NOW));
+        assertThat(runs.findBootRequests(FAILURE)).isEqualTo(Map.of(new Target("cluster", "node"), at(3)));
     }
 }

@@ -11,15 +11,15 @@ class ReadinessTableTest extends StoreFixture {
     @Test
     void aBlockedRunKeepsTheLastTimeOfReadiness() {
         Readinesses rows = new Readinesses(jdbc);
-        Subject subject = new Subject("east", "reboot", "n1");
-        rows.keep(subject, true, Readiness.Answer.READY, "", "first", NOW);
-        rows.keep(subject, true, Readiness.Answer.BLOCKED, "down", "second", at(1));
+        ScheduleKey scheduleKey = new ScheduleKey("east", "reboot", "n1");
+        rows.save(scheduleKey, true, Readiness.Answer.READY, "", "first", NOW);
+        rows.save(scheduleKey, true, Readiness.Answer.BLOCKED, "down", "second", at(1));
 
-        assertThat(rows.of("east"))
+        assertThat(rows.findByCluster("east"))
                 .containsExactly(new Readiness(
                         "east", "reboot", "n1", Readiness.Answer.BLOCKED, "down", "second", at(1), NOW, null));
-        assertThat(rows.subjects(true)).containsExactly(subject);
-        rows.remove(subject);
-        assertThat(rows.all()).isEmpty();
+        assertThat(rows.findSubjects(true)).containsExactly(scheduleKey);
+        rows.remove(scheduleKey);
+        assertThat(rows.findAll()).isEmpty();
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.Readiness;
 import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.record.transcript.TestRows;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 class ScheduleTablesTest {
 
-    private static final Subject SUBJECT = new Subject("east", "ceph-shutdown", "");
+    private static final ScheduleKey SUBJECT = new ScheduleKey("east", "ceph-shutdown", "");
     private static final Instant NOON = Instant.parse("2026-01-31T12:00:00.123Z");
 
     private final JdbcClient jdbc = JdbcClient.create(database());
@@ -36,21 +36,21 @@ class ScheduleTablesTest {
 
         assertThat(rows.claim(SUBJECT, Instant.EPOCH, NOON)).isTrue();
         assertThat(rows.claim(SUBJECT, Instant.EPOCH, NOON)).isFalse();
-        assertThat(rows.all()).isEqualTo(Map.of(SUBJECT, NOON));
+        assertThat(rows.findAll()).isEqualTo(Map.of(SUBJECT, NOON));
     }
 
     @Test
     void readinessNeedsItsLastRunAndTheOneThatChangedIt() {
         Readinesses readinesses = new Readinesses(jdbc);
 
-        assertThat(readinesses.keep(SUBJECT, false, Answer.UNKNOWN, "refused", "", NOON))
+        assertThat(readinesses.save(SUBJECT, false, Answer.UNKNOWN, "refused", "", NOON))
                 .isEmpty();
-        readinesses.keep(SUBJECT, false, Answer.READY, "", "a", NOON);
-        readinesses.keep(SUBJECT, false, Answer.BLOCKED, "off", "b", NOON.plusSeconds(1));
-        readinesses.keep(SUBJECT, false, Answer.BLOCKED, "off", "c", NOON.plusSeconds(2));
-        readinesses.keep(SUBJECT, false, Answer.BLOCKED, "still off", "d", NOON.plusSeconds(3));
+        readinesses.save(SUBJECT, false, Answer.READY, "", "a", NOON);
+        readinesses.save(SUBJECT, false, Answer.BLOCKED, "off", "b", NOON.plusSeconds(1));
+        readinesses.save(SUBJECT, false, Answer.BLOCKED, "off", "c", NOON.plusSeconds(2));
+        readinesses.save(SUBJECT, false, Answer.BLOCKED, "still off", "d", NOON.plusSeconds(3));
 
-        assertThat(readinesses.all())
+        assertThat(readinesses.findAll())
                 .containsExactly(new Readiness(
                         "east",
                         "ceph-shutdown",
@@ -61,7 +61,7 @@ class ScheduleTablesTest {
                         NOON.plusSeconds(3),
                         NOON,
                         null));
-        assertThat(readinesses.now()).containsExactlyInAnyOrder("b", "d");
+        assertThat(readinesses.neededRunIds()).containsExactlyInAnyOrder("b", "d");
     }
 
     @Test
@@ -71,19 +71,21 @@ class ScheduleTablesTest {
         ended("old", "east", true, 2);
         ReadOnlyRuns runs = ended("new", "east", true, 3);
 
-        assertThat(runs.surplus(1)).containsExactly("old");
-        assertThat(runs.of("new").orElseThrow().answer()).as("the first answer").isEqualTo(Answer.READY);
+        assertThat(runs.findSurplus(1)).containsExactly("old");
+        assertThat(runs.find("new").orElseThrow().answer())
+                .as("the first answer")
+                .isEqualTo(Answer.READY);
     }
 
     private ReadOnlyRuns ended(String id, String cluster, boolean routine, int minute) {
         ReadOnlyRuns runs = new ReadOnlyRuns(jdbc, Clock.fixed(NOON.plus(Duration.ofMinutes(minute)), ZoneOffset.UTC));
         runs.begin(
-                new Lease(cluster, id, "ceph-shutdown", "olga", "why", Map.of(), NOON),
+                new ClusterLock(cluster, id, "ceph-shutdown", "olga", "why", Map.of(), NOON),
                 ReadOnlyRun.Kind.PLAN_ONLY,
                 routine);
-        runs.keepAnswer(id, Answer.READY, "");
-        runs.keepAnswer(id, Answer.UNKNOWN, "timed out");
-        runs.keepEnd(id);
+        runs.saveAnswer(id, Answer.READY, "");
+        runs.saveAnswer(id, Answer.UNKNOWN, "timed out");
+        runs.saveEnd(id);
         return runs;
     }
 }

@@ -11,17 +11,17 @@ class SilenceRowsTest extends StoreFixture {
 
     @Test
     void aSilencePassesFromRunToRun() {
-        assertThat(rows.want("east", "n1", "first", NOW)).isTrue();
-        assertThat(rows.want("east", "n1", "second", NOW)).isTrue();
-        Silence read = rows.all().get(0);
+        assertThat(rows.assign("east", "n1", "first", NOW)).isTrue();
+        assertThat(rows.assign("east", "n1", "second", NOW)).isTrue();
+        Silence read = rows.findAll().get(0);
         assertThat(rows.claim(read)).isTrue();
-        rows.keep(read, "third", "s1", at(9), true);
+        rows.save(read, "third", "s1", at(9), true);
 
-        assertThat(rows.all()).containsExactly(new Silence("east", "n1", "third", "s1", at(9), true, 2));
+        assertThat(rows.findAll()).containsExactly(new Silence("east", "n1", "third", "s1", at(9), true, 2));
         assertThat(rows.noteFailure("third")).isTrue();
 
-        rows.remove(rows.all().get(0));
-        assertThat(rows.all()).isEmpty();
+        rows.remove(rows.findAll().get(0));
+        assertThat(rows.findAll()).isEmpty();
     }
 
     @Test
@@ -29,6 +29,6 @@ class SilenceRowsTest extends StoreFixture {
         createEngineTables();
         openTask();
 
-        assertThat(rows.runsThatWait()).containsExactly("run");
+        assertThat(rows.findWaitingRuns()).containsExactly("run");
     }
 }

@@ -33,8 +33,9 @@ class SilenceStoriesIT extends StatusStory<ScriptedHosts> {
         shutdown.endsAt("End_HostsAreOff");
         settle();
         // a silence without an id ends without a request to Alertmanager
-        hosts.nodes().forEach(node -> rows.want("hosts", node, shutdown.id(), hosts.timeOn(node)));
-        rows.all().forEach(row -> rows.keep(row, shutdown.id(), "", row.endsAt().plus(DAY), true));
+        hosts.nodes().forEach(node -> rows.assign("hosts", node, shutdown.id(), hosts.timeOn(node)));
+        rows.findAll()
+                .forEach(row -> rows.save(row, shutdown.id(), "", row.endsAt().plus(DAY), true));
         try (var withSilences = new AnnotationConfigApplicationContext()) {
             withSilences.getBeanFactory().setParentBeanFactory(beans.getAutowireCapableBeanFactory());
             withSilences.registerBean(
@@ -45,18 +46,18 @@ class SilenceStoriesIT extends StatusStory<ScriptedHosts> {
             withSilences.register(SilenceKeeper.class);
             withSilences.refresh();
             SilenceKeeper keeper = withSilences.getBean(SilenceKeeper.class);
-            keeper.beginPass().get();
+            keeper.startReconciling().get();
             assertThat(status.beingChecked()).isEmpty();
 
             hosts.switchOnByHand("db-1");
             time.pass(LASTS.plusSeconds(1));
-            keeper.beginPass().get();
+            keeper.startReconciling().get();
             settle();
-            keeper.beginPass().get();
+            keeper.startReconciling().get();
 
-            assertThat(rows.all()).extracting(Silence::node).containsExactly("db-2");
+            assertThat(rows.findAll()).extracting(Silence::node).containsExactly("db-2");
         } finally {
-            rows.all().forEach(rows::remove);
+            rows.findAll().forEach(rows::remove);
         }
     }
 }

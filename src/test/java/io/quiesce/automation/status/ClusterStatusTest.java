@@ -28,7 +28,7 @@ class ClusterStatusTest {
     }
 
     private Instant since() {
-        ClusterState latest = status.latest("c").orElseThrow();
+        ClusterState latest = status.findLatest("c").orElseThrow();
         return latest.since(latest.checks().get(0));
     }
 
@@ -39,37 +39,37 @@ class ClusterStatusTest {
     @Test
     void anOlderStateThatEndsLaterAnswersItsRunAndLeavesTheLatestAlone() {
         AfterRun run = new AfterRun("c", "run");
-        queue.await(run);
-        queue.answerWith(run, "slow");
-        status.keep(state("quick", 20, CheckStatus.OK));
+        queue.enqueue(run);
+        queue.assignStatusRun(run, "slow");
+        status.save(state("quick", 20, CheckStatus.OK));
 
-        status.keep(state("slow", 10, CheckStatus.CRITICAL));
+        status.save(state("slow", 10, CheckStatus.CRITICAL));
 
-        assertThat(status.latest("c")).map(ClusterState::runId).contains("quick");
-        assertThat(status.all().get("c").runId()).isEqualTo("quick");
-        assertThat(status.after("run")).map(ClusterState::runId).contains("slow");
+        assertThat(status.findLatest("c")).map(ClusterState::runId).contains("quick");
+        assertThat(status.findAll().get("c").runId()).isEqualTo("quick");
+        assertThat(status.findAfterRun("run")).map(ClusterState::runId).contains("slow");
     }
 
     @Test
     void aProblemKeepsItsAgeUntilItIsOver() {
-        status.keep(state("1", 10, CheckStatus.WARNING));
-        status.keep(state("2", 20, CheckStatus.WARNING));
-        status.keep(state("3", 30, CheckStatus.WARNING));
+        status.save(state("1", 10, CheckStatus.WARNING));
+        status.save(state("2", 20, CheckStatus.WARNING));
+        status.save(state("3", 30, CheckStatus.WARNING));
         assertThat(since()).isEqualTo(Instant.ofEpochSecond(10));
 
-        status.keep(state("4", 40, CheckStatus.OK));
-        status.keep(state("5", 50, CheckStatus.WARNING));
+        status.save(state("4", 40, CheckStatus.OK));
+        status.save(state("5", 50, CheckStatus.WARNING));
         assertThat(since()).isEqualTo(Instant.ofEpochSecond(50));
     }
 
     @Test
     void onlyOneOfTwoEnginesTakesWhatIsDue() {
-        queue.await(new AfterRun("c", "run"));
+        queue.enqueue(new AfterRun("c", "run"));
         status.request("c", "olga");
         status.request("c", "omar");
-        AfterRun run = queue.dueAfterRuns().get(0);
+        AfterRun run = queue.findDueAfterRuns().get(0);
 
-        assertThat(queue.requests()).singleElement().satisfies(request -> assertThat(
+        assertThat(queue.findRequests()).singleElement().satisfies(request -> assertThat(
                         List.of(queue.take(request), queue.take(request)))
                 .containsExactly(true, false));
         assertThat(List.of(queue.take(run), queue.take(run))).containsExactly(true, false);

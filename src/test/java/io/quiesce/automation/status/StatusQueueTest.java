@@ -18,7 +18,7 @@ class StatusQueueTest extends StoreFixture {
         status.request("east", "olga");
 
         var request = new StatusQueue.Request("east", "olga");
-        assertThat(queue.requests()).containsExactly(request);
+        assertThat(queue.findRequests()).containsExactly(request);
         assertThat(status.beingChecked()).containsExactly("east");
         assertThat(queue.take(request)).isTrue();
         assertThat(queue.take(request)).isFalse();
@@ -27,17 +27,17 @@ class StatusQueueTest extends StoreFixture {
     @Test
     void aRunGetsTheStateOfItsStatusRun() {
         var run = new StatusQueue.AfterRun("east", "run");
-        queue.await(run);
-        assertThat(queue.dueAfterRuns()).containsExactly(run);
+        queue.enqueue(run);
+        assertThat(queue.findDueAfterRuns()).containsExactly(run);
         assertThat(status.isAwaitedAfter("run")).isTrue();
 
         assertThat(queue.take(run)).isTrue();
-        queue.answerWith(run, "status");
+        queue.assignStatusRun(run, "status");
         ClusterState state = new ClusterState("east", "status", NOW, List.of());
-        status.keep(state);
+        status.save(state);
 
-        assertThat(status.after("run")).contains(state);
-        assertThat(status.afterEach(List.of("run"))).isEqualTo(Map.of("run", state));
-        assertThat(status.all()).isEqualTo(Map.of("east", state));
+        assertThat(status.findAfterRun("run")).contains(state);
+        assertThat(status.findAfterRuns(List.of("run"))).isEqualTo(Map.of("run", state));
+        assertThat(status.findAll()).isEqualTo(Map.of("east", state));
     }
 }

@@ -85,8 +85,8 @@ class SecretMaskTest {
     void hidesTheBeginningOfASecretOnlyWhereTheTextWasCut() {
         mask.add("hunter22");
 
-        assertThat(mask.hideInCut("hunter22 and hun\nte")).isEqualTo("[masked] and [masked]\n[masked]");
-        assertThat(mask.hideInCut("a hunter again")).isEqualTo("a hunter again");
+        assertThat(mask.hideInTruncated("hunter22 and hun\nte")).isEqualTo("[masked] and [masked]\n[masked]");
+        assertThat(mask.hideInTruncated("a hunter again")).isEqualTo("a hunter again");
         assertThat(mask.hide("and hunte")).isEqualTo("and hunte");
     }
 
@@ -110,7 +110,7 @@ class SecretMaskTest {
         mask.add("Tr0ub4dor!x@ horse/9");
 
         assertThat(mask.hide("100% ?p=" + printed + "&q=%41")).isEqualTo("100% ?p=[masked]&q=%41");
-        assertThat(mask.hideInCut("?p=" + printed.substring(0, 15))).isEqualTo("?p=[masked]");
+        assertThat(mask.hideInTruncated("?p=" + printed.substring(0, 15))).isEqualTo("?p=[masked]");
     }
 
     @Test

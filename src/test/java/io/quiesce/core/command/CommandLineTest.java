@@ -13,7 +13,7 @@ final class CommandLineTest {
 
     @Test
     void leavesHarmlessArgumentsAsTheyAre() {
-        assertThat(CommandLine.of("virsh", "-c", "qemu:///system", "list", "--all"))
+        assertThat(CommandLine.build("virsh", "-c", "qemu:///system", "list", "--all"))
                 .isEqualTo("virsh -c qemu:///system list --all");
     }
 
@@ -63,7 +63,7 @@ final class CommandLineTest {
                 "%s%n"
             })
     void aShellHandsTheArgumentOnUnchanged(String argument) throws Exception {
-        String line = CommandLine.of("printf", "%s|", argument, argument);
+        String line = CommandLine.build("printf", "%s|", argument, argument);
 
         Process shell = new ProcessBuilder("sh", "-c", line).start();
 
@@ -74,6 +74,6 @@ final class CommandLineTest {
 
     @Test
     void takesAListLikeSeveralArguments() {
-        assertThat(CommandLine.of("echo", List.of("a b", "c"))).isEqualTo("echo 'a b' c");
+        assertThat(CommandLine.build("echo", List.of("a b", "c"))).isEqualTo("echo 'a b' c");
     }
 }

@@ -59,7 +59,7 @@ public abstract class CommandRunnerContract {
     }
 
     protected final CommandResult read(String line) {
-        return runner().run(node(), Command.read(newId(), line, PATIENT));
+        return runner().run(node(), Command.readOnly(newId(), line, PATIENT));
     }
 
     @Test
@@ -76,7 +76,7 @@ public abstract class CommandRunnerContract {
     @Test
     final void aReadThatHangsIsKilledAtItsDeadline() {
         CommandResult result =
-                runner().run(node(), Command.read(newId(), "sleep 30.111; true", Duration.ofMillis(700)));
+                runner().run(node(), Command.readOnly(newId(), "sleep 30.111; true", Duration.ofMillis(700)));
 
         assertThat(result).isInstanceOfSatisfying(TimedOut.class, late -> {
             assertThat(late.left()).isZero();
@@ -89,7 +89,7 @@ public abstract class CommandRunnerContract {
     final void saysWhyNothingWasSent(Trouble trouble) throws Exception {
         Target node = nodeWith(trouble);
 
-        CommandResult result = runner().run(node, Command.read(newId(), "echo hello; echo trouble >&2", PATIENT));
+        CommandResult result = runner().run(node, Command.readOnly(newId(), "echo hello; echo trouble >&2", PATIENT));
 
         assertThat(result).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.reason())
                 .isEqualTo(trouble.reason()));
@@ -97,13 +97,13 @@ public abstract class CommandRunnerContract {
 
     @Test
     final void aLineCutAfterTheCommandWasSentIsEffectUnknown() throws Exception {
-        assertThat(runner().run(nodeThatCutsTheLine(), Command.read(newId(), "sleep 2.111", PATIENT)))
+        assertThat(runner().run(nodeThatCutsTheLine(), Command.readOnly(newId(), "sleep 2.111", PATIENT)))
                 .isInstanceOf(ConnectionLost.class);
     }
 
     @Test
     final void anActIsStartedOnceForItsId() {
-        Command act = Command.act(newId(), "mktemp -u once-XXXXXXXXXX", PATIENT);
+        Command act = Command.change(newId(), "mktemp -u once-XXXXXXXXXX", PATIENT);
 
         CommandResult first = runner().run(node(), act);
         CommandResult second = runner().run(node(), act);
@@ -117,7 +117,7 @@ public abstract class CommandRunnerContract {
 
     @Test
     final void aForgottenActCanBeStartedAnew() {
-        Command act = Command.act(newId(), "mktemp -u once-XXXXXXXXXX", PATIENT);
+        Command act = Command.change(newId(), "mktemp -u once-XXXXXXXXXX", PATIENT);
         CommandResult first = runner().run(node(), act);
 
         runner().forget(node(), act.id());

@@ -16,13 +16,13 @@ final class CommandTest {
     @ValueSource(strings = {"", ".", "..", "-rf", "a/b", "a b", "a*", "a\n"})
     void refusesAnIdThatIsNoPlainFileName(String id) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Command.read(id, "true", SECOND))
+                .isThrownBy(() -> Command.readOnly(id, "true", SECOND))
                 .withMessageContaining("'" + id + "'");
     }
 
     @Test
     void theNameOfAWrappedCommandStaysOneComment() {
-        assertThat(Command.act("a", "true", SECOND)
+        assertThat(Command.change("a", "true", SECOND)
                         .wrapping("virsh start 'a\nb'")
                         .line())
                 .isEqualTo("# runs: virsh start 'a b'\ntrue");
@@ -30,26 +30,26 @@ final class CommandTest {
 
     @Test
     void refusesAnEmptyLine() {
-        assertThatIllegalArgumentException().isThrownBy(() -> Command.read("a", " ", SECOND));
+        assertThatIllegalArgumentException().isThrownBy(() -> Command.readOnly("a", " ", SECOND));
     }
 
     @Test
     void refusesADeadlineThatHasPassed() {
-        assertThatIllegalArgumentException().isThrownBy(() -> Command.read("a", "true", Duration.ZERO));
+        assertThatIllegalArgumentException().isThrownBy(() -> Command.readOnly("a", "true", Duration.ZERO));
     }
 
     @Test
     void aRequestToAPowerControlIsNoActOfItsNode() {
-        assertThat(Command.power("a", "power on", SECOND).kind().isAct()).isFalse();
-        assertThat(Command.read("a", "true", SECOND).kind().isAct()).isFalse();
-        assertThat(Command.act("a", "true", SECOND).kind().isAct()).isTrue();
-        assertThat(Command.lastAct("a", "true", SECOND).kind().isAct()).isTrue();
-        assertThat(Command.longAct("a", "true", SECOND).kind().isAct()).isTrue();
+        assertThat(Command.power("a", "power on", SECOND).kind().isChange()).isFalse();
+        assertThat(Command.readOnly("a", "true", SECOND).kind().isChange()).isFalse();
+        assertThat(Command.change("a", "true", SECOND).kind().isChange()).isTrue();
+        assertThat(Command.lastChange("a", "true", SECOND).kind().isChange()).isTrue();
+        assertThat(Command.longChange("a", "true", SECOND).kind().isChange()).isTrue();
     }
 
     @Test
     void doesNotPrintItsInput() {
-        assertThat(Command.read("a", "cat", SECOND).withInput("s3cret"))
+        assertThat(Command.readOnly("a", "cat", SECOND).withInput("s3cret"))
                 .hasToString("Command[id=a, line=cat, kind=READ, deadline=PT1S]");
     }
 }

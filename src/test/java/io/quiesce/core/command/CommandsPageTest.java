@@ -38,7 +38,7 @@ class CommandsPageTest {
     /** These classes only forward commands from other classes, from editors or from the inventory. */
     private static final Set<String> OF_OTHERS = Set.of(
             "CheckRunner",
-            "CommandOrder",
+            "ParsedCommand",
             "CommandTurns",
             "HostState",
             "MayStopScript",
@@ -47,7 +47,7 @@ class CommandsPageTest {
             "StackPreflight",
             "Applications",
             "TranscribingRunner",
-            "HeldActs",
+            "HeldJobs",
             "Guarded",
             "RemoteIpmitool");
 
@@ -70,7 +70,7 @@ class CommandsPageTest {
     private static boolean sends(JavaClass type) {
         return type.getMethodCallsFromSelf().stream()
                 .anyMatch(call -> call.getTargetOwner().isEquivalentTo(Command.class)
-                        && Set.of("read", "act", "lastAct").contains(call.getName()));
+                        && Set.of("readOnly", "change", "lastChange").contains(call.getName()));
     }
 
     @Test

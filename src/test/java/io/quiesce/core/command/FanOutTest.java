@@ -45,14 +45,14 @@ final class FanOutTest {
 
     @Test
     void answersInTheOrderOfTheNodes() {
-        assertThat(fanOut.over(MANY, Target::node).values())
+        assertThat(fanOut.runOnEach(MANY, Target::node).values())
                 .containsExactlyElementsOf(MANY.stream().map(Target::node).toList());
     }
 
     @Test
     void isAtSoManyNodesAtOnceAndAtTheOthersAfterwards() {
         CompletableFuture<Integer> all = CompletableFuture.supplyAsync(
-                () -> fanOut.over(MANY, this::silent).size(), threads);
+                () -> fanOut.runOnEach(MANY, this::silent).size(), threads);
         await().until(() -> asked.get() == 3);
         await().during(100, java.util.concurrent.TimeUnit.MILLISECONDS).until(() -> asked.get() == 3);
 
@@ -64,10 +64,10 @@ final class FanOutTest {
 
     @Test
     void silentNodesOfOneCallerHoldUpNoOther() {
-        CompletableFuture.runAsync(() -> fanOut.over(MANY, this::silent), threads);
+        CompletableFuture.runAsync(() -> fanOut.runOnEach(MANY, this::silent), threads);
         await().until(() -> asked.get() == 3);
 
-        assertThat(CompletableFuture.supplyAsync(() -> fanOut.over(MANY, Target::node), threads)
+        assertThat(CompletableFuture.supplyAsync(() -> fanOut.runOnEach(MANY, Target::node), threads)
                         .orTimeout(10, SECONDS)
                         .join())
                 .hasSize(20);
@@ -79,7 +79,7 @@ final class FanOutTest {
         CompletableFuture<Throwable> thrown = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
-                fanOut.over(MANY, target -> {
+                fanOut.runOnEach(MANY, target -> {
                     silent(target);
                     if (Thread.currentThread().isInterrupted()) {
                         interrupted.incrementAndGet();
@@ -102,7 +102,7 @@ final class FanOutTest {
 
     @Test
     void rethrowsTheExceptionOfANode() {
-        assertThatThrownBy(() -> fanOut.over(MANY, target -> {
+        assertThatThrownBy(() -> fanOut.runOnEach(MANY, target -> {
                     throw new IllegalStateException(target.node());
                 }))
                 .isInstanceOf(IllegalStateException.class)
@@ -111,7 +111,7 @@ final class FanOutTest {
 
     @Test
     void refusesAnEmptyListOfNodes() {
-        assertThatIllegalArgumentException().isThrownBy(() -> fanOut.over(List.of(), Target::node));
+        assertThatIllegalArgumentException().isThrownBy(() -> fanOut.runOnEach(List.of(), Target::node));
     }
 
     @Test

@@ -44,11 +44,11 @@ class FilledLineTest {
     void aValueArrivesAsOneArgumentWhateverIsInIt(String value) throws IOException {
         Map<String, List<String>> values = Map.of("pool", List.of(value));
 
-        assertThat(arguments(FilledLine.of("show a {{pool}} b").with(values))).isEqualTo("[a][" + value + "][b]");
-        assertThat(arguments(FilledLine.of("show --pool={{ pool }}.x").with(values)))
+        assertThat(arguments(FilledLine.of("show a {{pool}} b").fill(values))).isEqualTo("[a][" + value + "][b]");
+        assertThat(arguments(FilledLine.of("show --pool={{ pool }}.x").fill(values)))
                 .isEqualTo("[--pool=" + value + ".x]");
-        assertThat(arguments(FilledLine.of("show {{pool}}>&1").with(values))).isEqualTo("[" + value + "]");
-        assertThat(arguments(FilledLine.of("show \"$(show {{pool}})\"").with(values)))
+        assertThat(arguments(FilledLine.of("show {{pool}}>&1").fill(values))).isEqualTo("[" + value + "]");
+        assertThat(arguments(FilledLine.of("show \"$(show {{pool}})\"").fill(values)))
                 .isEqualTo("[[" + value + "]]");
     }
 
@@ -62,17 +62,17 @@ class FilledLineTest {
     void severalValuesArriveAsOneArgumentEach() throws IOException {
         Map<String, List<String>> values = Map.of("pools", List.of("a b", "c"));
 
-        assertThat(arguments(FilledLine.of("show {{pools}};show {{pools}}").with(values)))
+        assertThat(arguments(FilledLine.of("show {{pools}};show {{pools}}").fill(values)))
                 .isEqualTo("[a b][c][a b][c]");
-        assertThatThrownBy(() -> FilledLine.of("show --pool={{pools}}").with(values))
+        assertThatThrownBy(() -> FilledLine.of("show --pool={{pools}}").fill(values))
                 .hasMessageContaining("'pools' has 2 values and is only a part of an argument");
     }
 
     @Test
     void noValueIsAnError() {
-        assertThatThrownBy(() -> FilledLine.of("rm {{files}}").with(Map.of()))
+        assertThatThrownBy(() -> FilledLine.of("rm {{files}}").fill(Map.of()))
                 .hasMessageContaining("no value for 'files'");
-        assertThatThrownBy(() -> FilledLine.of("rm {{files}}").with(Map.of("files", List.of())))
+        assertThatThrownBy(() -> FilledLine.of("rm {{files}}").fill(Map.of("files", List.of())))
                 .hasMessageContaining("no value for 'files'");
     }
 
@@ -119,7 +119,7 @@ class FilledLineTest {
         String line = "docker ps --format '{{.Names}}' --filter {name} | awk '{print $1}'";
 
         assertThat(FilledLine.of(line).names()).isEmpty();
-        assertThat(FilledLine.of(line).with(Map.of())).isEqualTo(line);
+        assertThat(FilledLine.of(line).fill(Map.of())).isEqualTo(line);
     }
 
     /** Released diagrams have such commands. */
@@ -130,8 +130,8 @@ class FilledLineTest {
 
         assertThat(FilledLine.of(line).fault()).isEmpty();
         assertThat(FilledLine.of(line).names()).isEmpty();
-        assertThat(FilledLine.of(line).with(values)).isEqualTo(line);
-        assertThat(FilledLine.of("at {{end}}").with(values)).isEqualTo("at '10 pm'");
+        assertThat(FilledLine.of(line).fill(values)).isEqualTo(line);
+        assertThat(FilledLine.of("at {{end}}").fill(values)).isEqualTo("at '10 pm'");
         assertThat(FilledLine.of("Don't work until {{end}}").asText(values)).isEqualTo("Don't work until 10 pm");
     }
 

@@ -31,19 +31,19 @@ class ProgramsTest {
                 "xargs -a list -n 1 rbd rm                            # rbd xargs"
             })
     void findsTheProgramsThatAShellLineCalls(String line, String programs) {
-        assertThat(String.join(" ", Programs.of(line))).isEqualTo(programs);
+        assertThat(String.join(" ", Programs.calledBy(line))).isEqualTo(programs);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"FOO=\"x\" rbd ls", "A='x y'z B=a\"$b\" rbd ls", "POOL={{pool}} rbd ls"})
     void areFoundAfterAQuotedAssignment(String line) {
-        assertThat(Programs.of(line)).containsExactly("rbd");
+        assertThat(Programs.calledBy(line)).containsExactly("rbd");
     }
 
     /** The pre-flight checks would report such a word as a missing program. */
     @ParameterizedTest
     @ValueSource(strings = {"A= \"$B\" ls", "A=\"$(grep \"a b\" c)\"", "PATH=\"/opt/bin:$PATH\" own"})
     void areNotGuessedAfterAnAssignment(String line) {
-        assertThat(Programs.of(line)).isEmpty();
+        assertThat(Programs.calledBy(line)).isEmpty();
     }
 }

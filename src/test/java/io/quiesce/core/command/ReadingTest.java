@@ -24,7 +24,7 @@ class ReadingTest {
     void theExcerptOfAnUnknownLineDoesNotEndInHalfASecret() {
         SecretMask.KNOWN.add("zq-across-the-cut");
 
-        assertThat(new Unreadable("a probe", "x".repeat(290) + "zq-across-the-cut", "a number"))
+        assertThat(new UnreadableOutputException("a probe", "x".repeat(290) + "zq-across-the-cut", "a number"))
                 .hasMessageContaining("x[masked]")
                 .hasMessageNotContaining("zq-");
     }

@@ -46,7 +46,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void aNodeTellsWhetherAnActHasReachedIt() {
-        Command act = Command.act(newId(), "true", Duration.ofSeconds(30));
+        Command act = Command.change(newId(), "true", Duration.ofSeconds(30));
         CommandResult before = runner().run(node(), act.arrivalProbe());
         runner().run(node(), act);
         CommandResult after = runner().run(node(), act.arrivalProbe());
@@ -72,7 +72,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void removesAScriptThatHadToBeKilled() throws Exception {
-        Command command = Command.read(newId(), "scripts/a/go.sh", Duration.ofSeconds(3))
+        Command command = Command.readOnly(newId(), "scripts/a/go.sh", Duration.ofSeconds(3))
                 .withScript(script("trap '' TERM; echo begun; sleep 60", "", ""));
 
         assertThat(runner().run(node(), command)).isInstanceOfSatisfying(TimedOut.class, late -> {
@@ -84,7 +84,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void removesTheScriptOfAChangeThatIsStopped() throws Exception {
-        Command change = Command.act(newId(), "scripts/a/go.sh", Duration.ofSeconds(1))
+        Command change = Command.change(newId(), "scripts/a/go.sh", Duration.ofSeconds(1))
                 .withScript(script("trap '' TERM; sleep 60", "", ""));
         runner().run(node(), change);
         await().until(() ->
@@ -113,7 +113,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void withoutItsSecretAChangeIsFollowedButNotStartedAndItsOutputIsWithheld() {
-        Command change = Command.act(newId(), "echo $QUIESCE_SECRET_A; exit 4", PATIENT);
+        Command change = Command.change(newId(), "echo $QUIESCE_SECRET_A; exit 4", PATIENT);
         Command without = change.withSecrets(new CommandSecrets(Map.of(), Set.of(), Set.of("cd"), Optional.of("off")));
         assertThat(runner().run(node(), without))
                 .isEqualTo(new CommandResult.NotStarted(CommandResult.Reason.NO_SECRET, "off"));
@@ -138,7 +138,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     final void keepsTheBeginningOfAHugeOutputAndMeasuresAllOfIt() throws Exception {
         CommandResult result = runner().run(
                         node(),
-                        Command.read(
+                        Command.readOnly(
                                 newId(),
                                 "yes 0123456789abcde | head -c " + hugeBytes() + "; yes e | head -c 3000000 >&2",
                                 Duration.ofSeconds(60)));
@@ -156,7 +156,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void anActsHugeOutputIsCappedOnItsNode() {
         int length = 10 * outputCapBytes();
-        Command act = Command.act(newId(), "yes 0123456789abcde | head -c " + length + "; echo z >&2", PATIENT);
+        Command act = Command.change(newId(), "yes 0123456789abcde | head -c " + length + "; echo z >&2", PATIENT);
 
         assertThat(runner().run(node(), act)).isInstanceOfSatisfying(Exited.class, e -> {
             assertThat(e.out().bytes()).isEqualTo(length);
@@ -169,7 +169,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void aFloodingActRunsUnhinderedAndLeavesLittleOnItsNode() {
-        Command act = Command.act(newId(), flood() + "; sleep 1.5; " + flood() + "; echo z >&2; exit 7", PATIENT);
+        Command act = Command.change(newId(), flood() + "; sleep 1.5; " + flood() + "; echo z >&2; exit 7", PATIENT);
 
         assertThat(runner().run(node(), act)).isInstanceOfSatisfying(Exited.class, e -> {
             assertThat(e.code()).isEqualTo(7);
@@ -185,7 +185,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void anActThatFloodsItsNodeIsCutWhileNobodyAsksForIt() {
-        Command act = Command.act(newId(), flood() + "; sleep 3.5; echo z >&2; exit 7", Duration.ofMillis(300));
+        Command act = Command.change(newId(), flood() + "; sleep 3.5; echo z >&2; exit 7", Duration.ofMillis(300));
 
         assertThat(runner().run(node(), act)).isInstanceOf(TimedOut.class);
 
@@ -204,7 +204,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void anActThatFloodsItsNodeForEverIsEndedWithWhoWatchesIt() throws Exception {
         Command act =
-                Command.act(newId(), "trap '' TERM; while :; do echo 0123456789abcde; done", Duration.ofMillis(300));
+                Command.change(newId(), "trap '' TERM; while :; do echo 0123456789abcde; done", Duration.ofMillis(300));
         assertThat(runner().run(node(), act)).isInstanceOf(TimedOut.class);
 
         assertThat(left(runner().stop(node(), act.id()))).isZero();
@@ -215,7 +215,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void theWatcherProcessEndsWithItsAct() {
-        Command act = Command.act(newId(), "sleep 1.2", PATIENT);
+        Command act = Command.change(newId(), "sleep 1.2", PATIENT);
 
         assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
 
@@ -252,9 +252,11 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void handsStandardInputToReadsAndActs() {
         String text = "it's\n$HOME `id`\n" + "x".repeat(50_000) + "\n";
-        Command act = Command.act(newId(), "cat", PATIENT).withInput(text);
+        Command act = Command.change(newId(), "cat", PATIENT).withInput(text);
 
-        assertThat(runner().run(node(), Command.read(newId(), "cat", PATIENT).withInput(text)))
+        assertThat(runner().run(
+                                node(),
+                                Command.readOnly(newId(), "cat", PATIENT).withInput(text)))
                 .isEqualTo(printed(text));
         assertThat(runner().run(node(), act)).isEqualTo(printed(text));
         runner().stop(node(), act.id());
@@ -264,10 +266,10 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     final void nastyArgumentsArriveUnchanged() {
         List<String> nasty =
                 List.of("", " ", "'", "\"", "a'b\"c", "$HOME", "`id`", "$(id)", "\\", "a\nb", "*", "-n", "ü✓");
-        String line = CommandLine.of("printf", "%s|") + " "
+        String line = CommandLine.build("printf", "%s|") + " "
                 + String.join(" ", nasty.stream().map(CommandLine::quote).toList());
         String expected = String.join("|", nasty) + "|";
-        Command act = Command.act(newId(), line, PATIENT);
+        Command act = Command.change(newId(), line, PATIENT);
 
         assertThat(read(line)).isEqualTo(printed(expected));
         assertThat(runner().run(node(), act)).isEqualTo(printed(expected));
@@ -288,13 +290,13 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void aUsersLineGetsTheLocaleOfTheHostAndNoScriptOfOurs() {
         String line = "printenv | grep -E '^(LC_ALL=C$|QUIESCE_(SH|ARGS|LINE|LEADER)=)'";
-        Command parsed = Command.act(newId(), line, PATIENT);
-        Command users = Command.act(newId(), line, PATIENT).inHostLocale();
+        Command parsed = Command.change(newId(), line, PATIENT);
+        Command users = Command.change(newId(), line, PATIENT).inHostLocale();
         Exited none = new Exited(1, Output.EMPTY, Output.EMPTY);
 
         assertThat(runner().run(node(), parsed)).isEqualTo(printed("LC_ALL=C\n"));
         assertThat(runner().run(node(), users)).isEqualTo(none);
-        assertThat(runner().run(node(), Command.read(newId(), line, PATIENT).inHostLocale()))
+        assertThat(runner().run(node(), Command.readOnly(newId(), line, PATIENT).inHostLocale()))
                 .isEqualTo(none);
         runner().stop(node(), parsed.id());
         runner().stop(node(), users.id());
@@ -305,10 +307,10 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     final void aSearchForProcessesFindsNeitherItsOwnLineNorItsId(String search) {
         String name = "worker-" + System.nanoTime();
         String line = search.replace("NAME", name);
-        Command act = Command.act(newId() + name, line, PATIENT);
+        Command act = Command.change(newId() + name, line, PATIENT);
         Exited none = new Exited(1, Output.EMPTY, Output.EMPTY);
 
-        assertThat(runner().run(node(), Command.read(newId() + name, line, PATIENT)))
+        assertThat(runner().run(node(), Command.readOnly(newId() + name, line, PATIENT)))
                 .isEqualTo(none);
         assertThat(runner().run(node(), act)).isEqualTo(none);
         runner().stop(node(), act.id());
@@ -322,7 +324,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void aChildThatHoldsTheOutputDoesNotHoldTheAnswer() {
-        Command read = Command.read(newId(), "sleep 40.222 & echo started; exit 5", PATIENT);
+        Command read = Command.readOnly(newId(), "sleep 40.222 & echo started; exit 5", PATIENT);
         long begin = System.nanoTime();
 
         assertThat(runner().run(node(), read)).isEqualTo(new Exited(5, Output.of("started\n"), Output.EMPTY));
@@ -333,7 +335,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void killsAlsoWhatTrapsTheSignalOrLeavesItsSession() {
         String deaf = "trap '' TERM; setsid sleep 41.333 & (trap '' TERM; sleep 41.333) & sleep 41.333";
-        CommandResult result = runner().run(node(), Command.read(newId(), deaf, Duration.ofMillis(800)));
+        CommandResult result = runner().run(node(), Command.readOnly(newId(), deaf, Duration.ofMillis(800)));
 
         assertThat(result).isInstanceOfSatisfying(TimedOut.class, late -> assertThat(late.left())
                 .isZero());
@@ -343,11 +345,11 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void killsNothingOfALongerId() {
         String id = newId();
-        Command other = Command.act(id + "0", "sleep 3; echo alive", PATIENT);
+        Command other = Command.change(id + "0", "sleep 3; echo alive", PATIENT);
         CompletableFuture<CommandResult> running = CompletableFuture.supplyAsync(() -> runner().run(node(), other));
         await().atMost(10, SECONDS).until(() -> kept().contains(other.id()));
 
-        runner().run(node(), Command.read(id, "sleep 42.444", Duration.ofMillis(300)));
+        runner().run(node(), Command.readOnly(id, "sleep 42.444", Duration.ofMillis(300)));
 
         assertThat(running.join()).isEqualTo(printed("alive\n"));
         runner().stop(node(), id);
@@ -355,7 +357,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void anActLaunchedByTwoAtOnceIsStartedOnce() {
-        Command act = Command.act(newId(), "sleep 0.5; mktemp -u once-XXXXXXXXXX", PATIENT);
+        Command act = Command.change(newId(), "sleep 0.5; mktemp -u once-XXXXXXXXXX", PATIENT);
 
         List<CompletableFuture<CommandResult>> both = List.of(
                 CompletableFuture.supplyAsync(() -> runner().run(node(), act)),
@@ -370,7 +372,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void anActGoesOnAfterItsDeadlineAndIsAttachedAgain() {
         String id = newId();
-        Command act = Command.act(id, untilToldToGoOn(id) + "; echo done; exit 4", Duration.ofMillis(300));
+        Command act = Command.change(id, untilToldToGoOn(id) + "; echo done; exit 4", Duration.ofMillis(300));
 
         assertThat(runner().run(node(), act)).isInstanceOfSatisfying(TimedOut.class, late -> assertThat(late.left())
                 .isEqualTo(-1));
@@ -383,7 +385,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void waitingForAnActLeavesNoTimerBehind() {
         String id = newId();
-        Command act = Command.act(id, untilToldToGoOn(id), Duration.ofMillis(47_123));
+        Command act = Command.change(id, untilToldToGoOn(id), Duration.ofMillis(47_123));
         CompletableFuture<CommandResult> waiting = CompletableFuture.supplyAsync(() -> runner().run(node(), act));
         await().atMost(10, SECONDS).until(() -> !processes("47.123").text().isEmpty());
 
@@ -397,7 +399,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void anActSurvivesACutLineAndIsAttachedAgain() throws Exception {
         String id = newId();
-        Command act = Command.act(id, untilToldToGoOn(id) + "; echo survived", PATIENT);
+        Command act = Command.change(id, untilToldToGoOn(id) + "; echo survived", PATIENT);
         CompletableFuture<CommandResult> first = CompletableFuture.supplyAsync(() -> runner().run(node(), act));
         await().atMost(10, SECONDS).until(() -> kept().contains(act.id()));
 
@@ -412,7 +414,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void anActThatWasKilledWithoutAnExitCodeIsLost() throws Exception {
         // kills the parent shell, which would have stored the exit code
-        Command act = Command.act(newId(), "kill -KILL $PPID; sleep 0.2", PATIENT);
+        Command act = Command.change(newId(), "kill -KILL $PPID; sleep 0.2", PATIENT);
 
         assertThat(runner().run(node(), act)).isInstanceOfSatisfying(ConnectionLost.class, e -> assertThat(e.why())
                 .contains("without an exit code"));
@@ -424,7 +426,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void aLastActAnswersWithinSecondsAndLeavesNothingBehind() {
         String id = newId();
-        Command act = Command.lastAct(id, untilToldToGoOn(id) + "; echo off", PATIENT);
+        Command act = Command.lastChange(id, untilToldToGoOn(id) + "; echo off", PATIENT);
 
         assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
 
@@ -434,20 +436,20 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void aLastActThatItsHostEndsLeavesNothingBehind() {
-        Command act = Command.lastAct(newId(), "sleep 1000", PATIENT);
+        Command act = Command.lastChange(newId(), "sleep 1000", PATIENT);
         runner().run(node(), act);
 
         // systemd sends several signals to the leftover processes of a login
         String end = "until [ -s .quiesce/ID/pid ]; do sleep 0.1; done; read p < .quiesce/ID/pid; kill -TERM -$p;"
                 + " while kill -HUP -$p 2>&-; do :; done";
-        runner().run(node(), Command.read(newId(), end.replace("ID", act.id()), PATIENT));
+        runner().run(node(), Command.readOnly(newId(), end.replace("ID", act.id()), PATIENT));
 
         await().atMost(10, SECONDS).until(() -> !kept().contains(act.id()));
     }
 
     @Test
     final void aLastActThatIsRefusedSaysSoAlthoughItWaitsForASecond() {
-        Command act = Command.lastAct(newId(), "sleep 1; echo 'must be root' >&2; exit 1", PATIENT);
+        Command act = Command.lastChange(newId(), "sleep 1; echo 'must be root' >&2; exit 1", PATIENT);
 
         assertThat(runner().run(node(), act)).isEqualTo(new Exited(1, Output.EMPTY, Output.of("must be root\n")));
         runner().stop(node(), act.id());
@@ -456,7 +458,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void aLongActAnswersAtOnceAndSaysLaterHowItEnded() {
         String id = newId();
-        Command act = Command.longAct(id, untilToldToGoOn(id) + "; echo 'volumes are open' >&2; exit 3", PATIENT);
+        Command act = Command.longChange(id, untilToldToGoOn(id) + "; echo 'volumes are open' >&2; exit 3", PATIENT);
 
         assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
 
@@ -468,7 +470,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void aLongActThatHasEndedWellIsNotStartedAgain() {
-        Command act = Command.longAct(newId(), "echo left", PATIENT);
+        Command act = Command.longChange(newId(), "echo left", PATIENT);
 
         Exited left = printed("left\n");
         await().atMost(10, SECONDS).until(() -> runner().run(node(), act).equals(left));
@@ -479,8 +481,8 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void aForgottenActIsRemovedWithTheNextOne() throws Exception {
-        Command first = Command.act(newId(), "true", PATIENT);
-        Command next = Command.act(newId(), "true", PATIENT);
+        Command first = Command.change(newId(), "true", PATIENT);
+        Command next = Command.change(newId(), "true", PATIENT);
         runner().run(node(), first);
         assertThat(kept()).contains(first.id());
 
@@ -494,8 +496,8 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void stopEndsAllActsOfAPrefixAndRemovesWhatTheyKept() throws Exception {
         String run = newId();
-        Command one = Command.act(run + ".1", "trap '' TERM; while :; do sleep 0.3; done", Duration.ofMillis(200));
-        Command two = Command.act(run + ".2", "setsid sleep 43.555 & wait", Duration.ofMillis(200));
+        Command one = Command.change(run + ".1", "trap '' TERM; while :; do sleep 0.3; done", Duration.ofMillis(200));
+        Command two = Command.change(run + ".2", "setsid sleep 43.555 & wait", Duration.ofMillis(200));
         assertThat(runner().run(node(), one)).isInstanceOf(TimedOut.class);
         assertThat(runner().run(node(), two)).isInstanceOf(TimedOut.class);
 
@@ -519,7 +521,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
                 "env -i PATH=\"$PATH\" sh -c \"trap '' TERM; sleep 45.111; sleep 45.111\""
             })
     final void stopEndsProcessesThatResistOrHide(String line) throws Exception {
-        Command act = Command.act(newId(), line, Duration.ofMillis(500));
+        Command act = Command.change(newId(), line, Duration.ofMillis(500));
         runner().run(node(), act);
         await().atMost(10, SECONDS).until(() -> processes("45.111").equals(Output.of("sleep 45.111\n")));
 
@@ -537,9 +539,9 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         String seconds = "25." + Math.abs(start.hashCode());
         String line = start.replace("TIME", seconds);
         Output both = Output.of(("sleep " + seconds + "\n").repeat(2));
-        runner().run(node(), Command.act(run + ".1", line, PATIENT));
-        runner().run(node(), Command.read(run + ".2", line, PATIENT));
-        runner().run(node(), Command.act(run + ".10", "sleep 48.888", Duration.ofMillis(200)));
+        runner().run(node(), Command.change(run + ".1", line, PATIENT));
+        runner().run(node(), Command.readOnly(run + ".2", line, PATIENT));
+        runner().run(node(), Command.change(run + ".10", "sleep 48.888", Duration.ofMillis(200)));
         await().atMost(10, SECONDS).until(() -> processes(seconds).equals(both));
 
         assertThat(left(runner().stop(node(), run))).isZero();
@@ -552,7 +554,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @Test
     final void aDaemonLeftOnPurposeOutlivesStopAlsoWhileItsParentWaitsForIt() {
         String starts = CommandLine.leavingDaemon("sh", "-c", "env -i PATH=\"$PATH\" sleep 27.111; exit 0");
-        Command act = Command.act(newId(), starts, Duration.ofMillis(500));
+        Command act = Command.change(newId(), starts, Duration.ofMillis(500));
         runner().run(node(), act);
         await().atMost(10, SECONDS).until(() -> processes("27.111").equals(Output.of("sleep 27.111\n")));
 
@@ -563,7 +565,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void aDaemonLeftOnPurposeOutlivesStop() throws Exception {
-        Command act = Command.act(newId(), CommandLine.leavingDaemon("setsid", "sleep", "26.666") + " &", PATIENT);
+        Command act = Command.change(newId(), CommandLine.leavingDaemon("setsid", "sleep", "26.666") + " &", PATIENT);
         runner().run(node(), act);
         await().atMost(10, SECONDS).until(() -> processes("26.666").equals(Output.of("sleep 26.666\n")));
 
@@ -574,9 +576,9 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void anInterruptKillsAReadAndLeavesAnActAlone() throws Exception {
-        Command read = Command.read(newId(), "sleep 44.777", PATIENT);
+        Command read = Command.readOnly(newId(), "sleep 44.777", PATIENT);
         String id = newId();
-        Command act = Command.act(id, untilToldToGoOn(id) + "; echo done", PATIENT);
+        Command act = Command.change(id, untilToldToGoOn(id) + "; echo done", PATIENT);
 
         assertThat(interrupted(read, () -> read("ps axww -o command= | awk '$1 == \"sleep\" && $2 == \"44.777\"'")
                         .equals(printed("sleep 44.777\n"))))
@@ -591,7 +593,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void whoeverIsInterruptedBeforehandSendsNothing() throws Exception {
-        Command act = Command.act(newId(), "true", PATIENT);
+        Command act = Command.change(newId(), "true", PATIENT);
 
         assertThat(interrupted(act, null)).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.reason())
                 .isEqualTo(Reason.CANCELLED));

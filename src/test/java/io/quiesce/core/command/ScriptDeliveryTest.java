@@ -27,7 +27,7 @@ class ScriptDeliveryTest {
 
     private static Command delivery(String node, String text) {
         Script script = new Script("scripts/go.sh", "", List.of("sh"), Map.of("scripts/go.sh", text));
-        Command command = Command.read("id", "scripts/go.sh", Duration.ofSeconds(30));
+        Command command = Command.readOnly("id", "scripts/go.sh", Duration.ofSeconds(30));
         return ScriptDelivery.plain(
                 new Target("c", node), command.withScript(new ScriptCall(script, Map.of("A", "b"))));
     }

@@ -145,7 +145,7 @@ public final class ScriptedCommandRunner implements CommandRunner {
             return stillRuns(
                     target, command.line().lines().findFirst().orElseThrow().substring(STILL_RUNS.length()));
         }
-        boolean act = command.kind().isAct();
+        boolean act = command.kind().isChange();
         Named name = new Named(target, command.id());
         Rule rule;
         synchronized (this) {

@@ -244,7 +244,7 @@ class ValuesAsCodeTest {
 
     /** A function stands in for ssh: like the server, it hands the joined words to a shell. */
     private String run(String line, String value) throws IOException {
-        String filled = FilledLine.of(line).with(Map.of("v", List.of(value)));
+        String filled = FilledLine.of(line).fill(Map.of("v", List.of(value)));
         Process shell = new ProcessBuilder("sh", "-c", "ssh() { shift; sh -c \"$*\"; }; " + filled)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

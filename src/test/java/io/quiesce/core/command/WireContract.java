@@ -101,7 +101,7 @@ public abstract class WireContract {
     /** Arms the node's wire to inject the case's fault when a command reaches the case's phase. */
     protected abstract void prepare(Case one) throws Exception;
 
-    protected abstract void mend(Case one);
+    protected abstract void fix(Case one);
 
     /** Whether this command has arrived at the server. */
     protected abstract boolean hasArrived(Command command);
@@ -138,8 +138,8 @@ public abstract class WireContract {
             boolean arrived = hasArrived(command);
             int effects = effects(one);
 
-            mend(one);
-            Command fresh = Command.read(CommandRunnerContract.newId(), "echo fresh", PATIENT);
+            fix(one);
+            Command fresh = Command.readOnly(CommandRunnerContract.newId(), "echo fresh", PATIENT);
             CommandResult freshRead = runner().run(node, fresh);
             CommandResult relaunched = runner().run(node, command);
             Seen all = new Seen(first, arrived, effects, freshRead, relaunched, effects(one));

@@ -18,37 +18,37 @@ class DatabaseTroubleTest {
         Throwable store = new IllegalStateException(
                 "Writing to async:/var/lib/my data/quiesce.mv.db failed; length 28672 at 4096 [2.3.232/2]", written);
 
-        assertThat(DatabaseTrouble.of(new ProcessEngineException(
+        assertThat(DatabaseTrouble.explain(new ProcessEngineException(
                         "persistence",
                         new SQLNonTransientConnectionException("The database has been closed", "90098", store))))
                 .contains("The database disk is full: No space left on device (/var/lib/my data/quiesce.mv.db). Free"
                         + " some space. Until then nothing is sent to any host; afterwards runs resume"
                         + " automatically.");
-        assertThat(DatabaseTrouble.of(new RuntimeException(new SQLException("General error", "HY000", store))))
+        assertThat(DatabaseTrouble.explain(new RuntimeException(new SQLException("General error", "HY000", store))))
                 .hasValueSatisfying(message -> assertThat(message).contains("No space left on device"));
     }
 
     @Test
     void recognizesAFullDiskOfPostgres() {
-        assertThat(DatabaseTrouble.of(
+        assertThat(DatabaseTrouble.explain(
                         new SQLException("could not extend file \"base/1\": No space left on device", "53100")))
                 .hasValueSatisfying(message -> assertThat(message).startsWith("The database disk is full: could not"));
     }
 
     @Test
     void quotesTheDatabaseForAnyOtherOutage() {
-        assertThat(DatabaseTrouble.of(new SQLException("the connection attempt failed", "08001")))
+        assertThat(DatabaseTrouble.explain(new SQLException("the connection attempt failed", "08001")))
                 .hasValueSatisfying(message ->
                         assertThat(message).startsWith("The database cannot be used: the connection attempt failed."));
     }
 
     @Test
     void ignoresProblemsThatLeaveTheDatabaseUsable() {
-        assertThat(DatabaseTrouble.of(new OptimisticLockingException("somebody was faster")))
+        assertThat(DatabaseTrouble.explain(new OptimisticLockingException("somebody was faster")))
                 .isEmpty();
-        assertThat(DatabaseTrouble.of(new CannotAcquireLockException("", new SQLException("deadlock", "40001"))))
+        assertThat(DatabaseTrouble.explain(new CannotAcquireLockException("", new SQLException("deadlock", "40001"))))
                 .isEmpty();
-        assertThat(DatabaseTrouble.of(new RuntimeException(new IOException("a broken pipe"))))
+        assertThat(DatabaseTrouble.explain(new RuntimeException(new IOException("a broken pipe"))))
                 .isEmpty();
     }
 }

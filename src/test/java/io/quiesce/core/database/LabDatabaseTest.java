@@ -45,7 +45,7 @@ class LabDatabaseTest {
         aRunOf("olga");
 
         assertThatThrownBy(labDatabase::require)
-                .isInstanceOf(NotALabDatabase.class)
+                .isInstanceOf(NotALabDatabaseException.class)
                 .hasMessageContaining("jdbc:")
                 .hasMessageNotContaining("USER")
                 .hasMessageNotContaining("user=");
@@ -57,7 +57,7 @@ class LabDatabaseTest {
         jdbc.sql("insert into act_ge_property values ('quiesce.lab.logins', 'operator,sysadmin,editor')")
                 .update();
 
-        assertThatThrownBy(labDatabase::require).isInstanceOf(NotALabDatabase.class);
+        assertThatThrownBy(labDatabase::require).isInstanceOf(NotALabDatabaseException.class);
     }
 
     @Test
@@ -77,7 +77,7 @@ class LabDatabaseTest {
         assertThatCode(labDatabase::require).doesNotThrowAnyException();
 
         labDatabase.recordOwner(false);
-        assertThatThrownBy(labDatabase::require).isInstanceOf(NotALabDatabase.class);
+        assertThatThrownBy(labDatabase::require).isInstanceOf(NotALabDatabaseException.class);
     }
 
     private void aRunOf(String person) {

@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordedCheckTest {
 
-    private static CheckOrder order(String command, boolean unknownWarns, FindingSeverity worst) {
-        return new CheckOrder("all", true, command, Duration.ofMinutes(1), unknownWarns, worst);
+    private static CheckDefinition order(String command, boolean unknownWarns, FindingSeverity worst) {
+        return new CheckDefinition("all", true, command, Duration.ofMinutes(1), unknownWarns, worst);
     }
 
     /** @param objects names separated by spaces; a last name "…" stands for a list that is cut */
-    private static RecordedCheck check(CheckOrder order, String node, CheckStatus status, String objects) {
+    private static RecordedCheck check(CheckDefinition order, String node, CheckStatus status, String objects) {
         List<Item> items = Stream.of(objects.split("[ …]+"))
                 .filter(name -> !name.isEmpty())
                 .map(name -> new Item(name, objects))
@@ -115,7 +115,7 @@ class RecordedCheckTest {
     @ParameterizedTest
     @CsvSource({"id, 0", "other, 1"})
     void checksWithoutACommandAreToldApartByTheirIds(String id, int obstacles) {
-        RecordedCheck approved = check(CheckOrder.WITHOUT_COMMAND, "n1", WARNING, "a");
+        RecordedCheck approved = check(CheckDefinition.WITHOUT_COMMAND, "n1", WARNING, "a");
         RecordedCheck now = new RecordedCheck(id, "Disks", approved.order(), "", Instant.EPOCH, approved.results());
 
         assertThat(now.obstacles(List.of(approved))).hasSize(obstacles);

@@ -82,7 +82,7 @@ public class CrashHook {
 
     /** Returns the start of the run's command ids, up to the dot. */
     private static String runKey(String runId) {
-        return Sha256.of(runId).substring(0, 10);
+        return Sha256.hex(runId).substring(0, 10);
     }
 
     private static String text(ObjectProvider<DataSource> database, String sql, Object... values) {
@@ -123,8 +123,8 @@ public class CrashHook {
         }
 
         @Override
-        public boolean endsOvertaken() {
-            return step.endsOvertaken();
+        public boolean handlesOrphanedJobs() {
+            return step.handlesOrphanedJobs();
         }
     }
 

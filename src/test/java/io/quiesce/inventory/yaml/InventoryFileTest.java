@@ -3,12 +3,12 @@ package io.quiesce.inventory.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SecretSource;
@@ -198,45 +198,45 @@ class InventoryFileTest extends InventoryFolder {
         assertThat(nodes)
                 .extracting(Node::power)
                 .containsExactly(
-                        Optional.of(new PowerControl.Redfish(
+                        Optional.of(new Bmc.Redfish(
                                 URI.create("https://bmc-a"),
                                 "adm",
                                 new SecretSource.SecretFile(folder.resolve("a.pw")),
                                 Optional.of("1"),
                                 Optional.of(folder.resolve("ca.pem")),
                                 RedfishLogin.BASIC)),
-                        Optional.of(new PowerControl.Redfish(
+                        Optional.of(new Bmc.Redfish(
                                 URI.create("http://127.0.0.1:8000"),
                                 "adm",
                                 new SecretSource.SecretVariable("BMC"),
                                 Optional.empty(),
                                 Optional.empty(),
                                 RedfishLogin.BASIC)),
-                        Optional.of(new PowerControl.Ipmi(
+                        Optional.of(new Bmc.Ipmi(
                                 "10.1.1.1",
                                 "adm",
                                 new SecretSource.SecretFile(folder.resolve("a")),
                                 3,
                                 IpmiPrivilege.OPERATOR,
                                 Optional.of(new JumpHost("ops", "mgmt", 22)))),
-                        Optional.of(new PowerControl.Ipmi(
+                        Optional.of(new Bmc.Ipmi(
                                 "10.1.1.2",
                                 "adm",
                                 new SecretSource.SecretFile(home.resolve("d.pw")),
                                 17,
                                 IpmiPrivilege.ADMINISTRATOR,
                                 Optional.empty())),
-                        Optional.of(new PowerControl.WakeOnLan("52:54:00:12:34:5a", "255.255.255.255", 9)),
-                        Optional.of(new PowerControl.PowerButton()),
-                        Optional.of(new PowerControl.PowerButton()),
+                        Optional.of(new Bmc.WakeOnLan("52:54:00:12:34:5a", "255.255.255.255", 9)),
+                        Optional.of(new Bmc.PowerButton()),
+                        Optional.of(new Bmc.PowerButton()),
                         Optional.empty(),
                         Optional.of(controller("https://bmc-i", RedfishLogin.SESSION)),
                         Optional.of(controller("https://bmc-j", RedfishLogin.BASIC)),
-                        Optional.of(new PowerControl.WakeOnLan("52:54:00:12:34:5b", "10.0.0.255", 7)));
+                        Optional.of(new Bmc.WakeOnLan("52:54:00:12:34:5b", "10.0.0.255", 7)));
     }
 
-    private static PowerControl controller(String url, RedfishLogin login) {
-        return new PowerControl.Redfish(
+    private static Bmc controller(String url, RedfishLogin login) {
+        return new Bmc.Redfish(
                 URI.create(url),
                 "adm",
                 new SecretSource.SecretVariable("BMC"),
@@ -259,7 +259,7 @@ class InventoryFileTest extends InventoryFolder {
         assertThat(nodes).extracting(Node::canBeSwitchedOn).containsExactly(true, true, true, false, false);
         assertThat(nodes).extracting(Node::canBeCutOff).containsExactly(true, true, false, false, false);
         assertThat(nodes).extracting(Node::canShowItsPower).containsExactly(true, true, false, false, false);
-        assertThat(nodes).extracting(Node::controller).containsExactly("https://bmc-a", "10.1.1.1", "", "", "");
+        assertThat(nodes).extracting(Node::bmcAddress).containsExactly("https://bmc-a", "10.1.1.1", "", "", "");
     }
 
     @Test
@@ -323,7 +323,7 @@ class InventoryFileTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"all", "node"})
     void takesNoKeywordOfASelectorForARole(String word) {
-        FaultInInventory fault = onlyFault(
+        InventoryFault fault = onlyFault(
                 """
                 quiesce:
                   clusters:
@@ -355,7 +355,7 @@ class InventoryFileTest extends InventoryFolder {
                 .flatMap(node -> node.power().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
-        assertThat(controls).isEqualTo(Set.of(PowerControl.class.getPermittedSubclasses()));
+        assertThat(controls).isEqualTo(Set.of(Bmc.class.getPermittedSubclasses()));
     }
 
     /** A slip with an anchor makes a map merge itself. */

@@ -56,14 +56,14 @@ public abstract class InventoryFolder {
         return InventoryFile.read(file, Stacks.KNOWN, home);
     }
 
-    public InventoryFaults refused(String yaml) {
-        InventoryFaults faults = catchThrowableOfType(InventoryFaults.class, () -> read(yaml));
+    public InvalidInventoryException refused(String yaml) {
+        InvalidInventoryException faults = catchThrowableOfType(InvalidInventoryException.class, () -> read(yaml));
         assertThat(faults).as("the faults of\n" + yaml).isNotNull();
         return faults;
     }
 
-    public FaultInInventory onlyFault(String yaml) {
-        List<FaultInInventory> faults = refused(yaml).faults();
+    public InventoryFault onlyFault(String yaml) {
+        List<InventoryFault> faults = refused(yaml).faults();
         assertThat(faults).hasSize(1);
         return faults.get(0);
     }

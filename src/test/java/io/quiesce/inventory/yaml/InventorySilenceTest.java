@@ -68,7 +68,7 @@ class InventorySilenceTest {
             })
     void refusesWhatCouldSilenceOtherHosts(String value, String words) {
         assertThatThrownBy(() -> read("silence: " + value, ""))
-                .isInstanceOf(InventoryFaults.class)
+                .isInstanceOf(InvalidInventoryException.class)
                 .message()
                 .containsOnlyOnce(words);
     }

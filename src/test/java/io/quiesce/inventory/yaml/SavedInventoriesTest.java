@@ -27,9 +27,9 @@ class SavedInventoriesTest extends InventoryFolder {
                 .entries();
     }
 
-    private FaultInInventory faultOf(byte[] bytes) {
-        List<FaultInInventory> faults =
-                catchThrowableOfType(InventoryFaults.class, () -> saved(bytes)).faults();
+    private InventoryFault faultOf(byte[] bytes) {
+        List<InventoryFault> faults = catchThrowableOfType(InvalidInventoryException.class, () -> saved(bytes))
+                .faults();
         assertThat(faults).hasSize(1);
         return faults.get(0);
     }
@@ -51,7 +51,7 @@ class SavedInventoriesTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"\t  stack: open-vstorage", "    \tstack: open-vstorage"})
     void namesATabInTheIndentation(String line) {
-        FaultInInventory fault =
+        InventoryFault fault =
                 faultOf(ONE_NODE.replace("      stack: open-vstorage", line).getBytes(UTF_8));
 
         assertThat(fault.line()).hasValue(4);
@@ -60,16 +60,17 @@ class SavedInventoriesTest extends InventoryFolder {
 
     @Test
     void namesTheLineOfALetterInAnotherEncoding() {
-        FaultInInventory fault = faultOf(
+        InventoryFault fault = faultOf(
                 ONE_NODE.replace("  clusters:", "  clusters: # Z\u00fcrich").getBytes(ISO_8859_1));
 
-        assertThat(fault).hasToString("line 2, column 16, %s: not UTF-8; expected a text file in UTF-8", Branch.ROOT);
+        assertThat(fault)
+                .hasToString("line 2, column 16, %s: not UTF-8; expected a text file in UTF-8", YamlValue.ROOT);
     }
 
     /** A crash can leave zeros in place of the end of a file. */
     @Test
     void namesTheLineOfAControlCharacter() {
-        FaultInInventory fault = faultOf((ONE_NODE + "\0\0\0").getBytes(UTF_8));
+        InventoryFault fault = faultOf((ONE_NODE + "\0\0\0").getBytes(UTF_8));
 
         assertThat(fault.line()).hasValue(7);
         assertThat(fault.value()).isEqualTo("the control character U+0000");

@@ -71,7 +71,7 @@ class ScheduleReaderTest extends InventoryFolder {
                 "readiness: [{ @, every: 1h }, { @, every: 2h }] | readiness[1] | each of them once"
             })
     void aFaultNamesItsPlaceAndWhatWasExpected(String schedule, String path, String expected) {
-        FaultInInventory fault = onlyFault(yaml("{ " + schedule.replace("@", SHUTDOWN) + " }"));
+        InventoryFault fault = onlyFault(yaml("{ " + schedule.replace("@", SHUTDOWN) + " }"));
 
         assertThat(fault.path()).endsWith("clusters[0].schedule." + path);
         assertThat(fault.expected()).contains(expected);

@@ -9,7 +9,7 @@ import io.quiesce.inventory.SecretSource.SecretFile;
 import io.quiesce.inventory.SecretSource.SecretVariable;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.remote.secrets.SecretProblem;
-import io.quiesce.remote.secrets.SecretUnavailable.Fault;
+import io.quiesce.remote.secrets.SecretUnavailableException.Fault;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -50,12 +50,12 @@ class SecretReaderTest extends InventoryFolder {
         Inventory inventory = read(inventory(ALL_KINDS));
         SecretFetcher fetcher = new SecretFetcher(Map.of("TOKEN", "zq-token"));
 
-        assertThat(SecretProblem.of(inventory, fetcher, false))
+        assertThat(SecretProblem.findAll(inventory, fetcher, false))
                 .extracting(SecretProblem::nodes, SecretProblem::name, problem -> problem.cause()
                         .fault())
                 .containsExactly(tuple(List.of("a", "b"), "", Fault.MISSING), tuple(List.of(), "KEY_2", Fault.MISSING));
         assertThat(folder.resolve("ran")).doesNotExist();
-        assertThat(SecretProblem.of(inventory, fetcher, true))
+        assertThat(SecretProblem.findAll(inventory, fetcher, true))
                 .extracting(problem -> problem.cause().fault())
                 .containsExactly(Fault.MISSING, Fault.FAILED, Fault.EMPTY, Fault.MISSING);
     }
@@ -75,7 +75,7 @@ class SecretReaderTest extends InventoryFolder {
             { db: { env: A }, DB: { env: B } } | secrets.DB
             """)
     void namesThePlaceOfAFaultButNoValue(String secrets, String path) {
-        FaultInInventory fault = onlyFault(inventory(secrets));
+        InventoryFault fault = onlyFault(inventory(secrets));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0]." + path);
         assertThat(fault.toString()).doesNotContain("hunter");

@@ -38,7 +38,7 @@ class SiteReaderTest extends InventoryFolder {
                 "name: east, tiers: [[apps]], schedule: { state: 5m } | schedule | only readiness"
             })
     void aFaultNamesItsPlaceAndWhatWasExpected(String site, String path, String expected) {
-        FaultInInventory fault = onlyFault(TWO + "  sites: [{ " + site + " }]");
+        InventoryFault fault = onlyFault(TWO + "  sites: [{ " + site + " }]");
 
         assertThat(fault.path()).endsWith("sites[0]." + path);
         assertThat(fault.expected()).contains(expected);

@@ -3,9 +3,9 @@ package io.quiesce.inventory.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshOptions;
 import io.quiesce.inventory.SshOptions.AlgorithmKind;
@@ -190,7 +190,7 @@ class SshConfigTest extends InventoryFolder {
     void refusesByNameAndLineOnceForAllNodes(String line, String named) throws IOException {
         Files.writeString(folder.resolve("config"), "Host *\n" + line + "\n");
 
-        FaultInInventory fault =
+        InventoryFault fault =
                 onlyFault(inventory("{ config: config }", "address: a") + "        - { name: m, address: b }\n");
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh.config");
@@ -314,7 +314,7 @@ class SshConfigTest extends InventoryFolder {
                 "{ config: config }",
                 "address: n, power: { ipmi: { address: bmc, user: u, password-file: a.pw, through: ops@mgmt } }");
 
-        assertThat(((PowerControl.Ipmi) node.power().orElseThrow()).through().stream())
+        assertThat(((Bmc.Ipmi) node.power().orElseThrow()).through().stream())
                 .extracting(JumpHost::user, JumpHost::host, JumpHost::port, SshConfigTest::identities)
                 .containsExactly(tuple("ops", "10.9.0.1", 2022, List.of(Path.of("/keys/m"))));
     }

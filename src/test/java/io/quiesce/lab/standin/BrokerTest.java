@@ -1,12 +1,12 @@
 package io.quiesce.lab.standin;
 
-import static io.quiesce.lab.standin.PretendedCluster.recorded;
+import static io.quiesce.lab.standin.SimulatedCluster.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,11 +31,11 @@ class BrokerTest {
     @Nested
     class OnRecordedHosts {
 
-        private PretendedCluster hosts;
+        private SimulatedCluster hosts;
 
         @BeforeEach
         void seed() {
-            hosts = PretendedCluster.recordedHosts(directory.resolve("recordedHosts"));
+            hosts = SimulatedCluster.recordedHosts(directory.resolve("recordedHosts"));
         }
 
         private void says(String node, String line, String output) {
@@ -128,11 +128,11 @@ class BrokerTest {
     @Nested
     class OnUpstart {
 
-        private PretendedCluster lab;
+        private SimulatedCluster lab;
 
         @BeforeEach
         void seed() {
-            lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+            lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
         }
 
         @Test
@@ -153,7 +153,7 @@ class BrokerTest {
         @Test
         void startsOnAllAtTheSameTime() {
             stopAll();
-            PretendedCluster slow = lab.atPace(0.5);
+            SimulatedCluster slow = lab.atPace(0.5);
 
             List<CompletableFuture<Answer>> starts = List.of("ovs-m1", "ovs-m2", "ovs-m3").stream()
                     .map(node -> CompletableFuture.supplyAsync(() -> slow.on(node, "service rabbitmq-server start")))

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class CephTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.cephLab(directory.resolve("cephLab"));
+    private final SimulatedCluster lab = SimulatedCluster.cephLab(directory.resolve("cephLab"));
 
     /** The machine may be busy. */
     private static void awaitUntil(Callable<Boolean> condition) {
@@ -82,7 +82,7 @@ class CephTest {
 
         for (Map.Entry<String, String> each : recordings.entrySet()) {
             JsonNode real = new ObjectMapper()
-                    .readTree(PretendedCluster.resource("/ceph/answers/" + each.getValue() + ".json")
+                    .readTree(SimulatedCluster.resource("/ceph/answers/" + each.getValue() + ".json")
                             .toFile());
             assertThat(fields("", json(each.getKey())).toList())
                     .as(each.getKey())
@@ -141,7 +141,7 @@ class CephTest {
     void theNextManagerFirstHasToHearOfThePlacementGroups() {
         lab.on("ce-1", "ceph mgr fail ce-1");
         awaitUntil(() -> lab.output("ce-1", "ceph mgr stat").contains("\"active_name\": \"ce-2\""));
-        PretendedCluster slow = lab.atPace(100);
+        SimulatedCluster slow = lab.atPace(100);
 
         Answer stat = slow.on("ce-1", "ceph pg stat");
         assertThat(stat.out()).startsWith("33 pgs: 33 unknown; 0 B data");
@@ -170,7 +170,7 @@ class CephTest {
 
     @Test
     void anOsdThatFoundNoMonitorsStartsOnlyOnceItsFailureIsReset() {
-        PretendedCluster fast = lab.atPace(0.0005);
+        SimulatedCluster fast = lab.atPace(0.0005);
         fast.on("ce-1", STOP_MONITORS);
         fast.on("ce-2", STOP_MONITORS);
         fast.on("ce-4", "systemctl stop ceph-osd@3; systemctl start ceph-osd@3");
@@ -188,7 +188,7 @@ class CephTest {
 
     @Test
     void withoutNooutTheDataOfAnOsdIsCopiedAndTheHealthIsGoodAgain() {
-        PretendedCluster fast = lab.atPace(0.0005);
+        SimulatedCluster fast = lab.atPace(0.0005);
         fast.on("ce-1", "ceph osd set-group noout ce-2");
         fast.on("ce-2", STOP_OSDS);
         fast.on("ce-1", "sleep 0.5; ceph osd stat");

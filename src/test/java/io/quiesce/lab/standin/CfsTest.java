@@ -2,7 +2,7 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +16,7 @@ class CfsTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
+    private final SimulatedCluster lab = SimulatedCluster.vxLab(directory.resolve("vxLab"));
 
     @Test
     void showsTheClusterInEitherLayout() {
@@ -139,7 +139,7 @@ class CfsTest {
 
     @Test
     void unmountFailsOnThePrimaryUntilTheRoleHasMoved() {
-        PretendedCluster bare = PretendedCluster.vxLabBare(directory.resolve("bare"));
+        SimulatedCluster bare = SimulatedCluster.vxLabBare(directory.resolve("bare"));
         assertThat(bare.output("vb-2", "fsclustadm -v showprimary /data; fsclustadm -v listmount /data"))
                 .isEqualTo("vb-1\nvb-1\nvb-2\n");
         assertThat(bare.exitCode("vb-1", "umount /data")).isEqualTo(32);
@@ -154,7 +154,7 @@ class CfsTest {
 
     @Test
     void aFileSystemHasTheSameOptionsOnAllNodes() {
-        PretendedCluster bare = PretendedCluster.vxLabBare(directory.resolve("options"));
+        SimulatedCluster bare = SimulatedCluster.vxLabBare(directory.resolve("options"));
         bare.on("vb-2", "umount /data");
         bare.on("vb-1", "umount /data; mount -t vxfs -o ro,cluster /dev/vx/dsk/datadg/datavol /data");
 

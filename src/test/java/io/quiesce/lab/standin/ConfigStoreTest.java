@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,14 +34,14 @@ class ConfigStoreTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
+    private SimulatedCluster lab;
     private String url;
 
     @BeforeEach
     void seed() throws Exception {
-        lab = PretendedCluster.ovsLabSystemd(directory.resolve("ovsLabSystemd"));
+        lab = SimulatedCluster.ovsLabSystemd(directory.resolve("ovsLabSystemd"));
         JsonNode definition = new ObjectMapper()
-                .readTree(Files.readString(PretendedCluster.resource("/lab/clusters/ovs-lab-systemd.json")));
+                .readTree(Files.readString(SimulatedCluster.resource("/lab/clusters/ovs-lab-systemd.json")));
         url = definition.at("/vpools/0/config").asText().replace("{storagedriver}", "vpool1Sf5mOj7UwPr2eZaD");
     }
 

@@ -3,7 +3,7 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +17,7 @@ class CvmTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
+    private final SimulatedCluster lab = SimulatedCluster.vxLab(directory.resolve("vxLab"));
 
     @Test
     void showsAMemberInTheLayoutOfItsRelease() {
@@ -47,7 +47,7 @@ class CvmTest {
 
     @Test
     void aNodeMayHaveAnotherNumberInItsMonitor() {
-        assertThat(PretendedCluster.vxLabBare(directory.resolve("bare"))
+        assertThat(SimulatedCluster.vxLabBare(directory.resolve("bare"))
                         .output("vb-2", "vxclustadm nidmap | tail -2")
                         .replaceAll(" +", " "))
                 .isEqualTo("vb-1 1 0 Joined: Master \nvb-2 0 1 Joined: Slave \n");
@@ -248,7 +248,7 @@ class CvmTest {
 
     @Test
     void aClusterWithoutVcsHasNoneOfItsPrograms() {
-        PretendedCluster bare = PretendedCluster.vxLabBare(directory.resolve("bare"));
+        SimulatedCluster bare = SimulatedCluster.vxLabBare(directory.resolve("bare"));
 
         for (String program :
                 "hastatus hagrp hares hasys haclus hastop hastart cfscluster cfsmntadm cfsdgadm cfsmount cfsumount"
@@ -263,7 +263,7 @@ class CvmTest {
 
     @Test
     void leavesAClusterWithoutVcsOnceItIsUnmountedAndStopped() {
-        PretendedCluster bare = PretendedCluster.vxLabBare(directory.resolve("bare"));
+        SimulatedCluster bare = SimulatedCluster.vxLabBare(directory.resolve("bare"));
         bare.leave("vb-2");
         assertThat(bare.exitCode("vb-2", "batchctl status; umount /data")).isZero();
         assertThat(bare.output("vb-2", "vxprint -g datadg -lv | grep -E '^(Volume|flags)'"))

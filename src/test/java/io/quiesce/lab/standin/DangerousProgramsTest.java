@@ -23,14 +23,14 @@ class DangerousProgramsTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+    private final SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void eachResolvesInsideTheNodesOwnDirectory() {
         for (String node : new String[] {"ovs-m1", "ovs-e2", "ovs-b1", "ovs-b2"}) {
             String found = lab.on(
                             node,
-                            PretendedCluster.APPENDED + "for p in " + DANGEROUS
+                            SimulatedCluster.APPENDED + "for p in " + DANGEROUS
                                     + "; do command -v $p || echo missing $p; done")
                     .out();
 
@@ -42,11 +42,11 @@ class DangerousProgramsTest {
 
     @Test
     void eachResolvesInsideTheNodesOwnDirectoryOnTheLaterEraToo(@TempDir Path other) {
-        PretendedCluster systemd = PretendedCluster.ovsLabSystemd(other);
+        SimulatedCluster systemd = SimulatedCluster.ovsLabSystemd(other);
         for (String node : new String[] {"os-m1", "os-e1", "os-b1"}) {
             String found = systemd.on(
                             node,
-                            PretendedCluster.APPENDED + "for p in journalctl " + DANGEROUS + "; do command -v $p; done")
+                            SimulatedCluster.APPENDED + "for p in journalctl " + DANGEROUS + "; do command -v $p; done")
                     .out();
 
             assertThat(found.lines().filter(each -> !each.equals("kill")).toList())
@@ -57,9 +57,9 @@ class DangerousProgramsTest {
 
     @Test
     void eachResolvesInsideTheNodesOwnDirectoryOnVxvmToo() throws IOException {
-        PretendedCluster vxvm = PretendedCluster.vxLab(directory.resolve("vxLab"));
-        PretendedCluster bare = PretendedCluster.vxLabBare(directory.resolve("vxLabBare"));
-        String asked = PretendedCluster.APPENDED + "for p in exportfs swapon vxumount cmhaltnode " + DANGEROUS
+        SimulatedCluster vxvm = SimulatedCluster.vxLab(directory.resolve("vxLab"));
+        SimulatedCluster bare = SimulatedCluster.vxLabBare(directory.resolve("vxLabBare"));
+        String asked = SimulatedCluster.APPENDED + "for p in exportfs swapon vxumount cmhaltnode " + DANGEROUS
                 + "; do command -v $p || echo missing $p; done";
 
         assertThat(vxvm.on("vx-1", asked).out().lines().filter(each -> !each.equals("kill")))
@@ -81,7 +81,7 @@ class DangerousProgramsTest {
 
     @Test
     void eachResolvesInsideTheNodesOwnDirectoryOnCephToo() throws IOException {
-        PretendedCluster ceph = PretendedCluster.cephLab(directory.resolve("cephLab"));
+        SimulatedCluster ceph = SimulatedCluster.cephLab(directory.resolve("cephLab"));
         for (String node : new String[] {"ce-1", "ce-4", "ce-c1"}) {
             for (String program : ("ceph rbd python3 " + DANGEROUS).split(" ")) {
                 assertThat(ceph.node(node).resolve("bin").resolve(program).toRealPath())
@@ -95,7 +95,7 @@ class DangerousProgramsTest {
 
     @Test
     void eachResolvesInsideTheNodesOwnDirectoryOnPlainHostsToo() throws IOException {
-        PretendedCluster plain = PretendedCluster.hostsLab(directory.resolve("hostsLab"));
+        SimulatedCluster plain = SimulatedCluster.hostsLab(directory.resolve("hostsLab"));
         for (String program : ("apt-get psql pg_lsclusters runuser " + DANGEROUS).split(" ")) {
             assertThat(plain.node("db-1").resolve("bin").resolve(program).toRealPath())
                     .as(program)
@@ -134,7 +134,7 @@ class DangerousProgramsTest {
 
     @Test
     void refusesInPlainWords() {
-        assertThat(lab.on("ovs-m1", PretendedCluster.APPENDED + "reboot; halt -p; umount /mnt/vpool1")
+        assertThat(lab.on("ovs-m1", SimulatedCluster.APPENDED + "reboot; halt -p; umount /mnt/vpool1")
                         .err())
                 .contains("reboot: refused: this is a pretended node")
                 .contains("halt: refused")

@@ -1,9 +1,9 @@
 package io.quiesce.lab.standin;
 
-import static io.quiesce.lab.standin.PretendedCluster.recorded;
+import static io.quiesce.lab.standin.SimulatedCluster.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ class FilesTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+    private final SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void readsAndWritesTheNodesTree() {
@@ -176,7 +176,7 @@ class FilesTest {
 
     @Test
     void failsInTheRecordedWords(@TempDir Path other) {
-        PretendedCluster hosts = PretendedCluster.recordedHosts(other);
+        SimulatedCluster hosts = SimulatedCluster.recordedHosts(other);
 
         assertThat(hosts.on("node1", "touch /vol/nosuch/.hc")).isEqualTo(recorded("mount-touch-missing-dir"));
         assertThat(hosts.on("node1", "truncate -s 10 /vol/nosuch/.hc"))

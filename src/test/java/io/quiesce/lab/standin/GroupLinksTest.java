@@ -2,7 +2,7 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +18,7 @@ class GroupLinksTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.vxLabFailover(directory.resolve("lab"));
+    private final SimulatedCluster lab = SimulatedCluster.vxLabFailover(directory.resolve("lab"));
 
     /** The parent billing runs on vf-2. Its child books runs beside it under an online local link, else on vf-1. */
     @ParameterizedTest
@@ -49,7 +49,7 @@ class GroupLinksTest {
         if (link.startsWith("online local")) {
             definition = definition.replace("\"onlineOn\": \"vf-1\"", "\"onlineOn\": \"vf-2\"");
         }
-        PretendedCluster.write(directory.resolve("linked.json"), definition);
+        SimulatedCluster.write(directory.resolve("linked.json"), definition);
         lab.seed(directory.resolve("linked.json"));
 
         Answer answer = lab.on("vf-1", "hagrp " + request);

@@ -36,7 +36,7 @@ class ImportsTest {
     private static Map<String, List<String>> importsOfModulesBeside(String resource) throws IOException {
         Map<String, List<String>> imports = new TreeMap<>();
         try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(PretendedCluster.resource(resource).getParent(), "*.py")) {
+                Files.newDirectoryStream(SimulatedCluster.resource(resource).getParent(), "*.py")) {
             for (Path file : files) {
                 imports.put(
                         file.getFileName().toString().replace(".py", ""),

@@ -22,7 +22,7 @@ class PackagesTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+    private final SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void listsWhatMatchesByName() {
@@ -40,9 +40,9 @@ class PackagesTest {
     @Test
     void everyStackAnswersTheProbesBeforeAPatch() {
         CommandRunner veritas =
-                PretendedCluster.vxLab(directory.resolve("vxLab")).runner();
+                SimulatedCluster.vxLab(directory.resolve("vxLab")).runner();
         CommandRunner ceph =
-                PretendedCluster.cephLab(directory.resolve("cephLab")).runner();
+                SimulatedCluster.cephLab(directory.resolve("cephLab")).runner();
         Target cephHost = new Target("ceph-lab", "ce-1");
 
         assertThat(Patch.installed(new Target("vx-lab", "vx-1"), List.of("VRTS*"), veritas)

@@ -11,17 +11,17 @@ final class Past {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final PretendedCluster cluster;
+    private final SimulatedCluster cluster;
     private final double began;
 
     /** The cluster was healthy until this many lab seconds ago. */
-    Past(PretendedCluster cluster, double seconds) {
+    Past(SimulatedCluster cluster, double seconds) {
         this.cluster = cluster;
         cluster.settle();
         Path file = cluster.directory().resolve("state/graph.json");
         ObjectNode graph = read(file);
         began = System.currentTimeMillis() / 1000.0 - cluster.imposed(seconds);
-        PretendedCluster.write(file, graph.put("at", began).toString());
+        SimulatedCluster.write(file, graph.put("at", began).toString());
     }
 
     /** An orderly shutdown: services stop at that moment, the power goes four seconds later. */

@@ -3,7 +3,7 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,11 +25,11 @@ class PostgreSqlTest {
     @TempDir
     Path directory;
 
-    private PretendedCluster lab;
+    private SimulatedCluster lab;
 
     @BeforeEach
     void seed() {
-        lab = PretendedCluster.hostsLab(directory);
+        lab = SimulatedCluster.hostsLab(directory);
     }
 
     private String strippedOutput(String node, String line) {
@@ -45,7 +45,7 @@ class PostgreSqlTest {
 
     @Test
     void theServiceIsStoppedBeforeItsServer() {
-        PretendedCluster slow = lab.atPace(5);
+        SimulatedCluster slow = lab.atPace(5);
         assertThat(slow.output(
                         "db-1",
                         "systemctl stop postgresql; systemctl is-active postgresql postgresql@15-main; pg_isready"))

@@ -15,7 +15,7 @@ class ProcessesTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+    private final SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void findsAMarkedCommandByItsEnvironmentAndEndsItsGroup() {

@@ -2,7 +2,7 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,12 +24,12 @@ class Python3Test {
     @TempDir
     static Path directory;
 
-    private static PretendedCluster lab;
+    private static SimulatedCluster lab;
     private static Path decoy;
 
     @BeforeAll
     static void seed() throws IOException {
-        lab = PretendedCluster.hostsLab(directory.resolve("hostsLab"));
+        lab = SimulatedCluster.hostsLab(directory.resolve("hostsLab"));
         decoy = Files.writeString(directory.resolve("decoy"), "#!/bin/sh\necho reached\n");
         Files.setPosixFilePermissions(decoy, PosixFilePermissions.fromString("rwx------"));
     }

@@ -1,6 +1,6 @@
 package io.quiesce.lab.standin;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,10 +23,10 @@ final class RecordedSession {
      * @param hosts the simulated host that plays each real one
      * @return the number of commands
      */
-    static int repeat(PretendedCluster lab, String resource, Map<String, String> hosts) {
+    static int repeat(SimulatedCluster lab, String resource, Map<String, String> hosts) {
         String text;
         try {
-            text = Files.readString(PretendedCluster.resource(resource));
+            text = Files.readString(SimulatedCluster.resource(resource));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

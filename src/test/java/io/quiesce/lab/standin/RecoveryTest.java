@@ -3,7 +3,7 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +20,7 @@ class RecoveryTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
+    private SimulatedCluster lab = SimulatedCluster.vxLab(directory.resolve("vxLab"));
 
     private void cut(String node) {
         double now = System.currentTimeMillis() / 1000.0;

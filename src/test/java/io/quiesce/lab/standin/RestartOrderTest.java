@@ -28,12 +28,12 @@ class RestartOrderTest {
     class OnUpstart {
 
         private final List<String> masters = List.of("ovs-m1", "ovs-m2", "ovs-m3");
-        private PretendedCluster lab;
+        private SimulatedCluster lab;
         private Past past;
 
         @BeforeEach
         void shutsDownInOrder() {
-            lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+            lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
             past = new Past(lab, 10_000);
             past.shutDown("ovs-e1", 0);
             past.shutDown("ovs-e2", 0);
@@ -141,12 +141,12 @@ class RestartOrderTest {
     @Nested
     class OnSystemd {
 
-        private PretendedCluster lab;
+        private SimulatedCluster lab;
         private Past past;
 
         @BeforeEach
         void shutsDownInOrder() {
-            lab = PretendedCluster.ovsLabSystemd(directory.resolve("ovsLabSystemd"));
+            lab = SimulatedCluster.ovsLabSystemd(directory.resolve("ovsLabSystemd"));
             past = new Past(lab, 10_000);
             past.shutDown("os-e1", 0);
             past.shutDown("os-m1", 10);

@@ -23,7 +23,7 @@ class SeedTest {
 
     @Test
     void seedsTwiceToTheSameAndKeepsEachPort() throws IOException {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+        SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
         String volumes = lab.text("state/volumes.json");
         Files.writeString(
                 lab.node("ovs-m1").resolve("node.json"),
@@ -32,7 +32,7 @@ class SeedTest {
         lab.faults("ovs-m1", "{\"hangs\": {}}");
         lab.on("ovs-m1", "virsh destroy db01; touch x /etc/x; shutdown -h now");
 
-        lab.seed(PretendedCluster.resource("/lab/clusters/ovs-lab.json"));
+        lab.seed(SimulatedCluster.resource("/lab/clusters/ovs-lab.json"));
 
         JsonNode node = new ObjectMapper().readTree(lab.text("ovs-m1/node.json"));
         assertThat(node.get("port").asInt()).isEqualTo(2201);
@@ -50,7 +50,7 @@ class SeedTest {
     @Test
     void givesTheClusterThatTheDesignNames() throws IOException {
         JsonNode cluster =
-                new ObjectMapper().readTree(Files.readString(PretendedCluster.resource("/lab/clusters/ovs-lab.json")));
+                new ObjectMapper().readTree(Files.readString(SimulatedCluster.resource("/lab/clusters/ovs-lab.json")));
 
         assertThat(cluster.get("nodes").findValuesAsText("name"))
                 .containsExactly("ovs-m1", "ovs-m2", "ovs-m3", "ovs-e1", "ovs-e2", "ovs-b1", "ovs-b2");
@@ -62,7 +62,7 @@ class SeedTest {
     @Test
     void givesASecondClusterOfTheLaterEraOnSystemdThroughout() throws IOException {
         JsonNode cluster = new ObjectMapper()
-                .readTree(Files.readString(PretendedCluster.resource("/lab/clusters/ovs-lab-systemd.json")));
+                .readTree(Files.readString(SimulatedCluster.resource("/lab/clusters/ovs-lab-systemd.json")));
 
         assertThat(cluster.get("nodes").findValuesAsText("name"))
                 .containsExactly("os-m1", "os-m2", "os-m3", "os-e1", "os-b1");
@@ -75,12 +75,12 @@ class SeedTest {
 
     @Test
     void givesTwoClustersOfVxvmAndEachAgainTheSame() throws IOException {
-        PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
+        SimulatedCluster lab = SimulatedCluster.vxLab(directory.resolve("vxLab"));
         String before = lab.text("vx-1/root/proc/mounts");
         lab.faults("vx-1", "{\"unmanaged-opener\": {}}");
         lab.on("vx-1", "umount /oradata; touch /etc/x");
 
-        lab.seed(PretendedCluster.resource("/lab/clusters/vx-lab.json"));
+        lab.seed(SimulatedCluster.resource("/lab/clusters/vx-lab.json"));
 
         JsonNode state = new ObjectMapper().readTree(lab.text("state/vxvm.json"));
         assertThat(state.get("members")).hasSize(4);
@@ -89,7 +89,7 @@ class SeedTest {
         assertThat(lab.effects("vx-1")).isEmpty();
         assertThat(lab.exitCode("vx-1", "ls /etc/x")).isNotZero();
         assertThat(new ObjectMapper()
-                        .readTree(Files.readString(PretendedCluster.resource("/lab/clusters/vx-lab-bare.json")))
+                        .readTree(Files.readString(SimulatedCluster.resource("/lab/clusters/vx-lab-bare.json")))
                         .get("nodes")
                         .findValuesAsText("name"))
                 .containsExactly("vb-1", "vb-2");
@@ -98,7 +98,7 @@ class SeedTest {
     /** The lab's BMC shows the same UUID in the byte order of RFC 4122. */
     @Test
     void aNodeShowsTheUuidOfItsControllerInTheOrderOfItsBoard() throws IOException {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+        SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
         assertThat(lab.output("ovs-b2", "cat /sys/class/dmi/id/product_uuid"))
                 .isEqualTo(UUID.nameUUIDFromBytes("system/ovs-b2".getBytes(StandardCharsets.UTF_8)) + "\n");
@@ -111,7 +111,7 @@ class SeedTest {
 
     @Test
     void everyFaultSaysWhatItsParametersAre() throws IOException {
-        JsonNode faults = new ObjectMapper().readTree(Files.readString(PretendedCluster.resource("/lab/faults.json")));
+        JsonNode faults = new ObjectMapper().readTree(Files.readString(SimulatedCluster.resource("/lab/faults.json")));
 
         assertThat(faults).hasSizeGreaterThan(20).allSatisfy(fault -> {
             assertThat(fault.get("kind").asText()).isIn("transport", "program", "power");

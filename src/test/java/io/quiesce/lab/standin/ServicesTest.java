@@ -1,12 +1,12 @@
 package io.quiesce.lab.standin;
 
-import static io.quiesce.lab.standin.PretendedCluster.recorded;
+import static io.quiesce.lab.standin.SimulatedCluster.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
@@ -29,7 +29,7 @@ class ServicesTest {
     @Nested
     class OnRecordedHosts {
 
-        private final PretendedCluster hosts = PretendedCluster.recordedHosts(directory.resolve("recordedHosts"));
+        private final SimulatedCluster hosts = SimulatedCluster.recordedHosts(directory.resolve("recordedHosts"));
 
         @Test
         void systemctlAnswersAsRecorded() {
@@ -91,7 +91,7 @@ class ServicesTest {
     @Nested
     class OnTheLab {
 
-        private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+        private final SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
         @Test
         void upstartStatusExitsWithZeroEvenForAStoppedJob() {

@@ -20,7 +20,7 @@ class ShutdownTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+    private final SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
     private JsonNode power(String node) throws IOException {
         return new ObjectMapper().readTree(lab.text(node + "/power.json"));
@@ -29,7 +29,7 @@ class ShutdownTest {
     @ParameterizedTest
     @ValueSource(strings = {"reboot", "shutdown -r now", "systemctl reboot"})
     void eachWayToRebootSchedulesOne(String line, @TempDir Path other) {
-        PretendedCluster plain = PretendedCluster.hostsLab(other);
+        SimulatedCluster plain = SimulatedCluster.hostsLab(other);
 
         assertThat(plain.on("db-1", line + "; " + line + "; systemctl is-system-running")
                         .out())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.node.ExpectedServices;
-import io.quiesce.stacks.openvstorage.node.Framework;
+import io.quiesce.stacks.openvstorage.node.FrameworkConfiguration;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
@@ -32,7 +32,7 @@ class SiteStatesTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.ovsLabSystemd(directory.resolve("lab"));
+    private final SimulatedCluster lab = SimulatedCluster.ovsLabSystemd(directory.resolve("lab"));
 
     @Test
     void aNodeWithoutAlbaAndWithADeadScrubProxyRunsAllThatItNeeds() {
@@ -44,7 +44,7 @@ class SiteStatesTest {
         assertThat(lab.output("os-e1", "systemctl list-unit-files"))
                 .contains("_scrub.service")
                 .doesNotContain("albaproxy_vpool1");
-        assertThat(ExpectedServices.of(facts, List.of("vpool1"), Set.of(), Framework.UNKNOWN))
+        assertThat(ExpectedServices.listFor(facts, List.of("vpool1"), Set.of(), FrameworkConfiguration.UNKNOWN))
                 .contains("ovs-volumedriver_vpool1")
                 .allMatch(facts::runs);
     }

@@ -3,7 +3,7 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ class VcsTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
+    private final SimulatedCluster lab = SimulatedCluster.vxLab(directory.resolve("vxLab"));
 
     @Test
     void showsSystemsAndGroups() {

@@ -1,10 +1,10 @@
 package io.quiesce.lab.standin;
 
-import static io.quiesce.lab.standin.PretendedCluster.recorded;
+import static io.quiesce.lab.standin.SimulatedCluster.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -18,11 +18,11 @@ class VirshTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+    private final SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void answersLikeTheRecordedHostThroughAWholeStory() {
-        PretendedCluster hosts = PretendedCluster.recordedHosts(directory.resolve("recordedHosts"));
+        SimulatedCluster hosts = SimulatedCluster.recordedHosts(directory.resolve("recordedHosts"));
 
         says(hosts, "virsh list --all", "virsh-list-all-running");
         says(hosts, "virsh list", "virsh-list-running");
@@ -61,7 +61,7 @@ class VirshTest {
                         "vm started web01");
     }
 
-    private static void says(PretendedCluster hosts, String line, String output) {
+    private static void says(SimulatedCluster hosts, String line, String output) {
         assertThat(hosts.on("node9", line)).as(line).isEqualTo(recorded(output));
     }
 

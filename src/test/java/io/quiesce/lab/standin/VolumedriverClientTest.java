@@ -3,7 +3,7 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +21,7 @@ class VolumedriverClientTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+    private SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
     private Answer script(String node, String body) {
         String head = "import sys\nimport volumedriver.storagerouter.storagerouterclient as src\n"
@@ -183,7 +183,7 @@ class VolumedriverClientTest {
     void hasNoBackendSyncOnTheOlderEraAndHasItOnTheNewer(@TempDir Path other) {
         assertThat(outputOf("ovs-m1", "print(hasattr(c, 'schedule_backend_sync'))"))
                 .isEqualTo("False\n");
-        PretendedCluster hosts = PretendedCluster.recordedHosts(other);
+        SimulatedCluster hosts = SimulatedCluster.recordedHosts(other);
         String body = "import volumedriver.storagerouter.storagerouterclient as src\n"
                 + "c = src.LocalStorageRouterClient('/opt/OpenvStorage/config/storagedriver/storagedriver/data.json')\n"
                 + "v = c.list_volumes()[0]\nt = c.schedule_backend_sync(v)\nprint(t[:5] + str(c.is_volume_synced_up_to_tlog(v, t)))";
@@ -242,7 +242,7 @@ class VolumedriverClientTest {
         lab.on("ovs-e2", "systemctl stop ovs-dtl_vpool1");
         assertThat(outputOf("ovs-m1", look.formatted("DEGRADED"))).isEqualTo("['db01-root']\n");
         lab.on("ovs-e2", "systemctl start ovs-dtl_vpool1");
-        PretendedCluster fast = lab;
+        SimulatedCluster fast = lab;
         lab = fast.atPace(1);
         assertThat(outputOf("ovs-m1", look.formatted("CATCHUP"))).isEqualTo("['db01-root']\n");
         lab = fast;
@@ -253,7 +253,7 @@ class VolumedriverClientTest {
     @Test
     void runsScriptsAsPythonDoes() {
         assertThat(lab.on("ovs-m1", "python2.7 -c 'import sys; print(\"partial\"); sys.exit(7)'"))
-                .isEqualTo(PretendedCluster.recorded("python-exit7"));
+                .isEqualTo(SimulatedCluster.recorded("python-exit7"));
         assertThat(lab.output(
                         "ovs-m1",
                         "python -c 'import json;print json.load(open(\"/opt/OpenvStorage/config/ovs.json\"))"

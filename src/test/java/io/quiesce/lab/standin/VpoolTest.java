@@ -2,7 +2,7 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class VpoolTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+    private final SimulatedCluster lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void isOneTreeForAllItsNodesInWhichARawFileIsAVolume() {
@@ -84,7 +84,7 @@ class VpoolTest {
 
     @Test
     void failsItsUnitOverFilesInTheWay(@TempDir Path other) {
-        PretendedCluster systemd = PretendedCluster.ovsLabSystemd(other);
+        SimulatedCluster systemd = SimulatedCluster.ovsLabSystemd(other);
         systemd.on("os-e1", "systemctl stop ovs-volumedriver_vpool1; touch /mnt/vpool1/left.xml");
 
         assertThat(systemd.exitCode("os-e1", "systemctl start ovs-volumedriver_vpool1"))

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.core.command.Target;
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.stacks.vxvm.probes.OpenVolumes;
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.Layout;
@@ -27,7 +27,7 @@ class VxFaultsTest {
     @TempDir
     static Path directory;
 
-    private final PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
+    private final SimulatedCluster lab = SimulatedCluster.vxLab(directory.resolve("vxLab"));
 
     @Test
     void aHolderLetsGoAfterAWhileOrWhenItIsSwitchedOff() {
@@ -267,7 +267,7 @@ class VxFaultsTest {
 
     @Test
     void everyFaultSaysForWhichStackItIs() throws IOException {
-        JsonNode faults = new ObjectMapper().readTree(Files.readString(PretendedCluster.resource("/lab/faults.json")));
+        JsonNode faults = new ObjectMapper().readTree(Files.readString(SimulatedCluster.resource("/lab/faults.json")));
 
         assertThat(faults)
                 .filteredOn(fault -> fault.path("kind").asText().equals("program") && fault.has("stack"))

@@ -3,7 +3,7 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.lab.standin.SimulatedCluster.Answer;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,11 +22,11 @@ class WatcherTest {
     @Nested
     class OnUpstart {
 
-        private PretendedCluster lab;
+        private SimulatedCluster lab;
 
         @BeforeEach
         void seed() {
-            lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+            lab = SimulatedCluster.ovsLab(directory.resolve("ovsLab"));
         }
 
         @Test
@@ -159,11 +159,11 @@ class WatcherTest {
         private static final String FRAMEWORK =
                 "systemctl is-active ovs-watcher-framework ovs-workers ovs-webapp-api ovs-scheduled-tasks";
 
-        private PretendedCluster lab;
+        private SimulatedCluster lab;
 
         @BeforeEach
         void seed() {
-            lab = PretendedCluster.ovsLabSystemd(directory.resolve("ovsLabSystemd"));
+            lab = SimulatedCluster.ovsLabSystemd(directory.resolve("ovsLabSystemd"));
         }
 
         @Test

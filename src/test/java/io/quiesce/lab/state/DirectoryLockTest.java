@@ -16,7 +16,7 @@ class DirectoryLockTest {
         DirectoryLock first = DirectoryLock.take(directory);
 
         assertThatThrownBy(() -> DirectoryLock.take(directory))
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageContaining("another lab uses the directory " + directory);
 
         first.close();

@@ -193,7 +193,7 @@ class AuditLogTest {
         audit.recordRepeats();
         assertThat(entries()).hasSize(1);
 
-        clock.putForward(Repeats.PERIOD);
+        clock.putForward(RepeatedEvents.PERIOD);
         audit.recordRepeats();
         audit.recordAtOnce(LOGIN);
 
@@ -208,8 +208,8 @@ class AuditLogTest {
 
         assertThat(entries()).extracting(AuditEntry::person).endsWith("olga", "monitor");
         audit.recordAllRepeats();
-        assertThat(entries()).hasSize(Repeats.MAX_DIFFERENT_FAILURES + 3);
-        assertThat(audit.latest(AuditKind.LOGIN_FAILED).orElseThrow().detail("repeats"))
+        assertThat(entries()).hasSize(RepeatedEvents.MAX_DIFFERENT_FAILURES + 3);
+        assertThat(audit.findLatest(AuditKind.LOGIN_FAILED).orElseThrow().detail("repeats"))
                 .isEqualTo("4990");
     }
 
@@ -217,12 +217,12 @@ class AuditLogTest {
     void aDayOfGuessingAddsFewEvents() {
         for (int period = 0; period < 96; period++) {
             IntStream.range(0, 800).forEach(no -> failToLogIn("name" + no % 40, "192.0.2." + no / 80));
-            clock.putForward(Repeats.PERIOD);
+            clock.putForward(RepeatedEvents.PERIOD);
             audit.recordRepeats();
         }
         audit.recordAllRepeats();
 
-        assertThat(entries()).hasSizeBetween(Repeats.MAX_FAILURES_PER_DAY, 2_000);
+        assertThat(entries()).hasSizeBetween(RepeatedEvents.MAX_FAILURES_PER_DAY, 2_000);
     }
 
     private void failToLogIn(String name, String address) {

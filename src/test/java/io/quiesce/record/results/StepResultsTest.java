@@ -53,7 +53,7 @@ class StepResultsTest {
         save(1000, 999, "a.raw");
         assertThat(AuditInMemory.entries(jdbc)).isEmpty();
 
-        transcript.within(() -> true, () -> {
+        transcript.runFenced(() -> true, () -> {
             results.close(ORIGIN, "flush");
             return true;
         });

@@ -192,7 +192,7 @@ final class Alterations {
     }
 
     private static String hash(String bytes) {
-        return Sha256.of(bytes.getBytes(StandardCharsets.ISO_8859_1));
+        return Sha256.hex(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private void removeSeal(int no) {

@@ -160,7 +160,7 @@ class SealIT extends WithPages implements TidyUpRuns {
         await().atMost(PATIENCE).until(() -> state().verdict() == Verdict.UNKNOWN_KEY);
         assertThat(get("aude", "/audit").body()).contains("engine west", ".pub").doesNotContain("is broken");
         await().atMost(PATIENCE).until(() -> !noticesWith("unknown key").isEmpty());
-        assertThat(noticesWith("unknown key")).noneMatch(notice -> notice.contains("is broken"));
+        assertThat(noticesWith("unknown key")).noneMatch(notification -> notification.contains("is broken"));
 
         west.copyKeyTo(bean(SealFolder.class));
 
@@ -205,6 +205,8 @@ class SealIT extends WithPages implements TidyUpRuns {
     }
 
     private static List<String> noticesWith(String text) {
-        return NOTICES.stream().filter(notice -> notice.contains(text)).toList();
+        return NOTICES.stream()
+                .filter(notification -> notification.contains(text))
+                .toList();
     }
 }

@@ -359,7 +359,7 @@ class SealerTest {
         assertThat(east.sealer.unreadableRuns()).containsExactly("broken", "odd\nremoved run-1");
         assertThat(east.rows.head().number()).isEqualTo(4);
         assertThat(east.faults()).isEmpty();
-        assertThat(east.rows.unsealedAfter(0)).isEmpty();
+        assertThat(east.rows.findUnsealedAfter(0)).isEmpty();
         assertThat(east.export().get("records/large.json").equals(east.ended.get("large")))
                 .isTrue();
     }

@@ -44,7 +44,7 @@ class BugReportsIT {
     private final String run = UUID.randomUUID().toString();
 
     private void keep(Instant begun) {
-        reports.keep(run, begun, AS_IT_IS, MASKED, number -> "report " + number);
+        reports.save(run, begun, AS_IT_IS, MASKED, number -> "report " + number);
     }
 
     @Test
@@ -63,7 +63,7 @@ class BugReportsIT {
         keep(BEGUN);
         keep(BEGUN.plusSeconds(60));
 
-        assertThat(reports.of(run)).extracting(BugReportSummary::number).containsExactly(2, 1);
+        assertThat(reports.findByRun(run)).extracting(BugReportSummary::number).containsExactly(2, 1);
         assertThat(notes(jdbc, run)).containsExactly("report 1", "report 2");
     }
 
@@ -72,7 +72,7 @@ class BugReportsIT {
         keep(BEGUN);
         keep(BEGUN);
 
-        assertThat(reports.of(run)).hasSize(1);
+        assertThat(reports.findByRun(run)).hasSize(1);
         assertThat(notes(jdbc, run)).hasSize(1);
     }
 
@@ -86,11 +86,11 @@ class BugReportsIT {
         for (String work : List.of("w1", "w2")) {
             TranscribingRunner runner =
                     transcript.runner(nodes, new Origin(run, work, "Task_Step", "olga"), () -> true);
-            runner.run(new Target("ovs", "m1"), Command.read("look", "look", Duration.ofSeconds(5)));
-            runner.run(new Target("ovs", "m2"), Command.act("start", "start", Duration.ofSeconds(5)));
+            runner.run(new Target("ovs", "m1"), Command.readOnly("look", "look", Duration.ofSeconds(5)));
+            runner.run(new Target("ovs", "m2"), Command.change("start", "start", Duration.ofSeconds(5)));
         }
 
-        List<Sent> last = sent.ofLastWork(run, "Task_Step", List.of("m1", "m2"), 10);
+        List<Sent> last = sent.findInLastWork(run, "Task_Step", List.of("m1", "m2"), 10);
         assertThat(last).extracting(Sent::line).containsExactly("start", "look");
         assertThat(last)
                 .extracting(Sent::ended)
@@ -98,11 +98,11 @@ class BugReportsIT {
                         started -> assertThat(started).startsWith("not started, UNREACHABLE"),
                         looked -> assertThat(looked).isEqualTo("exit code 3"));
         assertThat(last.get(1).printed()).isEqualTo("out\nerr");
-        assertThat(sent.ofLastWork(run, "Task_Step", List.of("m1"), 10)).hasSize(1);
-        assertThat(sent.ofLastWork(run, "Task_Another", List.of("m1"), 10)).isEmpty();
-        assertThat(sent.acts(run, "Task_Step", List.of("m1", "m2"), 10))
+        assertThat(sent.findInLastWork(run, "Task_Step", List.of("m1"), 10)).hasSize(1);
+        assertThat(sent.findInLastWork(run, "Task_Another", List.of("m1"), 10)).isEmpty();
+        assertThat(sent.findChanges(run, "Task_Step", List.of("m1", "m2"), 10))
                 .extracting(Sent::line)
                 .containsExactly("start", "start");
-        assertThat(sent.acts(run, "Task_Step", List.of(), 10)).isEmpty();
+        assertThat(sent.findChanges(run, "Task_Step", List.of(), 10)).isEmpty();
     }
 }

@@ -31,7 +31,7 @@ class CancelledCommandTest {
     @CsvSource({"true, cancelled by Quiesce; its effect is unknown", "false, no answer within 1916 ms"})
     void anInterruptedWaitIsToldFromATimeoutAndBothLeaveTheEffectUnknown(boolean isInterrupted, String detail) {
         Origin origin = new Origin("run", "work", "Task_Poll", "olga");
-        Command poll = Command.act("poll", "poll", Duration.ofMinutes(30));
+        Command poll = Command.change("poll", "poll", Duration.ofMinutes(30));
         long number =
                 transcript.recordSending(origin, NODE, poll, null, () -> true).orElseThrow();
 
@@ -47,6 +47,6 @@ class CancelledCommandTest {
 
         assertThat(TestRows.texts(jdbc, "select detail from command where cancelled = ?", isInterrupted))
                 .containsExactly(detail);
-        assertThat(transcript.nodesWithOpenActs("run")).containsExactly(NODE);
+        assertThat(transcript.findNodesWithOpenJobs("run")).containsExactly(NODE);
     }
 }

@@ -130,7 +130,7 @@ class ClusterSizeBench {
                         .by((to, command) -> new Exited(0, answer, Output.EMPTY));
                 asked.add(nodes.submit(() -> transcript
                         .runner(wire, new Origin("run", "work-" + sample, "Task_Look", "olga"), () -> true)
-                        .run(target, Command.read("poll", "volumes", Duration.ofMinutes(1)))));
+                        .run(target, Command.readOnly("poll", "volumes", Duration.ofMinutes(1)))));
             }
             for (Future<?> answered : asked) {
                 answered.get();

@@ -28,7 +28,7 @@ class CommandWordsTest {
     private void send(String run, String node, String line) {
         TranscriptsInMemory.transcript(jdbc, transactions, Clock.systemUTC())
                 .runner(nodes, new Origin(run, "work-1", "Task_Look", "olga"), () -> true)
-                .run(new Target("ovs-lab", node), Command.read("look", line, Duration.ofSeconds(5)));
+                .run(new Target("ovs-lab", node), Command.readOnly("look", line, Duration.ofSeconds(5)));
     }
 
     private List<String> words(String run) {

@@ -74,12 +74,12 @@ class DecisionsTest {
 
         force("c1", "destroy", new DecisionScope("sampleVirtualMachines", guests), Optional.of("arno"));
 
-        Decision force = decisions.confirmed(RUN, "destroy").orElseThrow();
+        Decision force = decisions.findConfirmed(RUN, "destroy").orElseThrow();
         assertThat(force.objects()).isEqualTo(guests);
         assertThat(force.question()).isEqualTo(Question.LONG_WAIT);
         assertThat(force.person()).isEqualTo("olga");
         assertThat(force.confirmedBy()).contains("arno");
-        assertThat(decisions.confirmed("another run", "destroy")).isEmpty();
+        assertThat(decisions.findConfirmed("another run", "destroy")).isEmpty();
     }
 
     @Test
@@ -87,10 +87,10 @@ class DecisionsTest {
         force("c1", "destroy", TWO_GUESTS, Optional.of("arno"));
 
         decide(Question.RESOLVE_FAILURE, "retry", new DecisionScope("actByCommand", Set.of("n1")));
-        assertThat(decisions.confirmed(RUN, "destroy")).isPresent();
+        assertThat(decisions.findConfirmed(RUN, "destroy")).isPresent();
 
         decide(Question.LONG_WAIT, "wait", new DecisionScope("sampleVirtualMachines", Set.of()));
-        assertThat(decisions.confirmed(RUN, "destroy")).isEmpty();
+        assertThat(decisions.findConfirmed(RUN, "destroy")).isEmpty();
     }
 
     @Test
@@ -98,7 +98,7 @@ class DecisionsTest {
         force("c1", "destroy", TWO_GUESTS, Optional.of("arno"));
         force("c2", "destroy", TWO_GUESTS, Optional.empty());
 
-        assertThat(decisions.confirmed(RUN, "destroy")).isEmpty();
+        assertThat(decisions.findConfirmed(RUN, "destroy")).isEmpty();
     }
 
     @Test
@@ -110,9 +110,9 @@ class DecisionsTest {
 
         toConfirm.close(RUN, "c2", Optional.of("arno"));
 
-        assertThat(toConfirm.at(RUN, "c1")).contains(new ForcefulDecision("olga", "destroy"));
-        assertThat(decisions.confirmed(RUN, "proceed")).isPresent();
-        assertThat(decisions.confirmed(RUN, "destroy")).isEmpty();
+        assertThat(toConfirm.findByTask(RUN, "c1")).contains(new ForcefulDecision("olga", "destroy"));
+        assertThat(decisions.findConfirmed(RUN, "proceed")).isPresent();
+        assertThat(decisions.findConfirmed(RUN, "destroy")).isEmpty();
     }
 
     @Test
@@ -146,12 +146,13 @@ class DecisionsTest {
         lists.replace("w", "guests", listed("stays", "new"), Instant.ofEpochSecond(20));
         lists.replace("w", "guests", listed("stays", "new", "returns"), Instant.ofEpochSecond(30));
 
-        ObjectLists.ObjectList list = lists.of(RUN, "phase", "guests").orElseThrow();
+        ObjectLists.ObjectList list =
+                lists.findInInstance(RUN, "phase", "guests").orElseThrow();
         assertThat(list.step()).isEqualTo("sampleVirtualMachines");
         assertThat(list.objects())
                 .extracting(object -> object.since().getEpochSecond())
                 .containsExactly(0L, 20L, 30L);
-        assertThat(lists.of(RUN, "another phase", "guests")).isEmpty();
+        assertThat(lists.findInInstance(RUN, "another phase", "guests")).isEmpty();
     }
 
     private static List<ListedObject> listed(String... keys) {

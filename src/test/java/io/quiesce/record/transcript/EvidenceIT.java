@@ -97,7 +97,7 @@ class EvidenceIT {
         TranscribingRunner runner = runner("ids");
 
         for (int turn = 0; turn < 2; turn++) {
-            runner.run(NODE, Command.read("read", "look", Duration.ofSeconds(5)));
+            runner.run(NODE, Command.readOnly("read", "look", Duration.ofSeconds(5)));
             runner.run(NODE, act("act"));
         }
 
@@ -110,7 +110,7 @@ class EvidenceIT {
     void knowsWhatNodesKeepOfStepsThatAreOverUntilItIsRemoved() {
         nodes.when("look").prints("").when("act").prints("").when("lost").losesTheLine();
         TranscribingRunner runner = runner("kept");
-        runner.run(NODE, Command.read("read", "look", Duration.ofSeconds(5)));
+        runner.run(NODE, Command.readOnly("read", "look", Duration.ofSeconds(5)));
         runner.run(NODE, act("act"));
         runner.run(NODE, act("lost"));
         assertThat(forgettableActs("kept")).as("while the step is not over").isEmpty();
@@ -120,11 +120,11 @@ class EvidenceIT {
         assertThat(forgettableActs("kept"))
                 .extracting(act -> act.id().replaceFirst(".*\\.n1\\.", ""))
                 .containsExactlyInAnyOrder("act", "lost");
-        assertThat(transcript.forgettableActs(Instant.now().minusSeconds(60)))
+        assertThat(transcript.findRemovableJobs(Instant.now().minusSeconds(60)))
                 .as("what was over a minute ago")
                 .noneMatch(act -> forgettableActs("kept").contains(act));
         transcript.markRemoved(
-                forgettableActs("kept").stream().map(Transcript.ActOnNode::id).toList());
+                forgettableActs("kept").stream().map(Transcript.JobOnNode::id).toList());
         assertThat(forgettableActs("kept")).isEmpty();
     }
 
@@ -168,18 +168,18 @@ class EvidenceIT {
         nodes.leavesAfterStop(1);
         runner.stop(NODE, id);
         runner.stop(NODE, Origin.runPrefix("goes on"));
-        assertThat(transcript.nodesWithOpenActs("goes on")).containsExactly(NODE);
+        assertThat(transcript.findNodesWithOpenJobs("goes on")).containsExactly(NODE);
         nodes.leavesAfterStop(0);
 
         runner.stop(NODE, id);
 
-        assertThat(transcript.nodesWithOpenActs("goes on")).isEmpty();
+        assertThat(transcript.findNodesWithOpenJobs("goes on")).isEmpty();
         runner.run(NODE, act("lost"));
-        assertThat(transcript.nodesWithOpenActs("goes on"))
+        assertThat(transcript.findNodesWithOpenJobs("goes on"))
                 .as("begun once more")
                 .containsExactly(NODE);
         runner.stop(NODE, Origin.runPrefix("goes on"));
-        assertThat(transcript.nodesWithOpenActs("goes on")).isEmpty();
+        assertThat(transcript.findNodesWithOpenJobs("goes on")).isEmpty();
     }
 
     @Test
@@ -193,20 +193,20 @@ class EvidenceIT {
         Command again = act("again");
         runner.run(NODE, again);
         runner.forget(NODE, "again");
-        assertThat(transcript.nodesWithOpenActs("anew")).isEmpty();
+        assertThat(transcript.findNodesWithOpenJobs("anew")).isEmpty();
 
         runner.run(NODE, again);
         endWork("anew", "CANCELLED");
 
-        assertThat(transcript.nodesWithOpenActs("anew")).containsExactly(NODE);
-        assertThat(transcript.overtakenActs("anew")).hasSize(1);
+        assertThat(transcript.findNodesWithOpenJobs("anew")).containsExactly(NODE);
+        assertThat(transcript.findCancelledJobs("anew")).hasSize(1);
         runner.run(NODE, again);
-        assertThat(transcript.nodesWithOpenActs("anew")).isEmpty();
-        assertThat(transcript.overtakenActs("anew")).isEmpty();
+        assertThat(transcript.findNodesWithOpenJobs("anew")).isEmpty();
+        assertThat(transcript.findCancelledJobs("anew")).isEmpty();
     }
 
-    private List<Transcript.ActOnNode> forgettableActs(String root) {
-        return transcript.forgettableActs(Instant.now().plusSeconds(60)).stream()
+    private List<Transcript.JobOnNode> forgettableActs(String root) {
+        return transcript.findRemovableJobs(Instant.now().plusSeconds(60)).stream()
                 .filter(act -> act.id().startsWith(Origin.runPrefix(root)))
                 .toList();
     }
@@ -233,7 +233,7 @@ class EvidenceIT {
 
         runner.run(NODE, Command.power("power-on", "power on", Duration.ofSeconds(5)));
         runner.run(NODE, Command.power("power-on", "power on", Duration.ofSeconds(5)));
-        runner.forgetActs();
+        runner.forgetJobs();
 
         assertThat(nodes.lines()).hasSize(2);
         assertThat(lines("power"))
@@ -317,7 +317,7 @@ class EvidenceIT {
         nodes.when("hostname").answers(new Exited(0, Output.EMPTY, Output.EMPTY));
 
         for (String id : List.of("online-a", "online-b", "online-b", "online-a")) {
-            runner("asking").run(NODE, Command.act(id, "hostname", Duration.ofSeconds(5)));
+            runner("asking").run(NODE, Command.change(id, "hostname", Duration.ofSeconds(5)));
         }
         runner("asking").run(NODE, look());
 
@@ -332,11 +332,11 @@ class EvidenceIT {
     }
 
     private static Command act(String idAndLine) {
-        return Command.act(idAndLine, idAndLine, Duration.ofSeconds(5));
+        return Command.change(idAndLine, idAndLine, Duration.ofSeconds(5));
     }
 
     private static Command look() {
-        return Command.read("look", "hostname", Duration.ofSeconds(5));
+        return Command.readOnly("look", "hostname", Duration.ofSeconds(5));
     }
 
     private TranscribingRunner runner(String run) {
@@ -357,11 +357,11 @@ class EvidenceIT {
                 .mapToObj("vp1/volume%d is done%n"::formatted)
                 .collect(Collectors.joining());
         nodes.when("list").prints(volumes + "vp1/slow: 4096 left\n");
-        runner("repeated").run(NODE, Command.read("list", "list", Duration.ofSeconds(5)));
+        runner("repeated").run(NODE, Command.readOnly("list", "list", Duration.ofSeconds(5)));
         ScriptedCommandRunner later = new ScriptedCommandRunner().when("list").prints(volumes + "vp1/slow: 17 left\n");
         transcript
                 .runner(later, new Origin("repeated", "work-2", "Task_Look", "olga"), () -> true)
-                .run(NODE, Command.read("list", "list", Duration.ofSeconds(5)));
+                .run(NODE, Command.readOnly("list", "list", Duration.ofSeconds(5)));
 
         List<Map<String, Object>> kept = jdbc.sql("select c.no, o.text, o.repeats, o.bytes from command_output o"
                         + " join command c on c.no = o.command_no where c.root_id = 'repeated' order by c.no")

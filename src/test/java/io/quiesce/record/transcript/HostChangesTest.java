@@ -50,9 +50,9 @@ class HostChangesTest {
 
     @Test
     void aChangeIsNamedWithoutItsLineOrItsOutput() {
-        send(Command.read("list", "list", DEADLINE), DONE);
+        send(Command.readOnly("list", "list", DEADLINE), DONE);
         send(Command.power("state", "power state", DEADLINE), DONE);
-        send(Command.act("halt", "halt typed-into-a-form", DEADLINE), DONE);
+        send(Command.change("halt", "halt typed-into-a-form", DEADLINE), DONE);
         send(Command.power("on", "power on", DEADLINE), DONE);
 
         assertThat(events()).extracting(event -> event.detail("command")).containsExactly("3", "4");
@@ -64,7 +64,7 @@ class HostChangesTest {
 
     @Test
     void collectingAResultIsNoFurtherChangeButASecondStartIs() {
-        Command halt = Command.act("halt", "halt", DEADLINE);
+        Command halt = Command.change("halt", "halt", DEADLINE);
 
         send(halt, new CommandResult.TimedOut(DEADLINE, Output.EMPTY, Output.EMPTY, -1));
         send(halt, UNREACHED);
@@ -76,7 +76,7 @@ class HostChangesTest {
 
     @Test
     void aLongChangeIsOneEventWhileItRuns() {
-        Command join = Command.longAct("join", "join", DEADLINE);
+        Command join = Command.longChange("join", "join", DEADLINE);
 
         send(join, DONE);
         send(join, DONE);

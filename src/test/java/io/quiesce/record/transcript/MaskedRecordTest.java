@@ -46,7 +46,7 @@ class MaskedRecordTest {
 
         CommandResult result = transcript
                 .runner(nodes, new Origin("run", "work", "Task_Look", "olga"), () -> true)
-                .run(new Target("c", "n"), Command.read("a", "list", Duration.ofMinutes(1)));
+                .run(new Target("c", "n"), Command.readOnly("a", "list", Duration.ofMinutes(1)));
 
         assertThat(result).isEqualTo(new Exited(0, Output.of(SECRET), Output.EMPTY));
         assertThat(everything())
@@ -59,7 +59,7 @@ class MaskedRecordTest {
         BugReportText report = new BugReportText(SECRET, SECRET, Map.of("a.log", "login " + SECRET));
 
         new BugReports(jdbc, new TransactionTemplate(transactions), transcript, Clock.systemUTC())
-                .keep("run", Instant.now(), report, report, number -> "about " + SECRET);
+                .save("run", Instant.now(), report, report, number -> "about " + SECRET);
 
         assertThat(everything()).contains("login [masked]", "about [masked]").doesNotContain(SECRET);
     }

@@ -10,7 +10,7 @@ import io.quiesce.core.command.Script;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.facts.Caution;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.decisions.ForceToConfirm;
 import io.quiesce.record.transcript.decisions.ForcefulDecision;
 import io.quiesce.record.transcript.decisions.ListedObject;
@@ -34,9 +34,9 @@ class RecordStoresTest extends StoreFixture {
     void aScriptIsMarkedAsUsedOnceAnHour() {
         ScriptTexts texts = new ScriptTexts(jdbc, new TransactionTemplate(transactions));
         Script script = new Script("a.sh", "", List.of("sh"), Map.of("a.sh", "true"));
-        texts.keep(script, NOW);
-        texts.keep(script, at(3601));
-        texts.keep(script, at(7200));
+        texts.save(script, NOW);
+        texts.save(script, at(3601));
+        texts.save(script, at(7200));
 
         assertThat(new SqlClient(jdbc).sql("select used_at from script_text").list(Instant.class))
                 .containsExactly(at(3601));
@@ -46,27 +46,27 @@ class RecordStoresTest extends StoreFixture {
     void findsTheRequestForForceOfAnEarlierRelease() {
         insert("force_to_confirm", "root_id", "run");
         ForceToConfirm requests = new ForceToConfirm(jdbc);
-        assertThat(requests.at("run", "task")).contains(new ForcefulDecision("person", "text"));
+        assertThat(requests.findByTask("run", "task")).contains(new ForcefulDecision("person", "text"));
 
         requests.close("run", "task", Optional.empty());
-        assertThat(requests.at("run", "task")).isEmpty();
+        assertThat(requests.findByTask("run", "task")).isEmpty();
     }
 
     @Test
     void storesAnAbort() {
         AbortedRuns runs = new AbortedRuns(jdbc);
-        runs.keep("run", new RecordedAbort("olga", "late"));
+        runs.save("run", new RecordedAbort("olga", "late"));
 
-        assertThat(runs.of("run")).contains(new RecordedAbort("olga", "late"));
+        assertThat(runs.find("run")).contains(new RecordedAbort("olga", "late"));
     }
 
     @Test
     void storesBothFormsOfABugReport() {
         BugReports reports = new BugReports(jdbc, new TransactionTemplate(transactions), transcript, clock);
         BugReportText masked = new BugReportText("masked", "body", Map.of("path", "log"));
-        reports.keep("run", at(-1), new BugReportText("plain", "", Map.of()), masked, number -> "note");
+        reports.save("run", at(-1), new BugReportText("plain", "", Map.of()), masked, number -> "note");
 
-        assertThat(reports.of("run")).containsExactly(new BugReports.BugReportSummary(1, NOW, "plain"));
+        assertThat(reports.findByRun("run")).containsExactly(new BugReports.BugReportSummary(1, NOW, "plain"));
         assertThat(reports.find("run", 1, true)).contains(masked);
     }
 
@@ -74,21 +74,21 @@ class RecordStoresTest extends StoreFixture {
     void aWarningIsOpenUntilItIsCleared() {
         Cautions cautions = new Cautions(jdbc, transcript, clock);
         Caution warning = new Caution("east", "n1", "flush", Caution.Kind.WARNING, "Unflushed.", null);
-        cautions.keep("run", warning);
-        assertThat(cautions.open()).containsExactly(warning);
-        assertThat(cautions.now()).containsExactly("run");
-        assertThat(cautions.runsWithOpen("east", "flush")).containsExactly("run");
+        cautions.save("run", warning);
+        assertThat(cautions.findOpen()).containsExactly(warning);
+        assertThat(cautions.neededRunIds()).containsExactly("run");
+        assertThat(cautions.findRunsWithWarning("east", "flush")).containsExactly("run");
 
         cautions.clear("east", "n1", "flush", at(1));
-        assertThat(cautions.of("run")).extracting(Caution::clearedAt).containsExactly(NOW);
+        assertThat(cautions.findByRun("run")).extracting(Caution::clearedAt).containsExactly(NOW);
     }
 
     @Test
     void storesWhatIsOutstanding() {
-        Debts items = new Debts(jdbc, transcript);
-        items.keep("run", DebtKind.UNFLUSHED, List.of("a", "b"));
+        OutstandingItems items = new OutstandingItems(jdbc, transcript);
+        items.save("run", OutstandingKind.UNFLUSHED, List.of("a", "b"));
 
-        assertThat(items.findThings("run", DebtKind.UNFLUSHED)).containsExactly("a", "b");
+        assertThat(items.findObjects("run", OutstandingKind.UNFLUSHED)).containsExactly("a", "b");
     }
 
     @Test
@@ -101,18 +101,18 @@ class RecordStoresTest extends StoreFixture {
         volumes.forget("cluster", Set.of("b"));
 
         assertThat(volumes.findOwners("cluster")).isEqualTo(Map.of("a", "node"));
-        assertThat(seen.shutDown("cluster")).containsExactly("node");
-        assertThat(seen.all()).containsExactly(new SeenNodes.LastSighting(NODE, NodePresence.DOWN, NOW));
+        assertThat(seen.findShutDown("cluster")).containsExactly("node");
+        assertThat(seen.findAll()).containsExactly(new SeenNodes.LastSighting(NODE, NodePresence.DOWN, NOW));
     }
 
     @Test
     void storesARefusedTimer() {
         RefusedAttempts attempts = new RefusedAttempts(jdbc, transcript, transactions, clock, audit);
-        attempts.keep(Optional.empty(), Starter.TIMER, "locked");
+        attempts.save(Optional.empty(), Starter.TIMER, "locked");
 
-        assertThat(attempts.ofTimers())
+        assertThat(attempts.findRecentTimerStarts())
                 .containsExactly(new RefusedAttempts.RefusedAttempt(NOW, Starter.TIMER, "locked"));
-        assertThat(attempts.latest(5)).isEqualTo(attempts.ofTimers());
+        assertThat(attempts.findLatest(5)).isEqualTo(attempts.findRecentTimerStarts());
     }
 
     @Test
@@ -122,13 +122,13 @@ class RecordStoresTest extends StoreFixture {
         memos.change(MemoKind.HEALTH, "run", "east", "a", text -> text + "c");
         new RunMemos(jdbc, transactions, clockAt(1), transcript).renew("run");
 
-        assertThat(memos.of(MemoKind.HEALTH, "run")).contains("abc");
-        assertThat(memos.clusters(MemoKind.HEALTH)).containsExactly("east");
-        assertThat(memos.latest(MemoKind.HEALTH, "east", 5))
+        assertThat(memos.find(MemoKind.HEALTH, "run")).contains("abc");
+        assertThat(memos.findClusters(MemoKind.HEALTH)).containsExactly("east");
+        assertThat(memos.findLatest(MemoKind.HEALTH, "east", 5))
                 .containsExactly(new RunMemos.DatedMemo("run", at(1), "abc"));
 
         memos.forget(MemoKind.HEALTH, "run");
-        assertThat(memos.of(MemoKind.HEALTH, "run")).isEmpty();
+        assertThat(memos.find(MemoKind.HEALTH, "run")).isEmpty();
     }
 
     @Test
@@ -137,14 +137,14 @@ class RecordStoresTest extends StoreFixture {
         SentCommands commands = new SentCommands(jdbc);
 
         var sent = new SentCommands.Sent(1, NOW, "node", "line", "exit code 3", "");
-        assertThat(commands.acts("run", "step", List.of("node"), 5)).containsExactly(sent);
-        assertThat(commands.ofLastWork("run", "step", List.of("node"), 5)).containsExactly(sent);
+        assertThat(commands.findChanges("run", "step", List.of("node"), 5)).containsExactly(sent);
+        assertThat(commands.findInLastWork("run", "step", List.of("node"), 5)).containsExactly(sent);
         assertThat(commands.hasChanged("run", List.of("node"))).isTrue();
-        assertThat(transcript.actLines("run")).containsExactly(new Transcript.ActLine("step", "line"));
+        assertThat(transcript.findChangeLines("run")).containsExactly(new Transcript.ChangeLine("step", "line"));
         assertThat(transcript.targets("run")).containsExactly(NODE);
         assertThat(transcript.lastRequest("run", "step", NOW)).contains(NOW);
         assertThat(transcript.lastRequest("run", "step", at(1))).isEmpty();
-        assertThat(transcript.hasSent("run", NODE, Command.act("other", "line", Duration.ofSeconds(1))))
+        assertThat(transcript.hasSent("run", NODE, Command.change("other", "line", Duration.ofSeconds(1))))
                 .isFalse();
     }
 
@@ -152,24 +152,24 @@ class RecordStoresTest extends StoreFixture {
     void theJobOfACancelledStepIsRemovableOnceItHasExited() {
         insert("work", "id, root_id, state, ended_at", "work_id", "run", "CANCELLED", NOW);
         insert("command", "root_id, kind, kept", "run", "act", true);
-        var job = new Transcript.ActOnNode(NODE, "command_id");
-        assertThat(transcript.acts("run", "work_id")).containsExactly(job);
-        assertThat(transcript.overtakenActs("run")).containsExactly(job);
-        assertThat(transcript.nodesWithOpenActs("run")).containsExactly(NODE);
+        var job = new Transcript.JobOnNode(NODE, "command_id");
+        assertThat(transcript.findJobs("run", "work_id")).containsExactly(job);
+        assertThat(transcript.findCancelledJobs("run")).containsExactly(job);
+        assertThat(transcript.findNodesWithOpenJobs("run")).containsExactly(NODE);
 
         jdbc.sql("update command set outcome = 'exited'").update();
-        assertThat(transcript.forgettableActs(NOW)).containsExactly(job);
+        assertThat(transcript.findRemovableJobs(NOW)).containsExactly(job);
 
         transcript.markRemoved("other", NODE);
-        assertThat(transcript.forgettableActs("run")).containsExactly(job);
+        assertThat(transcript.findRemovableJobs("run")).containsExactly(job);
         transcript.markRemoved(List.of("command_id"));
-        assertThat(transcript.forgettableActs("run")).isEmpty();
+        assertThat(transcript.findRemovableJobs("run")).isEmpty();
     }
 
     @Test
     void readsBackIrreversibleRequests() {
         insert("command", "root_id, kind, exit_code, sent_at", "run", "last_act", 0, at(1));
-        transcript.passesPointOfNoReturn("run", "n1");
+        transcript.recordPointOfNoReturn("run", "n1");
 
         assertThat(transcript.acceptedPowerOffs("work_id")).containsExactly("node");
         assertThat(transcript.powerOffRequests("run")).isEqualTo(Map.of("node", at(1)));
@@ -189,8 +189,9 @@ class RecordStoresTest extends StoreFixture {
         assertThat(transcript.samples("run", "flush")).containsExactly(sample);
         assertThat(transcript.lastDecisions("run", 5))
                 .containsExactly(new RecordedDecision(NOW, "page", "olga", "abort", "late"));
-        assertThat(new ObjectLists(jdbc).latest("run", "left")).contains(new ObjectLists.ObjectList("bean", objects));
-        assertThat(new ObjectLists(jdbc).of("run", "instance_id", "left"))
+        assertThat(new ObjectLists(jdbc).findLatest("run", "left"))
+                .contains(new ObjectLists.ObjectList("bean", objects));
+        assertThat(new ObjectLists(jdbc).findInInstance("run", "instance_id", "left"))
                 .map(ObjectLists.ObjectList::objects)
                 .contains(objects);
     }

@@ -24,12 +24,12 @@ class RunMemosTest {
         try {
             for (int run = 0; run < 50; run++) {
                 String id = "run" + run;
-                new FanOut(threads, 4).over(steps, step -> {
+                new FanOut(threads, 4).runOnEach(steps, step -> {
                     records.change(MemoKind.DRAWN, id, "ceph", "", body -> body + "x");
                     return true;
                 });
 
-                assertThat(records.of(MemoKind.DRAWN, id)).contains("xxxx");
+                assertThat(records.find(MemoKind.DRAWN, id)).contains("xxxx");
             }
         } finally {
             threads.shutdownNow();

@@ -29,11 +29,11 @@ class SeenNodesTest {
 
     private void asked(ScriptedCommandRunner node) {
         CommandRunner watched = seen.watching(node);
-        watched.run(NODE, Command.read("look", "true", Duration.ofSeconds(1)));
+        watched.run(NODE, Command.readOnly("look", "true", Duration.ofSeconds(1)));
     }
 
     private List<NodePresence> presence() {
-        return seen.all().stream().map(LastSighting::presence).toList();
+        return seen.findAll().stream().map(LastSighting::presence).toList();
     }
 
     DataSource database() {
@@ -53,7 +53,7 @@ class SeenNodesTest {
         CommandRunner watched =
                 seen.watching(new ScriptedCommandRunner().when("true").prints("here"));
 
-        CommandResult result = watched.run(NODE, Command.read("look", "true", Duration.ofSeconds(1)));
+        CommandResult result = watched.run(NODE, Command.readOnly("look", "true", Duration.ofSeconds(1)));
 
         assertThat(result).isInstanceOf(CommandResult.Exited.class);
     }
@@ -86,7 +86,7 @@ class SeenNodesTest {
 
         asked(new ScriptedCommandRunner().when("true").prints(""));
 
-        assertThat(seen.shutDown("ovs")).isEmpty();
+        assertThat(seen.findShutDown("ovs")).isEmpty();
         assertThat(presence()).containsExactly(NodePresence.UP);
     }
 }

@@ -2,8 +2,8 @@ package io.quiesce.remote.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.Blocker.Kind;
 import java.nio.file.Path;
@@ -21,11 +21,11 @@ class BlockerProbeTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void anIdleHost() {
-        host = new PretendedHost(directory)
+        host = new SimulatedHost(directory)
                 .file("/processes", "      1 Ss   systemd\n    612 Ssl  unattended-upgr\n4199999 S    python3\n")
                 .program("ps", "cat /processes")
                 .program("ls", "echo '1311 /var/lib/dpkg/lock-frontend'; echo '1312 /var/lib/dpkg/lock'")
@@ -34,7 +34,7 @@ class BlockerProbeTest {
     }
 
     private List<Blocker> blockers() {
-        return BlockerProbe.all(NODE, host).orElseThrow();
+        return BlockerProbe.findAll(NODE, host).orElseThrow();
     }
 
     /** The waiter of unattended-upgrades runs all the time, and only delays a shutdown. */
@@ -111,7 +111,7 @@ class BlockerProbeTest {
                         + " \"shutdown:sleep\" \"back|up\" \"the \\\"big\\\" one\" \"block\" 0 977\n");
 
         assertThat(blockers()).containsExactly(new Blocker(Kind.INHIBITOR, "977", "backup", "the big one"));
-        assertThat(BlockerProbe.packageManagers(NODE, host).orElseThrow()).isEmpty();
+        assertThat(BlockerProbe.findPackageManagers(NODE, host).orElseThrow()).isEmpty();
     }
 
     @Test
@@ -127,7 +127,8 @@ class BlockerProbeTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "package|1|dpkg|\n", "what?\nend of blockers\n"})
     void anIncompleteOrOddAnswerIsNotRead(String answer) {
-        assertThat(BlockerProbe.all(NODE, new ScriptedCommandRunner().when(".*").prints(answer))
+        assertThat(BlockerProbe.findAll(
+                                NODE, new ScriptedCommandRunner().when(".*").prints(answer))
                         .asOptional())
                 .isEmpty();
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class IdentityTest {
 
     private static List<Finding> beforeOff(List<String> going, Identity... seen) {
-        return Identity.beforeOff(List.of(seen), going, Set.of("engine"));
+        return Identity.findShutdownObstacles(List.of(seen), going, Set.of("engine"));
     }
 
     @Test

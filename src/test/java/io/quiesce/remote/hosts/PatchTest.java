@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.PretendedHost;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +27,8 @@ class PatchTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host(String id) {
-        return new PretendedHost(directory)
+    private SimulatedHost host(String id) {
+        return new SimulatedHost(directory)
                 .file("/etc/os-release", "ID=" + id + "\n")
                 .file("/log", "")
                 .program("sed", "exec /bin/sed \"$@\"")
@@ -36,7 +36,7 @@ class PatchTest {
                 .program("tail", "exec /usr/bin/tail \"$@\"");
     }
 
-    private PretendedHost debian(String dryRun) {
+    private SimulatedHost debian(String dryRun) {
         return host("debian")
                 .file("/dry", dryRun)
                 .program(
@@ -45,21 +45,21 @@ class PatchTest {
                 case $* in *update) ;; -s*) cat /dry ;; *) echo "$DEBIAN_FRONTEND $*" >>$root/log ;; esac""");
     }
 
-    private static Exited patch(PretendedHost host) {
+    private static Exited patch(SimulatedHost host) {
         return (Exited) host.run(NODE, Patch.command("auto", STACK, Duration.ofMinutes(1)));
     }
 
-    private static Optional<List<String>> touched(PretendedHost host) {
+    private static Optional<List<String>> touched(SimulatedHost host) {
         return Patch.preview(NODE, STACK, host).orElseThrow().touched().asOptional();
     }
 
-    private static Optional<Boolean> needed(PretendedHost host, String line) {
+    private static Optional<Boolean> needed(SimulatedHost host, String line) {
         return RebootNeed.ask(NODE, line, host).asOptional().map(RebootNeed::isNeeded);
     }
 
     @Test
     void aptWaitsForItsLockAndAsksNothing() {
-        PretendedHost host = debian("Inst shop [1] (2 local [all])\nConf shop (2 local [all])\n");
+        SimulatedHost host = debian("Inst shop [1] (2 local [all])\nConf shop (2 local [all])\n");
 
         assertThat(patch(host).code()).isZero();
         assertThat(host.read("/log")).contains("noninteractive -y", "DPkg::Lock::Timeout=600", "--force-confold");
@@ -68,7 +68,7 @@ class PatchTest {
     @ParameterizedTest
     @ValueSource(strings = {"Inst librados2:i386 [1] (2 local [i386])", "Remv librados2 [1]", "Purg librados2 [1]"})
     void nothingIsInstalledIfAPackageOfTheStackWouldChangeOrGo(String line) {
-        PretendedHost host = debian("Inst shop [1] (2 local [all])\n" + line + "\n");
+        SimulatedHost host = debian("Inst shop [1] (2 local [all])\n" + line + "\n");
 
         assertThat(touched(host)).contains(List.of("librados2"));
         assertThat(patch(host).err().text()).contains("librados2");
@@ -77,7 +77,7 @@ class PatchTest {
 
     @Test
     void aFailedDryRunIsNoPermission() {
-        PretendedHost host = debian("").without("/dry");
+        SimulatedHost host = debian("").without("/dry");
 
         assertThat(touched(host)).isEmpty();
         assertThat(patch(host).ok()).isFalse();
@@ -86,7 +86,7 @@ class PatchTest {
 
     @Test
     void dnfCountsWhatIsReplacedButNotWhatIsSkipped() {
-        PretendedHost host = host("rhel").program("apt-get", "exit 1").program("dnf", "cat /dry; exit 1");
+        SimulatedHost host = host("rhel").program("apt-get", "exit 1").program("dnf", "cat /dry; exit 1");
         host.file(
                 "/dry",
                 """
@@ -112,7 +112,7 @@ class PatchTest {
     @ParameterizedTest
     @CsvSource({"0, 0, 1", "102, 0, 1", "103, 0, 2", "7, 7, 1", "107, 107, 1"})
     void zypperSucceedsIfItAsksForARebootAndRunsAgainAfterItsOwnUpdate(int first, int code, int updates) {
-        PretendedHost host = host("sles")
+        SimulatedHost host = host("sles")
                 .program(
                         "zypper",
                         """
@@ -136,7 +136,7 @@ class PatchTest {
             rhel | dnf    | 1   | 1   | Error: Transaction test error:
             """)
     void aFailedScriptOfAnRpmPackageHasItsOwnExitCode(String id, String program, int own, int code, String line) {
-        PretendedHost host = host(id).program(
+        SimulatedHost host = host(id).program(
                         program,
                         "case $* in '-y upgrade'|*update) printf %%s '%s' >&2; exit %d ;; esac".formatted(line, own));
 
@@ -155,7 +155,7 @@ class PatchTest {
 
     @Test
     void onlyInstalledPackagesOfTheStackAreCompared() {
-        PretendedHost host = debian("")
+        SimulatedHost host = debian("")
                 .program(
                         "dpkg-query",
                         """
@@ -179,7 +179,7 @@ class PatchTest {
         "6.1.0-10-amd64, 6.1.0-9-amd64, 150, true"
     })
     void debianNoticesANewKernelWithoutAnyHook(String running, String other, int writtenAt, boolean isNeeded) {
-        PretendedHost host = debian("")
+        SimulatedHost host = debian("")
                 .file("/proc/stat", "btime 100\n")
                 .program("uname", "echo " + running)
                 .program("stat", "echo " + writtenAt)
@@ -199,7 +199,7 @@ class PatchTest {
         "sles, zypper, 1, Unexpected exception.,"
     })
     void anErrorOfDnfOrZypperIsNoAnswer(String id, String program, int code, String output, Boolean isNeeded) {
-        PretendedHost host = host(id).program(program, "echo '%s'; exit %d".formatted(output, code));
+        SimulatedHost host = host(id).program(program, "echo '%s'; exit %d".formatted(output, code));
 
         assertThat(needed(host, "auto")).isEqualTo(Optional.ofNullable(isNeeded));
     }
@@ -244,7 +244,7 @@ class PatchTest {
 
     @Test
     void theProbeOfABootNamesFailedUnitsAndWhatARebootLacks() {
-        PretendedHost host = host("debian").program("uname", "echo n1").program("id", "echo 1000");
+        SimulatedHost host = host("debian").program("uname", "echo n1").program("id", "echo 1000");
         assertThat(Boot.read(NODE, host).orElseThrow().lacks()).containsExactlyInAnyOrder(Boot.Lack.values());
 
         host.program("id", "echo 0")
@@ -260,9 +260,10 @@ class PatchTest {
 
     @Test
     void theProbeOfAnEndedPatchReadsItsExitCode() {
-        PretendedHost host = host("debian").program("ps", "true").file("/.quiesce/failed.patch/rc", "100\n");
+        SimulatedHost host = host("debian").program("ps", "true").file("/.quiesce/failed.patch/rc", "100\n");
         CommandRunner atHome = host.sendingThrough((target, probe) -> host.run(
-                target, Command.read(probe.id(), "cd %s; %s".formatted(directory, probe.line()), probe.deadline())));
+                target,
+                Command.readOnly(probe.id(), "cd %s; %s".formatted(directory, probe.line()), probe.deadline())));
 
         assertThat(RunningJob.state(NODE, "failed.patch", atHome).orElseThrow())
                 .isEqualTo(new RunningJob.JobState(false, OptionalInt.of(100)));

@@ -10,9 +10,9 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Output;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.PowerOff.PowerOffAnswer;
 import java.nio.file.Path;
@@ -30,11 +30,11 @@ class PowerOffTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void aNodeWhoseShutdownOnlyTakesNotes() {
-        host = new PretendedHost(directory)
+        host = new SimulatedHost(directory)
                 .file("/effects", "")
                 .file("/etc/openvstorage_id", "M1\n")
                 .program("sleep", "exit 0")
@@ -109,9 +109,9 @@ class PowerOffTest {
 
     @Test
     void aRequestMayHaveBeenHeardOnlyIfItWasSent() {
-        assertThat(PowerOff.mayHaveBeenHeard(new CommandResult.ConnectionLost("cut", Output.EMPTY, Output.EMPTY)))
+        assertThat(PowerOff.mayHaveArrived(new CommandResult.ConnectionLost("cut", Output.EMPTY, Output.EMPTY)))
                 .isTrue();
-        assertThat(PowerOff.mayHaveBeenHeard(new NotStarted(Reason.BROKEN, "cut")))
+        assertThat(PowerOff.mayHaveArrived(new NotStarted(Reason.BROKEN, "cut")))
                 .isFalse();
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RebootCommandsTest {
 
     private static boolean takesNodeDown(String line) {
-        return RebootCommands.takesNodeDown(Command.act("change", line, Duration.ofSeconds(1)));
+        return RebootCommands.takesNodeDown(Command.change("change", line, Duration.ofSeconds(1)));
     }
 
     @ParameterizedTest

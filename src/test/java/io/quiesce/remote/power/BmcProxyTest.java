@@ -2,7 +2,7 @@ package io.quiesce.remote.power;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.Bmc.Redfish;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource.SecretVariable;
 import java.net.InetAddress;
@@ -17,8 +17,8 @@ class BmcProxyTest {
     @Test
     void requestsToABmcIgnoreTheProxyOfTheJvm() {
         ProxySelector before = ProxySelector.getDefault();
-        try (PretendedController bmc = PretendedController.plain();
-                PretendedController proxy = PretendedController.plain()) {
+        try (SimulatedBmc bmc = SimulatedBmc.plain();
+                SimulatedBmc proxy = SimulatedBmc.plain()) {
             ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress(
                     InetAddress.getLoopbackAddress(), proxy.url().getPort())));
             Redfish control = new Redfish(

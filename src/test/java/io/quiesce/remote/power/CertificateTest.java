@@ -2,11 +2,11 @@ package io.quiesce.remote.power;
 
 import static io.quiesce.remote.power.Explanations.whyRefused;
 import static io.quiesce.remote.power.Explanations.whyUnknown;
-import static io.quiesce.remote.power.PretendedController.SYSTEMS;
+import static io.quiesce.remote.power.SimulatedBmc.SYSTEMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.ScriptedCommandRunner;
-import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.Bmc.Redfish;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.remote.power.PowerState.Off;
@@ -106,14 +106,14 @@ class CertificateTest {
 
     @Test
     void sendsNoActionToAControllerThatIsNotTrusted() throws Exception {
-        try (PretendedController controller = controller(selfMade("CN=127.0.0.1"))) {
+        try (SimulatedBmc bmc = controller(selfMade("CN=127.0.0.1"))) {
             PoweredRunner runner = new PoweredRunner(
                     new ScriptedCommandRunner(),
-                    Nodes.with(control(controller.url(), Optional.empty())),
+                    Nodes.with(control(bmc.url(), Optional.empty())),
                     Nodes.controls(Map.of("BMC", "s3cret")));
 
             assertThat(whyRefused(new Power(runner).forceOff(Nodes.N1))).contains("is not trusted");
-            assertThat(controller.asked).isEmpty();
+            assertThat(bmc.asked).isEmpty();
         }
     }
 
@@ -134,8 +134,8 @@ class CertificateTest {
         Identity self = selfMade("CN=x");
         pem(authority.certificate());
 
-        try (PretendedController controller = controller(self)) {
-            Supplier<PowerState> reading = reading(controller.url(), Optional.of(trusted));
+        try (SimulatedBmc bmc = controller(self)) {
+            Supplier<PowerState> reading = reading(bmc.url(), Optional.of(trusted));
 
             assertThat(whyUnknown(reading.get())).contains("is not trusted");
             pem(self.certificate());
@@ -164,12 +164,12 @@ class CertificateTest {
     }
 
     private PowerState read(Identity identity, Optional<Path> certificate) throws Exception {
-        try (PretendedController controller = controller(identity)) {
-            return reading(controller.url(), certificate).get();
+        try (SimulatedBmc bmc = controller(identity)) {
+            return reading(bmc.url(), certificate).get();
         }
     }
 
-    private static PretendedController controller(Identity identity) throws GeneralSecurityException, IOException {
+    private static SimulatedBmc controller(Identity identity) throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, NO_PASSWORD);
         store.setKeyEntry(
@@ -178,8 +178,8 @@ class CertificateTest {
         keys.init(store, NO_PASSWORD);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), null, null);
-        return PretendedController.secure(context)
-                .answers(SYSTEMS + "/1", PretendedController.recorded("redfish-sushy-system-off.json"));
+        return SimulatedBmc.secure(context)
+                .answers(SYSTEMS + "/1", SimulatedBmc.recorded("redfish-sushy-system-off.json"));
     }
 
     private static Supplier<PowerState> reading(URI url, Optional<Path> certificate) {

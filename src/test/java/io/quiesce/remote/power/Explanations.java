@@ -3,7 +3,7 @@ package io.quiesce.remote.power;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.remote.power.PowerState.PowerUnknown;
-import io.quiesce.remote.power.Switched.SwitchRefused;
+import io.quiesce.remote.power.SwitchResult.SwitchRefused;
 
 /** Asserts the kind of an answer, and returns its explanation. */
 final class Explanations {
@@ -15,7 +15,7 @@ final class Explanations {
         return ((PowerUnknown) state).why();
     }
 
-    static String whyRefused(Switched answer) {
+    static String whyRefused(SwitchResult answer) {
         assertThat(answer).isInstanceOf(SwitchRefused.class);
         return ((SwitchRefused) answer).why();
     }

@@ -4,11 +4,11 @@ import static io.quiesce.remote.power.Nodes.N1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.ScriptedCommandRunner;
-import io.quiesce.inventory.PowerControl.WakeOnLan;
+import io.quiesce.inventory.Bmc.WakeOnLan;
 import io.quiesce.remote.power.PowerState.PowerUnknown;
-import io.quiesce.remote.power.Switched.NotSent;
-import io.quiesce.remote.power.Switched.SwitchAccepted;
-import io.quiesce.remote.power.Switched.SwitchRefused;
+import io.quiesce.remote.power.SwitchResult.NotSent;
+import io.quiesce.remote.power.SwitchResult.SwitchAccepted;
+import io.quiesce.remote.power.SwitchResult.SwitchRefused;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -41,7 +41,7 @@ class MagicPacketTest {
 
     @Test
     void wakesANodeByOnePacket() throws IOException {
-        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power.switchOn(N1)).isEqualTo(new SwitchAccepted());
 
         DatagramPacket heard = new DatagramPacket(new byte[200], 200);
         card.receive(heard);
@@ -57,8 +57,9 @@ class MagicPacketTest {
 
     @Test
     void saysThatNoPacketCouldBeSent() {
-        assertThat(power("nowhere.invalid").on(N1)).isInstanceOfSatisfying(NotSent.class, it -> assertThat(it.why())
-                .contains("no magic packet could be sent to nowhere.invalid"));
+        assertThat(power("nowhere.invalid").switchOn(N1))
+                .isInstanceOfSatisfying(NotSent.class, it -> assertThat(it.why())
+                        .contains("no magic packet could be sent to nowhere.invalid"));
     }
 
     private Power power(String broadcast) {

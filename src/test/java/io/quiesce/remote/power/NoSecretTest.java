@@ -14,12 +14,12 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
+import io.quiesce.inventory.Bmc;
+import io.quiesce.inventory.Bmc.Ipmi;
+import io.quiesce.inventory.Bmc.Redfish;
+import io.quiesce.inventory.Bmc.WakeOnLan;
 import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.JumpHost;
-import io.quiesce.inventory.PowerControl;
-import io.quiesce.inventory.PowerControl.Ipmi;
-import io.quiesce.inventory.PowerControl.Redfish;
-import io.quiesce.inventory.PowerControl.WakeOnLan;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import java.io.IOException;
@@ -52,7 +52,7 @@ class NoSecretTest {
 
     private final List<String> seen = new CopyOnWriteArrayList<>();
     private final List<Command> remote = new CopyOnWriteArrayList<>();
-    private final PretendedController controller = PretendedController.plain();
+    private final SimulatedBmc bmc = SimulatedBmc.plain();
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final Level level = root.getLevel();
     private final AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
@@ -75,42 +75,40 @@ class NoSecretTest {
     void stop() {
         root.setLevel(level);
         root.detachAppender(log);
-        controller.close();
+        bmc.close();
     }
 
     @Test
     void overRedfish() {
         for (RedfishLogin login : RedfishLogin.values()) {
-            Redfish control =
-                    new Redfish(controller.url(), "admin", password(), Optional.of("1"), Optional.empty(), login);
+            Redfish control = new Redfish(bmc.url(), "admin", password(), Optional.of("1"), Optional.empty(), login);
 
-            controller.takesResets("1", "On", "ForceOff");
+            bmc.takesResets("1", "On", "ForceOff");
             askEverything(control);
-            controller.takesResets("1", exchange -> {
+            bmc.takesResets("1", exchange -> {
                 String heard = exchange.getRequestHeaders().entrySet() + " s3cret";
-                PretendedController.json(
-                        exchange, 400, "{\"error\": {\"message\": \"" + heard.replace("\"", "") + "\"}}");
+                SimulatedBmc.json(exchange, 400, "{\"error\": {\"message\": \"" + heard.replace("\"", "") + "\"}}");
             });
             askEverything(control);
-            controller.handles(PretendedController.SYSTEMS + "/1", exchange -> {
+            bmc.handles(SimulatedBmc.SYSTEMS + "/1", exchange -> {
                 String heard = "no resource: " + exchange.getRequestHeaders().entrySet() + " s3cret";
-                PretendedController.json(exchange, 200, heard);
+                SimulatedBmc.json(exchange, 200, heard);
             });
             askEverything(control);
-            controller.answers(PretendedController.SYSTEMS + "/1", "{\"PowerState\": \"s3cret\"}");
+            bmc.answers(SimulatedBmc.SYSTEMS + "/1", "{\"PowerState\": \"s3cret\"}");
             askEverything(control);
-            controller.redirects(PretendedController.SYSTEMS + "/1", "http://s3cret@127.0.0.9/");
+            bmc.redirects(SimulatedBmc.SYSTEMS + "/1", "http://s3cret@127.0.0.9/");
             askEverything(control);
         }
 
         assertThat(seen).anyMatch(text -> text.contains("answered 400"));
-        assertThat(controller.resets).contains("On", "ForceOff");
+        assertThat(bmc.resets).contains("On", "ForceOff");
         nothingSecretWasSeen("s3cret", BASIC, "t0ken");
     }
 
     @Test
     void overIpmiOnThisHost() {
-        PretendedIpmitool ipmitool = new PretendedIpmitool(folder);
+        SimulatedIpmitool ipmitool = new SimulatedIpmitool(folder);
         Ipmi control = new Ipmi("10.1.1.1", "admin", password(), 3, IpmiPrivilege.ADMINISTRATOR, Optional.empty());
 
         askEverything(control);
@@ -160,7 +158,7 @@ class NoSecretTest {
     @Test
     void ofTheOtherControlsWhichHaveNone() {
         askEverything(new WakeOnLan("52:54:00:12:34:5a", "127.0.0.1", 9));
-        askEverything(new PowerControl.PowerButton());
+        askEverything(new Bmc.PowerButton());
 
         nothingSecretWasSeen("s3cret");
     }
@@ -175,8 +173,8 @@ class NoSecretTest {
         nothingSecretWasSeen("s3cret");
     }
 
-    private void askEverything(PowerControl control) {
-        PowerControls controls = new PowerControls(
+    private void askEverything(Bmc control) {
+        PowerDrivers controls = new PowerDrivers(
                 Map.of(),
                 (host, like, command) -> {
                     remote.add(command);

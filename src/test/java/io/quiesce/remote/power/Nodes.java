@@ -2,10 +2,10 @@ package io.quiesce.remote.power;
 
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import java.nio.file.Path;
@@ -23,34 +23,34 @@ final class Nodes {
 
     private Nodes() {}
 
-    static Node node(Optional<PowerControl> power) {
+    static Node node(Optional<Bmc> power) {
         SshAccess ssh =
                 new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Node("n1", "127.0.0.1", 22, Set.of(OpenVStorage.EXTRA), ssh, power);
     }
 
-    static Inventory with(PowerControl power) {
+    static Inventory with(Bmc power) {
         return with(Optional.of(power));
     }
 
-    static Inventory with(Optional<PowerControl> power) {
+    static Inventory with(Optional<Bmc> power) {
         return new Inventory(List.of(new Cluster("ovs", OpenVStorage.STACK, List.of(node(power)), List.of())));
     }
 
     /** Returns a supplier that reads the power state anew on each call. */
-    static Supplier<PowerState> reading(PowerControls controls, PowerControl control) {
+    static Supplier<PowerState> reading(PowerDrivers controls, Bmc control) {
         PoweredRunner runner = new PoweredRunner(new ScriptedCommandRunner(), with(control), controls);
         return () -> new Power(runner).read(N1);
     }
 
-    static PowerControls controls(Map<String, String> environment) {
+    static PowerDrivers controls(Map<String, String> environment) {
         return controls(environment, Duration.ofSeconds(5), Duration.ofSeconds(10));
     }
 
-    static PowerControls controls(Map<String, String> environment, Duration connect, Duration request) {
+    static PowerDrivers controls(Map<String, String> environment, Duration connect, Duration request) {
         ManagementHosts unused = (host, like, command) -> {
             throw new AssertionError("no test of these controls has a management host");
         };
-        return new PowerControls(environment, unused, connect, request, "ipmitool", () -> true);
+        return new PowerDrivers(environment, unused, connect, request, "ipmitool", () -> true);
     }
 }

@@ -13,10 +13,10 @@ import io.quiesce.remote.power.PowerState.Off;
 import io.quiesce.remote.power.PowerState.On;
 import io.quiesce.remote.power.PowerState.PowerUnknown;
 import io.quiesce.remote.power.PowerState.Towards;
-import io.quiesce.remote.power.Switched.NotSent;
-import io.quiesce.remote.power.Switched.SwitchAccepted;
-import io.quiesce.remote.power.Switched.SwitchRefused;
-import io.quiesce.remote.power.Switched.Unclear;
+import io.quiesce.remote.power.SwitchResult.NotSent;
+import io.quiesce.remote.power.SwitchResult.SwitchAccepted;
+import io.quiesce.remote.power.SwitchResult.SwitchRefused;
+import io.quiesce.remote.power.SwitchResult.Unclear;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class PowerTest {
         nodes.when("power state").prints("on\n").when("power (on|force-off)").prints("accepted\n");
 
         power.read(N1);
-        power.on(N1);
+        power.switchOn(N1);
         power.forceOff(N1);
 
         assertThat(nodes.lines()).containsExactly("power state", "power on", "power force-off");
@@ -79,10 +79,10 @@ class PowerTest {
     @Test
     void theAnswersAcceptedAndSentBothCountAsAccepted() {
         nodes.when("power on").prints("accepted\n");
-        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power.switchOn(N1)).isEqualTo(new SwitchAccepted());
 
         nodes.when("power on").prints("sent\n");
-        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power.switchOn(N1)).isEqualTo(new SwitchAccepted());
     }
 
     @Test
@@ -106,7 +106,7 @@ class PowerTest {
     void aUuidThatWasNotReadIsNone() {
         String uuid = "9f1c2d3e-4a5b-4c6d-8e7f-a0b1c2d3e4f5";
         nodes.when("power uuid").prints(uuid + "\n");
-        assertThat(power.uuid(N1)).isPresent().isEqualTo(SystemUuid.in(uuid));
+        assertThat(power.uuid(N1)).isPresent().isEqualTo(SystemUuid.findIn(uuid));
 
         nodes.when("power uuid").prints("\n");
         assertThat(power.uuid(N1)).isEmpty();

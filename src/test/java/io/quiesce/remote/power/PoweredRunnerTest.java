@@ -15,8 +15,8 @@ import io.quiesce.core.command.CommandRunnerContract;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
-import io.quiesce.inventory.PowerControl;
-import io.quiesce.remote.power.Switched.SwitchRefused;
+import io.quiesce.inventory.Bmc;
+import io.quiesce.remote.power.SwitchResult.SwitchRefused;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class PoweredRunnerTest extends CommandRunnerContract {
             .by((target, command) -> new Exited(0, Output.of("once-" + drawn.incrementAndGet() + "\n"), Output.EMPTY));
     private final CommandRunner runner = with(Optional.empty());
 
-    private CommandRunner with(Optional<PowerControl> power) {
+    private CommandRunner with(Optional<Bmc> power) {
         return new PoweredRunner(shells, Nodes.with(power), Nodes.controls(Map.of()));
     }
 
@@ -67,7 +67,7 @@ final class PoweredRunnerTest extends CommandRunnerContract {
     @Test
     void handsNoPowerRequestToAShell() {
         new Power(runner).read(N1);
-        new Power(runner).on(N1);
+        new Power(runner).switchOn(N1);
         new Power(runner).forceOff(N1);
 
         assertThat(shells.asked()).isEmpty();
@@ -75,11 +75,10 @@ final class PoweredRunnerTest extends CommandRunnerContract {
 
     @Test
     void aNodeWithoutPowerControlNeedsAPerson() {
-        for (Optional<PowerControl> power :
-                List.of(Optional.<PowerControl>empty(), Optional.<PowerControl>of(new PowerControl.PowerButton()))) {
+        for (Optional<Bmc> power : List.of(Optional.<Bmc>empty(), Optional.<Bmc>of(new Bmc.PowerButton()))) {
             Power verbs = new Power(with(power));
 
-            assertThat(whyRefused(verbs.on(N1))).contains("n1", "press its power button");
+            assertThat(whyRefused(verbs.switchOn(N1))).contains("n1", "press its power button");
             assertThat(verbs.forceOff(N1)).isInstanceOf(SwitchRefused.class);
             assertThat(whyUnknown(verbs.read(N1))).contains("n1", "press its power button");
         }

@@ -9,10 +9,10 @@ final class RecordedOutputs {
     private RecordedOutputs() {}
 
     static Exited exited(String name) {
-        int code = Integer.parseInt(PretendedController.recorded(name + ".rc").strip());
+        int code = Integer.parseInt(SimulatedBmc.recorded(name + ".rc").strip());
         return new Exited(
                 code,
-                Output.of(PretendedController.recorded(name + ".stdout")),
-                Output.of(PretendedController.recorded(name + ".stderr")));
+                Output.of(SimulatedBmc.recorded(name + ".stdout")),
+                Output.of(SimulatedBmc.recorded(name + ".stderr")));
     }
 }

@@ -3,10 +3,10 @@ package io.quiesce.remote.power;
 import static io.quiesce.remote.power.Explanations.whyRefused;
 import static io.quiesce.remote.power.Explanations.whyUnknown;
 import static io.quiesce.remote.power.Nodes.N1;
-import static io.quiesce.remote.power.PretendedController.ROOT;
-import static io.quiesce.remote.power.PretendedController.SESSIONS;
-import static io.quiesce.remote.power.PretendedController.SYSTEMS;
-import static io.quiesce.remote.power.PretendedController.recorded;
+import static io.quiesce.remote.power.SimulatedBmc.ROOT;
+import static io.quiesce.remote.power.SimulatedBmc.SESSIONS;
+import static io.quiesce.remote.power.SimulatedBmc.SYSTEMS;
+import static io.quiesce.remote.power.SimulatedBmc.recorded;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,16 +22,16 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner;
-import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.Bmc.Redfish;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.remote.power.PowerState.Off;
 import io.quiesce.remote.power.PowerState.On;
 import io.quiesce.remote.power.PowerState.PowerUnknown;
-import io.quiesce.remote.power.Switched.NotSent;
-import io.quiesce.remote.power.Switched.SwitchAccepted;
-import io.quiesce.remote.power.Switched.SwitchRefused;
-import io.quiesce.remote.power.Switched.Unclear;
+import io.quiesce.remote.power.SwitchResult.NotSent;
+import io.quiesce.remote.power.SwitchResult.SwitchAccepted;
+import io.quiesce.remote.power.SwitchResult.SwitchRefused;
+import io.quiesce.remote.power.SwitchResult.Unclear;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -57,65 +57,62 @@ class RedfishSwitchTest {
     private static final Duration PLENTY = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofSeconds(2);
 
-    private final PretendedController controller = PretendedController.plain();
+    private final SimulatedBmc bmc = SimulatedBmc.plain();
     private final CountDownLatch asLongAsItTakes = new CountDownLatch(1);
 
     @AfterEach
     void stop() {
         asLongAsItTakes.countDown();
-        controller.close();
+        bmc.close();
     }
 
     @ParameterizedTest
     @EnumSource(RedfishLogin.class)
     void switchesOnAndOffWithTheTypesThatRedfishKnows(RedfishLogin login) {
-        controller.takesResets("1", "On", "ForceOff", "GracefulShutdown");
+        bmc.takesResets("1", "On", "ForceOff", "GracefulShutdown");
         Power power = new Power(runner(login));
 
-        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power.switchOn(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new On());
         assertThat(power.forceOff(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new Off());
-        assertThat(controller.resets).containsExactly("On", "ForceOff");
-        assertThat(controller.sessions).isEmpty();
+        assertThat(bmc.resets).containsExactly("On", "ForceOff");
+        assertThat(bmc.sessions).isEmpty();
     }
 
     @Test
     void sendsTheActionWhereARealServiceSaysItIs() {
         String target = SYSTEMS + "/" + WEB01 + "/Actions/ComputerSystem.Reset";
-        controller
-                .hasSystems(WEB01)
+        bmc.hasSystems(WEB01)
                 .answers(SYSTEMS + "/" + WEB01, recorded("redfish-sushy-system-off.json"))
                 .handles(target, exchange -> exchange.sendResponseHeaders(204, -1));
 
-        assertThat(new Power(runner(redfish(controller.url(), null, RedfishLogin.BASIC), PLENTY)).on(N1))
+        assertThat(new Power(runner(redfish(bmc.url(), null, RedfishLogin.BASIC), PLENTY)).switchOn(N1))
                 .isEqualTo(new SwitchAccepted());
-        assertThat(controller.asked)
-                .containsExactly("GET " + SYSTEMS, "GET " + SYSTEMS + "/" + WEB01, "POST " + target);
+        assertThat(bmc.asked).containsExactly("GET " + SYSTEMS, "GET " + SYSTEMS + "/" + WEB01, "POST " + target);
     }
 
     @Test
     void sendsATypeThatIsNotSaidToBeForbidden() {
-        controller.takesResets("1");
+        bmc.takesResets("1");
 
-        assertThat(power().on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power().switchOn(N1)).isEqualTo(new SwitchAccepted());
     }
 
     @Test
     void sendsNoTypeThatIsNotAllowedAndNamesThoseThatAre() {
-        controller.takesResets("1", "On", "GracefulShutdown", "PushPowerButton");
+        bmc.takesResets("1", "On", "GracefulShutdown", "PushPowerButton");
 
         assertThat(whyRefused(power().forceOff(N1)))
                 .contains("'ForceOff'", "it allows On, GracefulShutdown, PushPowerButton");
-        assertThat(controller.resets).isEmpty();
+        assertThat(bmc.resets).isEmpty();
     }
 
     /** OpenBMC, AMI, Cray and Supermicro announce the types this way. */
     @Test
     void readsTheAllowedTypesWhereTheyAreAResourceOfTheirOwn() {
         String info = SYSTEMS + "/1/ResetActionInfo";
-        controller
-                .takesResets("1")
+        bmc.takesResets("1")
                 .answers(
                         SYSTEMS + "/1",
                         "{\"Actions\": {\"#ComputerSystem.Reset\": {\"target\": \"%s\", \"@Redfish.ActionInfo\": \"%s\"}}}"
@@ -124,9 +121,9 @@ class RedfishSwitchTest {
                         info,
                         "{\"Parameters\": [{\"Name\": \"Other\"}, {\"Name\": \"ResetType\", \"AllowableValues\": [\"On\", \"GracefulShutdown\"]}]}");
 
-        assertThat(power().on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power().switchOn(N1)).isEqualTo(new SwitchAccepted());
         assertThat(whyRefused(power().forceOff(N1))).contains("'ForceOff'", "it allows On, GracefulShutdown");
-        assertThat(controller.resets).containsExactly("On");
+        assertThat(bmc.resets).containsExactly("On");
     }
 
     @ParameterizedTest
@@ -139,7 +136,7 @@ class RedfishSwitchTest {
                 "<b>s3cret</b> is wrong | **** is wrong"
             })
     void showsWhatTheControllerSaysWhenItForbidsSomething(String body, String shown) {
-        controller.answers(SYSTEMS + "/1", 403, body);
+        bmc.answers(SYSTEMS + "/1", 403, body);
 
         assertThat(whyUnknown(power().read(N1))).endsWith("forbids this to 'admin' (403): " + shown);
     }
@@ -153,27 +150,27 @@ class RedfishSwitchTest {
                 "/redfish/v1/Systems/10/Actions/ComputerSystem.Reset"
             })
     void switchesNoOtherSystemThanItsOwn(String target) {
-        controller.answers(
-                SYSTEMS + "/1", "{\"Actions\": {\"#ComputerSystem.Reset\": {\"target\": \"" + target + "\"}}}");
+        bmc.answers(SYSTEMS + "/1", "{\"Actions\": {\"#ComputerSystem.Reset\": {\"target\": \"" + target + "\"}}}");
 
         assertThat(whyRefused(power().forceOff(N1))).contains(target, "expected a path below " + SYSTEMS + "/1/");
-        assertThat(controller.asked).containsExactly("GET " + SYSTEMS + "/1");
+        assertThat(bmc.asked).containsExactly("GET " + SYSTEMS + "/1");
     }
 
     @Test
     void saysThatASystemTakesNoReset() {
-        controller.answers(SYSTEMS + "/1", "{\"PowerState\": \"Off\"}");
+        bmc.answers(SYSTEMS + "/1", "{\"PowerState\": \"Off\"}");
 
-        assertThat(whyRefused(power().on(N1))).contains("offers no reset");
+        assertThat(whyRefused(power().switchOn(N1))).contains("offers no reset");
     }
 
     @Test
     void aWrongPasswordIsARefusal() {
-        controller.takesResets("1");
+        bmc.takesResets("1");
         Redfish wrong = withPasswordIn("WRONG", RedfishLogin.BASIC);
 
-        assertThat(whyRefused(new Power(runner(wrong, PLENTY)).on(N1))).contains("refused the login of 'admin' (401)");
-        assertThat(controller.resets).isEmpty();
+        assertThat(whyRefused(new Power(runner(wrong, PLENTY)).switchOn(N1)))
+                .contains("refused the login of 'admin' (401)");
+        assertThat(bmc.resets).isEmpty();
     }
 
     @Test
@@ -181,15 +178,15 @@ class RedfishSwitchTest {
         Redfish none = withPasswordIn("NONE", RedfishLogin.BASIC);
 
         assertThat(whyPowerOnIsNotSent(runner(none, PLENTY))).isEqualTo(Reason.LOGIN_REFUSED);
-        assertThat(controller.asked).isEmpty();
+        assertThat(bmc.asked).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {400, 403, 404, 405, 409, 503})
     void aResetThatTheControllerRejectsIsARefusal(int status) {
-        controller.takesResets(
+        bmc.takesResets(
                 "1",
-                exchange -> PretendedController.json(
+                exchange -> SimulatedBmc.json(
                         exchange,
                         status,
                         """
@@ -197,46 +194,45 @@ class RedfishSwitchTest {
                  [{"MessageId": "iLO.2.14.InvalidOperationForSystemState"}]}}
                 """));
 
-        assertThat(whyRefused(power().on(N1)))
+        assertThat(whyRefused(power().switchOn(N1)))
                 .endsWith("answered %d to %s: See @Message.ExtendedInfo iLO.2.14.InvalidOperationForSystemState"
                         .formatted(status, RESET));
-        assertThat(controller.resets).hasSize(1);
+        assertThat(bmc.resets).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {500, 502, 504, 303})
     void afterAnErrorOfTheControllerNobodyKnowsWhatItDid(int status) {
-        controller.takesResets("1", exchange -> exchange.sendResponseHeaders(status, -1));
+        bmc.takesResets("1", exchange -> exchange.sendResponseHeaders(status, -1));
 
         assertThat(power().forceOff(N1)).isInstanceOfSatisfying(Unclear.class, it -> assertThat(it.why())
                 .endsWith("answered %d to %s".formatted(status, RESET)));
-        assertThat(controller.resets).hasSize(1);
+        assertThat(bmc.resets).hasSize(1);
     }
 
     @Test
     void followsNoRedirectOfAnAction() {
-        controller
-                .takesResets("1", exchange -> {
+        bmc.takesResets("1", exchange -> {
                     exchange.getResponseHeaders().set("Location", RESET + "/");
                     exchange.sendResponseHeaders(308, -1);
                 })
                 .handles(RESET + "/", exchange -> exchange.sendResponseHeaders(204, -1));
 
-        assertThat(power().on(N1)).isInstanceOf(SwitchRefused.class);
-        assertThat(controller.asked).containsExactly("GET " + SYSTEMS + "/1", "POST " + RESET);
+        assertThat(power().switchOn(N1)).isInstanceOf(SwitchRefused.class);
+        assertThat(bmc.asked).containsExactly("GET " + SYSTEMS + "/1", "POST " + RESET);
     }
 
     @Test
     void anActionWhoseConnectionIsCutIsUnclearAndNotRepeated() {
-        controller.takesResets("1", HttpExchange::close);
+        bmc.takesResets("1", HttpExchange::close);
 
         assertThat(runner(RedfishLogin.BASIC).run(N1, on())).isInstanceOf(ConnectionLost.class);
-        assertThat(controller.resets).containsExactly("On");
+        assertThat(bmc.resets).containsExactly("On");
     }
 
     @Test
     void anActionThatIsNotAnsweredInTimeIsUnclearAndNotRepeated() {
-        controller.takesResets("1", this::hang);
+        bmc.takesResets("1", this::hang);
 
         CommandResult result = runner(RedfishLogin.BASIC).run(N1, Command.power("a", "power on", SHORT));
 
@@ -244,31 +240,31 @@ class RedfishSwitchTest {
                 .isInstanceOfSatisfying(
                         TimedOut.class, it -> assertThat(it.err().text()).contains("did not answer within"));
         assertThat(Power.switched(result)).isInstanceOf(Unclear.class);
-        assertThat(controller.resets).containsExactly("On");
+        assertThat(bmc.resets).containsExactly("On");
     }
 
     @Test
     void waitsForAnActionLongerThanForAQuestion() {
-        controller.takesResets("1", exchange -> {
+        bmc.takesResets("1", exchange -> {
             hang(SHORT.multipliedBy(2));
             exchange.sendResponseHeaders(204, -1);
         });
 
-        CommandRunner runner = runner(redfish(controller.url(), "1", RedfishLogin.BASIC), SHORT);
+        CommandRunner runner = runner(redfish(bmc.url(), "1", RedfishLogin.BASIC), SHORT);
 
         assertThat(runner.run(N1, on())).isEqualTo(PowerWord.ACCEPTED.answer());
     }
 
     @Test
     void aControllerThatDoesNotAnswerTheQuestionBeforeIsSentNoAction() {
-        controller.takesResets("1").handles(SYSTEMS + "/1", this::hang);
+        bmc.takesResets("1").handles(SYSTEMS + "/1", this::hang);
 
-        assertThat(whyPowerOnIsNotSent(runner(redfish(controller.url(), "1", RedfishLogin.BASIC), SHORT)))
+        assertThat(whyPowerOnIsNotSent(runner(redfish(bmc.url(), "1", RedfishLogin.BASIC), SHORT)))
                 .isEqualTo(Reason.UNREACHABLE);
 
-        controller.handles(SYSTEMS + "/1", HttpExchange::close);
+        bmc.handles(SYSTEMS + "/1", HttpExchange::close);
         assertThat(whyPowerOnIsNotSent(runner(RedfishLogin.BASIC))).isEqualTo(Reason.BROKEN);
-        assertThat(controller.resets).isEmpty();
+        assertThat(bmc.resets).isEmpty();
     }
 
     @Test
@@ -280,14 +276,13 @@ class RedfishSwitchTest {
 
         assertThat(whyPowerOnIsNotSent(runner(redfish(closed, "1", RedfishLogin.BASIC), PLENTY)))
                 .isEqualTo(Reason.REFUSED);
-        assertThat(whyPowerOnIsNotSent(
-                        runner(redfish(PowerControlsTest.UNRESOLVABLE, "1", RedfishLogin.BASIC), PLENTY)))
+        assertThat(whyPowerOnIsNotSent(runner(redfish(PowerDriversTest.UNRESOLVABLE, "1", RedfishLogin.BASIC), PLENTY)))
                 .isEqualTo(Reason.UNREACHABLE);
     }
 
     @Test
     void anInterruptEndsTheWaitForAnAction() throws InterruptedException {
-        controller.takesResets("1", this::hang);
+        bmc.takesResets("1", this::hang);
         AtomicReference<CommandResult> result = new AtomicReference<>();
         AtomicReference<Boolean> flag = new AtomicReference<>();
         Thread caller = new Thread(() -> {
@@ -295,7 +290,7 @@ class RedfishSwitchTest {
             flag.set(Thread.currentThread().isInterrupted());
         });
         caller.start();
-        await().atMost(20, SECONDS).until(() -> !controller.resets.isEmpty());
+        await().atMost(20, SECONDS).until(() -> !bmc.resets.isEmpty());
 
         caller.interrupt();
         caller.join(20_000);
@@ -304,7 +299,7 @@ class RedfishSwitchTest {
                 .isInstanceOfSatisfying(
                         TimedOut.class, it -> assertThat(it.err().text()).contains("cancelled"));
         assertThat(flag.get()).isTrue();
-        assertThat(controller.sessions).as("the session is closed all the same").isEmpty();
+        assertThat(bmc.sessions).as("the session is closed all the same").isEmpty();
     }
 
     /** A BMC allows only a few sessions at a time. */
@@ -317,12 +312,13 @@ class RedfishSwitchTest {
 
         @Test
         void areOpenedOnceUsedAndClosed() {
-            controller.hasSystems("1").takesResets("1");
+            bmc.hasSystems("1").takesResets("1");
 
-            Switched switched = new Power(runner(redfish(controller.url(), null, RedfishLogin.SESSION), PLENTY)).on(N1);
+            SwitchResult switchResult =
+                    new Power(runner(redfish(bmc.url(), null, RedfishLogin.SESSION), PLENTY)).switchOn(N1);
 
-            assertThat(switched).isEqualTo(new SwitchAccepted());
-            assertThat(controller.asked)
+            assertThat(switchResult).isEqualTo(new SwitchAccepted());
+            assertThat(bmc.asked)
                     .containsExactly(
                             "GET " + ROOT,
                             "POST " + SESSIONS,
@@ -330,17 +326,17 @@ class RedfishSwitchTest {
                             "GET " + SYSTEMS + "/1",
                             "POST " + RESET,
                             "DELETE " + SESSIONS + "/1");
-            assertThat(controller.authorizations).isEmpty();
+            assertThat(bmc.authorizations).isEmpty();
         }
 
         /** iDRAC 7 and 8 have their sessions at this path. */
         @Test
         void areOpenedWhereTheServiceSaysTheyAre() {
             String elsewhere = ROOT + "Sessions";
-            controller.hasSessionsAt(elsewhere).takesResets("1");
+            bmc.hasSessionsAt(elsewhere).takesResets("1");
 
-            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
-            assertThat(controller.asked).contains("POST " + elsewhere, "DELETE " + elsewhere + "/1");
+            assertThat(inSession().switchOn(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(bmc.asked).contains("POST " + elsewhere, "DELETE " + elsewhere + "/1");
         }
 
         @ParameterizedTest
@@ -348,10 +344,10 @@ class RedfishSwitchTest {
                 strings = {"http://127.0.0.9/redfish/v1/Sessions", "/elsewhere/Sessions", "/redfish/v1/../Sessions", ""
                 })
         void areOpenedAtTheUsualPlaceIfTheServiceNamesOneThatIsNotItsOwn(String place) {
-            controller.hasSessionsAt(place).takesResets("1");
+            bmc.hasSessionsAt(place).takesResets("1");
 
-            assertThat(inSession().on(N1)).isNotEqualTo(new SwitchAccepted());
-            assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
+            assertThat(inSession().switchOn(N1)).isNotEqualTo(new SwitchAccepted());
+            assertThat(bmc.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
         }
 
         @Test
@@ -360,97 +356,97 @@ class RedfishSwitchTest {
                     HttpExchange::close,
                     exchange -> exchange.sendResponseHeaders(409, -1),
                     exchange -> exchange.sendResponseHeaders(500, -1))) {
-                controller.takesResets("1", trouble);
+                bmc.takesResets("1", trouble);
 
-                assertThat(inSession().on(N1)).isNotEqualTo(new SwitchAccepted());
-                assertThat(controller.sessions).isEmpty();
+                assertThat(inSession().switchOn(N1)).isNotEqualTo(new SwitchAccepted());
+                assertThat(bmc.sessions).isEmpty();
             }
-            controller.answers(SYSTEMS + "/1", "{}");
+            bmc.answers(SYSTEMS + "/1", "{}");
 
             assertThat(inSession().read(N1)).isInstanceOf(PowerUnknown.class);
-            assertThat(controller.sessions).isEmpty();
+            assertThat(bmc.sessions).isEmpty();
         }
 
         @Test
         void areClosedWhereTheBodySaysIfTheHeaderDoesNot() {
-            controller.takesResets("1").handles(SESSIONS, exchange -> {
-                controller.sessions.put(SESSIONS + "/a%20b", "t0ken");
+            bmc.takesResets("1").handles(SESSIONS, exchange -> {
+                bmc.sessions.put(SESSIONS + "/a%20b", "t0ken");
                 exchange.getResponseHeaders().set("X-Auth-Token", "t0ken");
-                PretendedController.json(exchange, 201, "{\"@odata.id\": \"" + SESSIONS + "/a%20b\"}");
+                SimulatedBmc.json(exchange, 201, "{\"@odata.id\": \"" + SESSIONS + "/a%20b\"}");
             });
 
-            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
-            assertThat(controller.sessions).isEmpty();
+            assertThat(inSession().switchOn(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(bmc.sessions).isEmpty();
         }
 
         @Test
         void sendTheirTokenNowhereElse() {
-            try (PretendedController other = PretendedController.plain()) {
-                controller.takesResets("1").handles(SESSIONS, exchange -> {
-                    controller.sessions.put(SESSIONS + "/1", "t0ken");
+            try (SimulatedBmc other = SimulatedBmc.plain()) {
+                bmc.takesResets("1").handles(SESSIONS, exchange -> {
+                    bmc.sessions.put(SESSIONS + "/1", "t0ken");
                     exchange.getResponseHeaders().set("X-Auth-Token", "t0ken");
                     exchange.getResponseHeaders().set("Location", other.url() + SESSIONS + "/1");
                     exchange.sendResponseHeaders(201, -1);
                 });
 
-                assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
+                assertThat(inSession().switchOn(N1)).isEqualTo(new SwitchAccepted());
                 assertThat(other.asked).isEmpty();
-                assertThat(controller.asked).noneMatch(it -> it.startsWith("DELETE"));
+                assertThat(bmc.asked).noneMatch(it -> it.startsWith("DELETE"));
             }
         }
 
         @Test
         void areNotWaitedForWhenTheControllerIsSlowToCloseThem() {
-            controller.takesResets("1").handles(SESSIONS + "/1", RedfishSwitchTest.this::hang);
+            bmc.takesResets("1").handles(SESSIONS + "/1", RedfishSwitchTest.this::hang);
 
-            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
-            assertThat(controller.asked).endsWith("DELETE " + SESSIONS + "/1");
+            assertThat(inSession().switchOn(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(bmc.asked).endsWith("DELETE " + SESSIONS + "/1");
         }
 
         @Test
         void areRefusedForAWrongPassword() {
             Redfish wrong = withPasswordIn("WRONG", RedfishLogin.SESSION);
 
-            assertThat(whyRefused(new Power(runner(wrong, PLENTY)).on(N1)))
+            assertThat(whyRefused(new Power(runner(wrong, PLENTY)).switchOn(N1)))
                     .contains("refused the login of 'admin' (401)");
-            assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
+            assertThat(bmc.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
         }
 
         @Test
         void areNotUsedWithoutAToken() {
-            controller.handles(SESSIONS, exchange -> exchange.sendResponseHeaders(201, -1));
+            bmc.handles(SESSIONS, exchange -> exchange.sendResponseHeaders(201, -1));
             assertThat(whyUnknown(inSession().read(N1))).contains("gave no token");
         }
 
         @Test
         void thatAreRefusedShowWhatTheControllerSaid() {
-            controller.answers(SESSIONS, 503, "{\"error\": {\"message\": \"all seats are taken\"}}");
+            bmc.answers(SESSIONS, 503, "{\"error\": {\"message\": \"all seats are taken\"}}");
             assertThat(whyUnknown(inSession().read(N1))).contains("opened no session", "503", "all seats are taken");
         }
 
         @Test
         void areOpenedWhereTheControllerWantsItsSlash() {
-            controller.takesResets("1").redirects(SESSIONS, SESSIONS + "/");
-            controller.handles(SESSIONS + "/", exchange -> {
-                controller.sessions.put(SESSIONS + "/7", "t0ken");
+            bmc.takesResets("1").redirects(SESSIONS, SESSIONS + "/");
+            bmc.handles(SESSIONS + "/", exchange -> {
+                bmc.sessions.put(SESSIONS + "/7", "t0ken");
                 exchange.getResponseHeaders().set("X-Auth-Token", "t0ken");
                 exchange.getResponseHeaders().set("Location", SESSIONS + "/7");
                 exchange.sendResponseHeaders(201, -1);
             });
 
-            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
-            assertThat(controller.sessions).isEmpty();
+            assertThat(inSession().switchOn(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(bmc.sessions).isEmpty();
         }
 
         @Test
         void thatAreNotOpenedInTimeMeanThatNothingWasSent() {
-            controller.takesResets("1").handles(SESSIONS, RedfishSwitchTest.this::hang);
+            bmc.takesResets("1").handles(SESSIONS, RedfishSwitchTest.this::hang);
 
-            CommandResult result = runner(redfish(controller.url(), "1", RedfishLogin.SESSION), SHORT)
-                    .run(N1, on());
+            CommandResult result =
+                    runner(redfish(bmc.url(), "1", RedfishLogin.SESSION), SHORT).run(N1, on());
 
             assertThat(Power.switched(result)).isInstanceOf(NotSent.class);
-            assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
+            assertThat(bmc.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
         }
     }
 
@@ -469,16 +465,16 @@ class RedfishSwitchTest {
 
     @Test
     void anEngineThatMayHaveBeenOvertakenSwitchesNothing() {
-        controller.takesResets("1", "On", "ForceOff");
+        bmc.takesResets("1", "On", "ForceOff");
         CommandRunner overtaken = new PoweredRunner(
                 new ScriptedCommandRunner(),
-                Nodes.with(redfish(controller.url(), "1", RedfishLogin.BASIC)),
-                new PowerControls(Map.of("BMC", "s3cret"), (host, like, command) -> null, () -> false));
+                Nodes.with(redfish(bmc.url(), "1", RedfishLogin.BASIC)),
+                new PowerDrivers(Map.of("BMC", "s3cret"), (host, like, command) -> null, () -> false));
 
-        assertThat(new Power(overtaken).on(N1)).isInstanceOf(NotSent.class);
+        assertThat(new Power(overtaken).switchOn(N1)).isInstanceOf(NotSent.class);
         assertThat(new Power(overtaken).forceOff(N1)).isInstanceOf(NotSent.class);
 
-        assertThat(controller.resets).isEmpty();
+        assertThat(bmc.resets).isEmpty();
     }
 
     private static Command on() {
@@ -490,7 +486,7 @@ class RedfishSwitchTest {
     }
 
     private CommandRunner runner(RedfishLogin login) {
-        return runner(redfish(controller.url(), "1", login), PLENTY);
+        return runner(redfish(bmc.url(), "1", login), PLENTY);
     }
 
     private static Redfish redfish(URI url, String system, RedfishLogin login) {
@@ -513,7 +509,7 @@ class RedfishSwitchTest {
 
     private Redfish withPasswordIn(String variable, RedfishLogin login) {
         SecretSource password = new SecretSource.SecretVariable(variable);
-        return new Redfish(controller.url(), "admin", password, Optional.of("1"), Optional.empty(), login);
+        return new Redfish(bmc.url(), "admin", password, Optional.of("1"), Optional.empty(), login);
     }
 
     private static Reason whyPowerOnIsNotSent(CommandRunner runner) {

@@ -18,7 +18,7 @@ class SystemUuidTest {
     private static final String SPELLED = "00112233-4455-6677-8899-aabbccddeeff";
 
     private static Optional<SystemUuid> uuid(String text) {
-        return SystemUuid.in(text);
+        return SystemUuid.findIn(text);
     }
 
     @ParameterizedTest

@@ -9,7 +9,7 @@ import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import io.quiesce.inventory.SecretSource.SecretFile;
 import io.quiesce.inventory.SecretSource.SecretVariable;
-import io.quiesce.remote.secrets.SecretUnavailable.Fault;
+import io.quiesce.remote.secrets.SecretUnavailableException.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,19 +33,20 @@ class SecretFetcherTest {
         return new SecretCommand(line, folder);
     }
 
-    private SecretUnavailable failureOf(SecretSource source) {
-        return catchThrowableOfType(SecretUnavailable.class, () -> fetcher.whole(source));
+    private SecretUnavailableException failureOf(SecretSource source) {
+        return catchThrowableOfType(SecretUnavailableException.class, () -> fetcher.fetchWhole(source));
     }
 
     @Test
     void fetchesFromEachKindOfSourceAndMasksFromThenOn() throws Exception {
         SecretSource file = new SecretFile(Files.writeString(folder.resolve("f"), "\uFEFFzq-file-1\r\nzq-file-2\r\n"));
 
-        assertThat(fetcher.firstLine(file, "password")).isEqualTo("zq-file-1");
+        assertThat(fetcher.fetchFirstLine(file, "password")).isEqualTo("zq-file-1");
         assertThat(SecretMask.KNOWN.hide("zq-file-1, zq-file-2")).isEqualTo("[masked], zq-file-2");
-        assertThat(fetcher.whole(file)).isEqualTo("zq-file-1\r\nzq-file-2");
-        assertThat(fetcher.whole(new SecretVariable("TOKEN"))).isEqualTo("zq-variable");
-        assertThat(fetcher.whole(command("cat; printf %s \"$TOKEN-\"; ls"))).isEqualTo("zq-variable-f");
+        assertThat(fetcher.fetchWhole(file)).isEqualTo("zq-file-1\r\nzq-file-2");
+        assertThat(fetcher.fetchWhole(new SecretVariable("TOKEN"))).isEqualTo("zq-variable");
+        assertThat(fetcher.fetchWhole(command("cat; printf %s \"$TOKEN-\"; ls")))
+                .isEqualTo("zq-variable-f");
     }
 
     @Test
@@ -71,7 +72,7 @@ class SecretFetcherTest {
             printf 'zq-leak\\377' # NOT_TEXT
             """)
     void namesTheFaultOfACommandButNeitherItsLineNorItsOutput(String line, Fault fault) {
-        SecretUnavailable failure = failureOf(command(line));
+        SecretUnavailableException failure = failureOf(command(line));
 
         assertThat(failure.fault()).isEqualTo(fault);
         assertThat(failure + " " + command(line)).doesNotContain("zq");
@@ -87,8 +88,8 @@ class SecretFetcherTest {
     void endsACommandThatHangs() throws Exception {
         SecretFetcher hasty = new SecretFetcher(Map.of(), Duration.ofSeconds(2), now::get);
 
-        SecretUnavailable failure =
-                catchThrowableOfType(SecretUnavailable.class, () -> hasty.whole(command("echo $$ > pid; sleep 600")));
+        SecretUnavailableException failure = catchThrowableOfType(
+                SecretUnavailableException.class, () -> hasty.fetchWhole(command("echo $$ > pid; sleep 600")));
 
         assertThat(failure.fault()).isEqualTo(Fault.TIMED_OUT);
         long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
@@ -103,16 +104,16 @@ class SecretFetcherTest {
 
         Files.writeString(value, "zq-first");
         now.addAndGet(SecretFetcher.REUSE_OF_FAILURE.toNanos());
-        assertThat(fetcher.whole(store)).isEqualTo("zq-first");
+        assertThat(fetcher.fetchWhole(store)).isEqualTo("zq-first");
         Files.writeString(value, "zq-second");
-        assertThat(fetcher.whole(store)).isEqualTo("zq-first");
+        assertThat(fetcher.fetchWhole(store)).isEqualTo("zq-first");
         now.addAndGet(SecretFetcher.REUSE.toNanos());
-        assertThat(fetcher.whole(store)).isEqualTo("zq-second");
+        assertThat(fetcher.fetchWhole(store)).isEqualTo("zq-second");
         assertThat(fetcher.outage(store)).isEmpty();
 
         Files.delete(value);
         now.addAndGet(SecretFetcher.REUSE.toNanos());
-        assertThat(fetcher.whole(store)).isEqualTo("zq-second");
+        assertThat(fetcher.fetchWhole(store)).isEqualTo("zq-second");
         assertThat(fetcher.outage(store)).contains("the secret command ended with exit code 1");
     }
 }

@@ -76,11 +76,14 @@ class SecretRunnerTest {
     void givesOnlyTheSecretsThatALineOrItsScriptNames() {
         Script script = new Script("s/a", "", List.of("sh"), Map.of("s/a", ". b", "s/b", "x=${QUIESCE_SECRET_OTHER}"));
 
-        runner().run(NODE, Command.read("a", "P=$QUIESCE_SECRET_DB psql", LIMIT).fromUser());
+        runner().run(
+                        NODE,
+                        Command.readOnly("a", "P=$QUIESCE_SECRET_DB psql", LIMIT)
+                                .fromUser());
         assertThat(lastGiven().values()).isEqualTo(Map.of("DB", "zq-database"));
         runner().run(
                         NODE,
-                        Command.read("a", "s/a", LIMIT)
+                        Command.readOnly("a", "s/a", LIMIT)
                                 .withScript(new ScriptCall(script, Map.of()))
                                 .fromUser());
         assertThat(lastGiven().values()).isEqualTo(Map.of("OTHER", "zq-another"));
@@ -89,10 +92,10 @@ class SecretRunnerTest {
 
     @Test
     void neitherAValueNorANameFromAHostCanAskForASecret() {
-        String filled = FilledLine.of("echo {{reason}}").with(Map.of("reason", List.of("$QUIESCE_SECRET_DB")));
+        String filled = FilledLine.of("echo {{reason}}").fill(Map.of("reason", List.of("$QUIESCE_SECRET_DB")));
 
-        runner().run(NODE, Command.read("a", filled, LIMIT).fromUser());
-        runner().run(NODE, Command.read("a", "virsh domstate QUIESCE_SECRET_DB", LIMIT));
+        runner().run(NODE, Command.readOnly("a", filled, LIMIT).fromUser());
+        runner().run(NODE, Command.readOnly("a", "virsh domstate QUIESCE_SECRET_DB", LIMIT));
 
         assertThat(sent).extracting(Command::secrets).containsExactly(CommandSecrets.NONE, CommandSecrets.NONE);
     }
@@ -101,26 +104,26 @@ class SecretRunnerTest {
     void withoutItsSecretAReadIsNotSentAndAChangeMayOnlyAttach() {
         String line = "echo $QUIESCE_SECRET_DB $QUIESCE_SECRET_FILE";
 
-        assertThat(runner().run(NODE, Command.read("a", line, LIMIT).fromUser()))
+        assertThat(runner().run(NODE, Command.readOnly("a", line, LIMIT).fromUser()))
                 .isInstanceOfSatisfying(
                         NotStarted.class, unsent -> assertThat(unsent.reason()).isEqualTo(Reason.NO_SECRET));
         assertThat(sent).isEmpty();
 
-        runner().run(NODE, Command.act("a", line, LIMIT).fromUser());
+        runner().run(NODE, Command.change("a", line, LIMIT).fromUser());
         assertThat(lastGiven().values()).isEmpty();
         assertThat(lastGiven().missing().orElseThrow()).contains("FILE", "is not there");
     }
 
     @Test
     void onlyTheEngineThatSawAChangedValueCanMaskIt() throws Exception {
-        Command change = Command.act("a", "echo $QUIESCE_SECRET_FILE", LIMIT).fromUser();
+        Command change = Command.change("a", "echo $QUIESCE_SECRET_FILE", LIMIT).fromUser();
         Files.writeString(folder.resolve("file"), "zq-before");
         SecretRunner first = runner();
         first.run(NODE, change);
         CommandSecrets launched = lastGiven();
         assertThat(launched.tags()).hasSize(1);
 
-        runner().run(NODE, Command.act("a", "scripts/known-by-its-name-alone", LIMIT));
+        runner().run(NODE, Command.change("a", "scripts/known-by-its-name-alone", LIMIT));
         assertThat(lastGiven().maskable()).containsAll(launched.tags());
 
         Files.writeString(folder.resolve("file"), "zq-after");
@@ -135,7 +138,7 @@ class SecretRunnerTest {
         answer = new Exited(1, Output.of("zq-never-given\n"), new Output("cut at zq-nev", 900, "digest", true));
 
         assertThat(runner("zq-never-given")
-                        .run(NODE, Command.read("a", "cat db.conf", LIMIT).fromUser()))
+                        .run(NODE, Command.readOnly("a", "cat db.conf", LIMIT).fromUser()))
                 .isEqualTo(new Exited(1, Output.of("[masked]\n"), new Output("cut at [masked]", 900, "", true)));
     }
 
@@ -143,7 +146,7 @@ class SecretRunnerTest {
     void masksWhatAKilledCommandHadBegunToPrint() {
         answer = new TimedOut(LIMIT, Output.of("zq-datab"), Output.EMPTY, 0);
 
-        assertThat(runner().run(NODE, Command.read("a", "slow", LIMIT)))
+        assertThat(runner().run(NODE, Command.readOnly("a", "slow", LIMIT)))
                 .isEqualTo(new TimedOut(LIMIT, Output.of("[masked]"), Output.EMPTY, 0));
     }
 
@@ -151,7 +154,7 @@ class SecretRunnerTest {
     void aParserOfOursSeesAVolumeThatIsNamedLikeASecret() {
         answer = new Exited(0, Output.of("zq-database"), Output.of("zq-database"));
 
-        assertThat(runner().run(NODE, Command.read("a", "vxprint", LIMIT)))
+        assertThat(runner().run(NODE, Command.readOnly("a", "vxprint", LIMIT)))
                 .isEqualTo(new Exited(0, Output.of("zq-database"), Output.of("[masked]")));
     }
 

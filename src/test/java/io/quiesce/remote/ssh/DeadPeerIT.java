@@ -144,10 +144,10 @@ final class DeadPeerIT {
                     .as("%s", silence)
                     .isInstanceOf(silence.sent ? ConnectionLost.class : NotStarted.class);
         });
-        wires.values().forEach(Wire::mend);
+        wires.values().forEach(Wire::fix);
         for (Silence silence : running.keySet()) {
             if (silence != Silence.BEFORE_CONNECT) {
-                assertThat(runner.run(target(silence), Command.read("again", "echo again", PATIENT)))
+                assertThat(runner.run(target(silence), Command.readOnly("again", "echo again", PATIENT)))
                         .as("%s, afterwards", silence)
                         .isInstanceOf(Exited.class);
                 assertThat(runner.stop(target(silence), silence.node()))
@@ -219,8 +219,8 @@ final class DeadPeerIT {
                 yield probe(silence);
             }
             case IN_A_LONG_READ ->
-                silentOncePrinted(silence, Command.read(silence.node(), "echo begun; sleep 170.111", PATIENT));
-            case IN_A_LONG_ACT -> silentOncePrinted(silence, Command.act(silence.node(), "sleep 170.222", PATIENT));
+                silentOncePrinted(silence, Command.readOnly(silence.node(), "echo begun; sleep 170.111", PATIENT));
+            case IN_A_LONG_ACT -> silentOncePrinted(silence, Command.change(silence.node(), "sleep 170.222", PATIENT));
             case WHILE_IT_IS_SENT_MUCH -> sentMuch(silence, wire);
         };
     }
@@ -238,7 +238,8 @@ final class DeadPeerIT {
         List<CompletableFuture<Noticed>> all = new ArrayList<>();
         for (int i = 0; i < commands; i++) {
             String line = "echo begun; cat > /dev/null; sleep 170.333";
-            Command command = Command.read(silence.node() + i, line, PATIENT).withInput(much);
+            Command command =
+                    Command.readOnly(silence.node() + i, line, PATIENT).withInput(much);
             all.add(CompletableFuture.supplyAsync(() -> run(silence, command), threads));
         }
         return all.stream()
@@ -260,7 +261,7 @@ final class DeadPeerIT {
     }
 
     private void connect(Silence silence) {
-        assertThat(runner.run(target(silence), Command.read("connect", "true", PATIENT)))
+        assertThat(runner.run(target(silence), Command.readOnly("connect", "true", PATIENT)))
                 .isInstanceOf(Exited.class);
         await().atMost(30, TimeUnit.SECONDS).until(() -> server.channels(silence.node()) == 0);
     }
@@ -276,6 +277,6 @@ final class DeadPeerIT {
     }
 
     private Noticed probe(Silence silence) {
-        return run(silence, Command.read(silence.node(), "true", PATIENT));
+        return run(silence, Command.readOnly(silence.node(), "true", PATIENT));
     }
 }

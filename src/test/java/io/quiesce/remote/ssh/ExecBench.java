@@ -28,7 +28,7 @@ class ExecBench {
 
     private static final int WARM_UP = 20;
     private static final int ROUNDS = 100;
-    private static final Command NOTHING = Command.read("bench", "true", Duration.ofSeconds(20));
+    private static final Command NOTHING = Command.readOnly("bench", "true", Duration.ofSeconds(20));
 
     @TempDir
     Path directory;

@@ -18,7 +18,7 @@ class FloodBench {
     @Test
     void tenGigabytesAreReadInSixtyFourMegabytesOfHeap() {
         try (Floods floods = new Floods(directory)) {
-            List<Floods.Answer> answers = floods.of(1, "read", 1_200, 64, Floods.zeroes(10 * GIBIBYTE));
+            List<Floods.Answer> answers = floods.runOnNodes(1, "read", 1_200, 64, Floods.zeroes(10 * GIBIBYTE));
 
             assertThat(answers).singleElement().satisfies(answer -> assertThat(answer.bytes())
                     .isEqualTo(10 * GIBIBYTE));
@@ -29,9 +29,9 @@ class FloodBench {
     @Test
     void tenTimesTheOutputTakesNoMoreThanTenTimesTheTime() {
         try (Floods floods = new Floods(directory)) {
-            floods.of(1, "read", 300, 64, Floods.zeroes(GIBIBYTE / 10));
+            floods.runOnNodes(1, "read", 300, 64, Floods.zeroes(GIBIBYTE / 10));
             double usual = floods.seconds();
-            floods.of(1, "read", 300, 64, Floods.zeroes(GIBIBYTE));
+            floods.runOnNodes(1, "read", 300, 64, Floods.zeroes(GIBIBYTE));
             double tenfold = floods.seconds();
 
             System.out.printf("%n0.1 GiB from one node: %.1f s; 1 GiB: %.1f s%n%n", usual, tenfold);
@@ -42,7 +42,7 @@ class FloodBench {
     @Test
     void fiftyNodesPrintAThousandLinesASecondForAWhile() {
         try (Floods floods = new Floods(directory)) {
-            List<Floods.Answer> answers = floods.of(50, "read", 300, 512, Floods.lines(30_000));
+            List<Floods.Answer> answers = floods.runOnNodes(50, "read", 300, 512, Floods.lines(30_000));
 
             assertThat(answers).hasSize(50);
             System.out.printf("%n50 nodes, 30,000 lines each, 512 MiB of heap: %s%n%n", floods.summary());

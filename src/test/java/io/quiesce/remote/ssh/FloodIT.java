@@ -34,7 +34,7 @@ class FloodIT {
 
     @Test
     void ofThreeHundredMegabytesTheBeginningIsHeldAndTheRestCounted() {
-        List<Floods.Answer> answers = floods.of(1, "read", 120, 64, Floods.zeroes(300 * MEBIBYTE));
+        List<Floods.Answer> answers = floods.runOnNodes(1, "read", 120, 64, Floods.zeroes(300 * MEBIBYTE));
 
         assertThat(answers).singleElement().satisfies(answer -> {
             assertThat(answer.outcome()).isEqualTo("Exited");
@@ -49,7 +49,7 @@ class FloodIT {
     void aFloodOfBinaryBytesIsTruncatedAndCounted() {
         String line = Floods.zeroes(30 * MEBIBYTE) + " | tr '\\0' '\\377'";
 
-        assertThat(floods.of(1, "read", 120, 64, line)).singleElement().satisfies(answer -> {
+        assertThat(floods.runOnNodes(1, "read", 120, 64, line)).singleElement().satisfies(answer -> {
             assertThat(answer.outcome()).isEqualTo("Exited");
             assertThat(answer.bytes()).isEqualTo(30 * MEBIBYTE);
             assertThat(answer.truncated()).isTrue();
@@ -58,7 +58,7 @@ class FloodIT {
 
     @Test
     void theFloodOfAnActIsTruncated() {
-        List<Floods.Answer> answers = floods.of(1, "act", 120, 64, Floods.zeroes(100 * MEBIBYTE));
+        List<Floods.Answer> answers = floods.runOnNodes(1, "act", 120, 64, Floods.zeroes(100 * MEBIBYTE));
 
         assertThat(answers).singleElement().satisfies(answer -> {
             assertThat(answer.outcome()).isEqualTo("Exited");
@@ -71,7 +71,7 @@ class FloodIT {
 
     @Test
     void noLineOfFiftyNodesThatPrintAThousandASecondIsLost() {
-        List<Floods.Answer> answers = floods.of(50, "read", 120, 256, Floods.lines(3_000));
+        List<Floods.Answer> answers = floods.runOnNodes(50, "read", 120, 256, Floods.lines(3_000));
 
         assertThat(answers).hasSize(50).allSatisfy(answer -> {
             assertThat(answer.outcome()).isEqualTo("Exited");

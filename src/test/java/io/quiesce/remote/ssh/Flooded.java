@@ -44,8 +44,8 @@ final class Flooded {
         int count = Integer.parseInt(args[1]);
         Duration deadline = Duration.ofSeconds(Long.parseLong(args[3]));
         Command flood = args[2].equals("act")
-                ? Command.act("flood", args[4], deadline)
-                : Command.read("flood", args[4], deadline);
+                ? Command.change("flood", args[4], deadline)
+                : Command.readOnly("flood", args[4], deadline);
         Map<Target, Node> nodes = assignNodes(inventory, count);
         ExecutorService threads = Executors.newFixedThreadPool(count + 1);
         long begin = System.nanoTime();
@@ -55,7 +55,7 @@ final class Flooded {
                     .filter(target -> !target.equals(QUIET))
                     .toList();
             Future<Map<Target, CommandResult>> all = threads.submit(
-                    () -> new FanOut(threads, count).over(flooding, target -> runner.run(target, flood)));
+                    () -> new FanOut(threads, count).runOnEach(flooding, target -> runner.run(target, flood)));
             List<Long> millis = timeQuietNode(runner, deadline, all);
             all.get().values().forEach(Flooded::show);
             Collections.sort(millis);
@@ -89,7 +89,7 @@ final class Flooded {
         List<Long> millis = new ArrayList<>();
         do {
             long asked = System.nanoTime();
-            CommandResult answer = runner.run(QUIET, Command.read("quiet-" + millis.size(), "echo yes", deadline));
+            CommandResult answer = runner.run(QUIET, Command.readOnly("quiet-" + millis.size(), "echo yes", deadline));
             if (!(answer instanceof Exited exited) || !exited.ok()) {
                 throw new AssertionError(answer);
             }

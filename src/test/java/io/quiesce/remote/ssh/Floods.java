@@ -44,7 +44,7 @@ final class Floods implements AutoCloseable {
     }
 
     /** Runs the command line on this many nodes at once, from a JVM with this heap. Returns an answer per node. */
-    List<Answer> of(int nodes, String kind, int seconds, int heapMebibytes, String line) {
+    List<Answer> runOnNodes(int nodes, String kind, int seconds, int heapMebibytes, String line) {
         Path said = directory.resolve("flooded-" + System.nanoTime() + ".log");
         Process process = java(
                 said,

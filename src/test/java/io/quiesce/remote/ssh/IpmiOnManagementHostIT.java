@@ -9,20 +9,20 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Bmc.Ipmi;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.remote.power.Power;
-import io.quiesce.remote.power.PowerControls;
+import io.quiesce.remote.power.PowerDrivers;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.remote.power.PoweredRunner;
-import io.quiesce.remote.power.PretendedIpmitool;
-import io.quiesce.remote.power.Switched;
+import io.quiesce.remote.power.SimulatedIpmitool;
+import io.quiesce.remote.power.SwitchResult;
 import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import java.io.IOException;
@@ -49,14 +49,14 @@ class IpmiOnManagementHostIT {
     private SshServerFixture servers;
     private Server management;
     private SshCommandRunner shells;
-    private PretendedIpmitool ipmitool;
+    private SimulatedIpmitool ipmitool;
 
     @BeforeEach
     void aManagementHost() throws Exception {
         servers = new SshServerFixture(dir);
         management = servers.start("management");
         shells = new SshCommandRunner(servers::find, SshSettings.DEFAULTS);
-        ipmitool = new PretendedIpmitool(Files.createDirectories(management.home.resolve("bin")));
+        ipmitool = new SimulatedIpmitool(Files.createDirectories(management.home.resolve("bin")));
     }
 
     @AfterEach
@@ -70,7 +70,7 @@ class IpmiOnManagementHostIT {
         Power power = new Power(runner("s3cret", management.port()));
 
         assertThat(power.read(N1)).isEqualTo(new PowerState.Off());
-        assertThat(power.on(N1)).isEqualTo(new Switched.SwitchAccepted());
+        assertThat(power.switchOn(N1)).isEqualTo(new SwitchResult.SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new PowerState.On());
 
         assertThat(ipmitool.environment()).contains("IPMI_PASSWORD=s3cret");
@@ -83,8 +83,8 @@ class IpmiOnManagementHostIT {
 
     @Test
     void aWrongPasswordIsARefusal() {
-        assertThat(new Power(runner("wr0ng", management.port())).on(N1))
-                .isInstanceOfSatisfying(Switched.SwitchRefused.class, it -> assertThat(it.why())
+        assertThat(new Power(runner("wr0ng", management.port())).switchOn(N1))
+                .isInstanceOfSatisfying(SwitchResult.SwitchRefused.class, it -> assertThat(it.why())
                         .contains(
                                 "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable"));
     }
@@ -137,6 +137,6 @@ class IpmiOnManagementHostIT {
         Node node = new Node("n1", "127.0.0.1", 22, Set.of(), ssh, Optional.of(control));
         Inventory inventory = new Inventory(List.of(new Cluster("ovs", OpenVStorage.STACK, List.of(node), List.of())));
         return new PoweredRunner(
-                shells, inventory, new PowerControls(Map.of("BMC", password), shells::runOn, () -> true));
+                shells, inventory, new PowerDrivers(Map.of("BMC", password), shells::runOn, () -> true));
     }
 }

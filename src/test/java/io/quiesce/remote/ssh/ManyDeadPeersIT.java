@@ -83,7 +83,7 @@ final class ManyDeadPeersIT {
     }
 
     private CommandResult read(Target target) {
-        return runner.run(target, Command.read("many", "echo here", Duration.ofMinutes(2)));
+        return runner.run(target, Command.readOnly("many", "echo here", Duration.ofMinutes(2)));
     }
 
     /** sshj names its threads after the peer. Other tests of this JVM may still have connections, to other ports. */
@@ -104,7 +104,7 @@ final class ManyDeadPeersIT {
         long begin = System.nanoTime();
 
         CompletableFuture<Map<Target, CommandResult>> silent =
-                CompletableFuture.supplyAsync(() -> fanOut.over(dead, this::read), threads);
+                CompletableFuture.supplyAsync(() -> fanOut.runOnEach(dead, this::read), threads);
         await().atMost(30, TimeUnit.SECONDS)
                 .until(() -> wires.stream().mapToInt(Wire::connections).sum() >= CONNECTS_AT_ONCE);
         CommandResult healthy = read(SshServerFixture.target("healthy"));
@@ -119,9 +119,9 @@ final class ManyDeadPeersIT {
         assertThat(healthyAfter).isLessThan(SILENCE.multipliedBy(6));
         assertThat(allAfter).isLessThan(SILENCE.multipliedBy(8));
 
-        wires.forEach(Wire::mend);
+        wires.forEach(Wire::fix);
         await().atMost(30, TimeUnit.SECONDS).until(() -> threadsOfConnections() <= threadsPerConnection());
-        assertThat(fanOut.over(dead, this::read).values())
+        assertThat(fanOut.runOnEach(dead, this::read).values())
                 .allSatisfy(result -> assertThat(result).isInstanceOf(Exited.class));
         assertThat(threadsOfConnections()).isEqualTo((DEAD + 1) * threadsPerConnection());
     }

@@ -96,19 +96,19 @@ class OpenSshIT {
     void anyLoginShellRunsReadsAndActs(String account) {
         List<String> nasty =
                 List.of("", "'", "\"", "\\", "\\'", "!!", "$HOME", "`id`", "a\nb", "*", "%s", "{a,b}", "~", "ü✓");
-        String print = CommandLine.of("printf", "%s|") + " "
+        String print = CommandLine.build("printf", "%s|") + " "
                 + String.join(" ", nasty.stream().map(CommandLine::quote).toList());
         Exited all = new Exited(0, Output.of(String.join("|", nasty) + "|"), Output.EMPTY);
-        Command act = Command.act("act." + System.nanoTime(), print, PATIENT);
+        Command act = Command.change("act." + System.nanoTime(), print, PATIENT);
 
         assertThat(read(account, print)).isEqualTo(all);
         assertThat(read(account, "pgrep -f no-such-worker; exit $?")).isEqualTo(NO_MATCH);
-        assertThat(run(account, Command.act(act.id() + ".pkill", "pkill -0 -f no-such-worker; exit $?", PATIENT)))
+        assertThat(run(account, Command.change(act.id() + ".pkill", "pkill -0 -f no-such-worker; exit $?", PATIENT)))
                 .isEqualTo(NO_MATCH);
         assertThat(read(account, "echo odd >&2; exit 3")).isEqualTo(new Exited(3, Output.EMPTY, Output.of("odd\n")));
         assertThat(run(
                         account,
-                        Command.read("hangs." + System.nanoTime(), "sleep 30.111; true", Duration.ofMillis(700))))
+                        Command.readOnly("hangs." + System.nanoTime(), "sleep 30.111; true", Duration.ofMillis(700))))
                 .isInstanceOfSatisfying(
                         TimedOut.class, late -> assertThat(late.left()).isZero());
         assertThat(run(account, act)).isEqualTo(all);
@@ -148,7 +148,7 @@ class OpenSshIT {
     }
 
     private static CommandResult read(String account, String line) {
-        return run(account, Command.read("read." + System.nanoTime(), line, PATIENT));
+        return run(account, Command.readOnly("read." + System.nanoTime(), line, PATIENT));
     }
 
     abstract static class Account extends RealNodeContract {

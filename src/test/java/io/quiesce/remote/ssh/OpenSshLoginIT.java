@@ -416,7 +416,7 @@ class OpenSshLoginIT extends InventoryFolder {
     }
 
     private static Command whoAmI() {
-        return Command.read("who." + System.nanoTime(), "id -un", Duration.ofSeconds(20));
+        return Command.readOnly("who." + System.nanoTime(), "id -un", Duration.ofSeconds(20));
     }
 
     /** The accounts that the server has let in during this test. */

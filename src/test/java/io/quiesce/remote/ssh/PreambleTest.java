@@ -23,7 +23,7 @@ class PreambleTest {
                 new SequenceInputStream(Collections.enumeration(streams)),
                 1000,
                 new OutputBudget(0),
-                Scripts.BEGUN,
+                Scripts.START_MARKER,
                 () -> {});
         tally.run();
         return tally;

@@ -73,7 +73,7 @@ class ScriptsTest {
     @Test
     void inputThatFindsNoRoomIsRefusedInTheWordsOfTheHost() throws Exception {
         program("cat", "command -p cat > /dev/full");
-        Command command = Command.act("one", "true", Duration.ofMinutes(2)).withInput("four");
+        Command command = Command.change("one", "true", Duration.ofMinutes(2)).withInput("four");
         Process node = start(Scripts.launch(command, Duration.ofMinutes(1), 1000, false, List.of()));
         try (OutputStream input = node.getOutputStream()) {
             input.write("four".getBytes(StandardCharsets.UTF_8));
@@ -132,7 +132,7 @@ class ScriptsTest {
     }
 
     private static String launch(String line, Duration patience) {
-        return Scripts.launch(Command.act("one", line, Duration.ofMinutes(2)), patience, 1000, false, List.of());
+        return Scripts.launch(Command.change("one", line, Duration.ofMinutes(2)), patience, 1000, false, List.of());
     }
 
     private void program(String name, String script) throws IOException {

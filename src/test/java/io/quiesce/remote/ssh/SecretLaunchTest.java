@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SecretLaunchTest {
 
     private static final String VALUE = "zq it's \\n \"$(ü)\"\r\n\n!";
-    private static final Command CHANGE = Command.act(
+    private static final Command CHANGE = Command.change(
                     "one", "printf '%s|' \"$QUIESCE_SECRET_A\"; cat", Duration.ofMinutes(2))
             .withInput("input")
             .withSecrets(new CommandSecrets(Map.of("A", VALUE), Set.of("ab12"), Set.of(), Optional.empty()));
@@ -48,17 +48,17 @@ class SecretLaunchTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theValueArrivesButIsNeitherInTheLineNorInTheStoredInput(boolean sudo) throws Exception {
-        ExecRequest request = new ActLaunch(CHANGE, sudo).request(1000, Set.of());
+        ExecRequest request = new JobLaunch(CHANGE, sudo).request(1000, Set.of());
 
         assertThat(launch(request, request.input()))
-                .isEqualTo(new LaunchReply.ActExited(0, Output.of(VALUE + "|input"), Output.EMPTY, List.of("ab12")));
+                .isEqualTo(new LaunchReply.JobExited(0, Output.of(VALUE + "|input"), Output.EMPTY, List.of("ab12")));
         assertThat(request.line()).doesNotContain("zq");
         assertThat(home.resolve(".quiesce/one/in")).hasContent("input");
     }
 
     @Test
     void nothingStartsWithHalfAValue() throws Exception {
-        ExecRequest request = new ActLaunch(CHANGE.withInput(""), false).request(1000, Set.of());
+        ExecRequest request = new JobLaunch(CHANGE.withInput(""), false).request(1000, Set.of());
 
         assertThat(launch(request, request.input().strip())).isEqualTo(new LaunchReply.Silent());
         assertThat(home.resolve(".quiesce")).doesNotExist();
@@ -67,9 +67,9 @@ class SecretLaunchTest {
     @Test
     void nothingStartsWithoutTheValue() throws Exception {
         CommandSecrets missing = new CommandSecrets(Map.of(), Set.of(), Set.of(), Optional.of("off"));
-        ExecRequest request = new ActLaunch(CHANGE.withSecrets(missing), false).request(1000, Set.of());
+        ExecRequest request = new JobLaunch(CHANGE.withSecrets(missing), false).request(1000, Set.of());
 
-        assertThat(launch(request, request.input())).isEqualTo(new LaunchReply.ActAbsent());
+        assertThat(launch(request, request.input())).isEqualTo(new LaunchReply.JobAbsent());
         assertThat(home.resolve(".quiesce")).isEmptyDirectory();
     }
 }

@@ -157,7 +157,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void nothingIsSentToANodeThatTheInventoryDoesNotHave() {
         Target nobody = new Target("c", "nobody");
 
-        assertThat(runner.run(nobody, Command.read("a", "true", PATIENT))).isEqualTo(NotStarted.noSuchNode(nobody));
+        assertThat(runner.run(nobody, Command.readOnly("a", "true", PATIENT))).isEqualTo(NotStarted.noSuchNode(nobody));
         assertThat(runner.stop(nobody, "a")).isEqualTo(NotStarted.noSuchNode(nobody));
     }
 
@@ -178,7 +178,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
         assertThat(runner.runOn(
                         new JumpHost("ops", "127.0.0.1", management.port()),
                         like,
-                        Command.read(newId(), "cat", PATIENT).withInput("read from standard input")))
+                        Command.readOnly(newId(), "cat", PATIENT).withInput("read from standard input")))
                 .isEqualTo(printed("read from standard input"));
         assertThat(management.received).singleElement().satisfies(line -> assertThat(line)
                 .doesNotContain("sudo", "read from standard input"));
@@ -190,7 +190,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
         Server bastion = servers.start("bastion");
         JumpHost host = new JumpHost("ops", "127.0.0.1", bastion.port());
 
-        assertThat(runner.runOn(host, access(Optional.of(host), false), Command.read(newId(), "true", PATIENT)))
+        assertThat(runner.runOn(host, access(Optional.of(host), false), Command.readOnly(newId(), "true", PATIENT)))
                 .isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
         assertThat(bastion.logins).containsExactly("ops");
     }
@@ -212,7 +212,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
         return (NotStarted) runner.runOn(
                 new JumpHost("ops", "127.0.0.1", host.port()),
                 access(Optional.empty(), false),
-                Command.read(newId(), "true", PATIENT));
+                Command.readOnly(newId(), "true", PATIENT));
     }
 
     @Test
@@ -221,7 +221,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                 .isThrownBy(() -> runner.runOn(
                         new JumpHost("ops", "127.0.0.1", server.port()),
                         access(Optional.empty(), false),
-                        Command.act(newId(), "true", PATIENT)))
+                        Command.change(newId(), "true", PATIENT)))
                 .withMessageContaining("ACT");
     }
 
@@ -295,14 +295,14 @@ final class SshCommandRunnerIT extends RealNodeContract {
     @Test
     void anIdleConnectionIsClosedAfterItHasTidiedUp() throws Exception {
         try (SshCommandRunner hasty = new SshCommandRunner(servers::find, settings(Duration.ofMillis(300)))) {
-            Command act = Command.act(newId(), "true", PATIENT);
+            Command act = Command.change(newId(), "true", PATIENT);
             hasty.run(NODE, act);
             hasty.forget(NODE, act.id());
 
             await().atMost(10, TimeUnit.SECONDS).until(() -> server.sessions() == 0);
 
             assertThat(server.kept()).isEmpty();
-            assertThat(hasty.run(NODE, Command.read(newId(), "echo back", PATIENT)))
+            assertThat(hasty.run(NODE, Command.readOnly(newId(), "echo back", PATIENT)))
                     .isEqualTo(printed("back\n"));
         }
     }
@@ -311,21 +311,21 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void anEngineThatMayCountAsDeadSendsNoAct() {
         try (SshCommandRunner stale =
                 new SshCommandRunner(servers::find, settings(Duration.ofSeconds(90)), ids -> {}, () -> false)) {
-            CommandResult result = stale.run(NODE, Command.act(newId(), "touch done", PATIENT));
+            CommandResult result = stale.run(NODE, Command.change(newId(), "touch done", PATIENT));
 
             assertThat(result).isInstanceOfSatisfying(NotStarted.class, refused -> {
                 assertThat(refused.reason()).isEqualTo(Reason.BROKEN);
                 assertThat(refused.why()).contains("another engine may have taken over");
             });
             // reads and stop requests are never held back
-            assertThat(stale.run(NODE, Command.read(newId(), "test -e done", PATIENT)))
+            assertThat(stale.run(NODE, Command.readOnly(newId(), "test -e done", PATIENT)))
                     .isEqualTo(new Exited(1, Output.EMPTY, Output.EMPTY));
         }
     }
 
     @Test
     void anotherRunnerRemovesTheForgottenActsOfADeadOne() throws Exception {
-        Command act = Command.act(newId(), "true", PATIENT);
+        Command act = Command.change(newId(), "true", PATIENT);
         runner.run(NODE, act);
         Set<String> told = ConcurrentHashMap.newKeySet();
         try (SshCommandRunner another =
@@ -340,12 +340,12 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
     @Test
     void removesAForgottenActOnRequest() {
-        Command act = Command.act(newId(), "true", PATIENT);
+        Command act = Command.change(newId(), "true", PATIENT);
         runner.run(NODE, act);
         try (SshCommandRunner another = new SshCommandRunner(servers::find, settings(Duration.ofSeconds(90)))) {
             another.forget(NODE, act.id());
 
-            another.removeWhatIsDue();
+            another.removeDueJobDirectories();
 
             // a new runner would start removing by itself after ten seconds
             await().atMost(9, TimeUnit.SECONDS).until(() -> server.kept().isEmpty());
@@ -355,12 +355,12 @@ final class SshCommandRunnerIT extends RealNodeContract {
     @Test
     void aForgottenActIsRemovedSoonAlsoWhereOnlyReadsFollow() {
         try (SshCommandRunner busy = new SshCommandRunner(servers::find, settings(Duration.ofSeconds(3)))) {
-            Command act = Command.act(newId(), "true", PATIENT);
+            Command act = Command.change(newId(), "true", PATIENT);
             busy.run(NODE, act);
             busy.forget(NODE, act.id());
 
             await().atMost(10, TimeUnit.SECONDS).until(() -> {
-                busy.run(NODE, Command.read(newId(), "true", PATIENT));
+                busy.run(NODE, Command.readOnly(newId(), "true", PATIENT));
                 return server.kept().isEmpty();
             });
 
@@ -373,8 +373,8 @@ final class SshCommandRunnerIT extends RealNodeContract {
         Set<String> told = ConcurrentHashMap.newKeySet();
         try (SshCommandRunner another =
                 new SshCommandRunner(servers::find, settings(Duration.ofSeconds(90)), told::addAll, () -> true)) {
-            Command first = Command.act(newId(), "true", PATIENT);
-            Command next = Command.act(newId(), "true", PATIENT);
+            Command first = Command.change(newId(), "true", PATIENT);
+            Command next = Command.change(newId(), "true", PATIENT);
             another.run(NODE, first);
             another.forget(NODE, first.id());
             // the job is run again before its removal, so its files must stay
@@ -393,7 +393,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
     @Test
     void closingTidiesUpAndClosesAllConnections() throws Exception {
-        Command act = Command.act(newId(), "true", PATIENT);
+        Command act = Command.change(newId(), "true", PATIENT);
         runner.run(NODE, act);
         runner.forget(NODE, act.id());
 
@@ -408,7 +408,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     @Test
     void usesSudoForReadsActsAndStops() throws Exception {
         servers.withSudo(server, "[ \"$1\" = -n ] && shift && exec env AS_ROOT=yes \"$@\"");
-        Command act = Command.act(newId(), "echo $AS_ROOT", PATIENT);
+        Command act = Command.change(newId(), "echo $AS_ROOT", PATIENT);
 
         assertThat(read("echo $AS_ROOT")).isEqualTo(printed("yes\n"));
         assertThat(runner.run(NODE, act)).isEqualTo(printed("yes\n"));
@@ -422,7 +422,8 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void aSudoThatAsksForAPasswordIsNoAnswerOfTheCommand(String name) throws Exception {
         servers.withSudo(server, "echo '" + name + ": a password is required' >&2; exit 1");
 
-        for (Command command : List.of(Command.read(newId(), "true", PATIENT), Command.act(newId(), "true", PATIENT))) {
+        for (Command command :
+                List.of(Command.readOnly(newId(), "true", PATIENT), Command.change(newId(), "true", PATIENT))) {
             assertThat(runner.run(NODE, command)).isInstanceOfSatisfying(NotStarted.class, not -> {
                 assertThat(not.reason()).isEqualTo(Reason.SUDO_REFUSED);
                 assertThat(not.why()).contains("a password is required");
@@ -434,7 +435,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void aMissingSudoIsNamedWithoutOurOwnScript() throws Exception {
         servers.withSudo(server, "exec sh -c 'PATH=/nowhere; exec sudo' \"$4\"");
 
-        assertThat(runner.run(NODE, Command.read(newId(), "true", PATIENT)))
+        assertThat(runner.run(NODE, Command.readOnly(newId(), "true", PATIENT)))
                 .isInstanceOfSatisfying(NotStarted.class, not -> {
                     assertThat(not.reason()).isEqualTo(Reason.SUDO_REFUSED);
                     assertThat(not.why()).contains("sudo: not found").doesNotContain("eval");
@@ -453,7 +454,8 @@ final class SshCommandRunnerIT extends RealNodeContract {
         server.profile = "echo Welcome; echo 'no mail' >&2; printf '$ '; ";
 
         assertThat(read("echo up; echo odd >&2")).isEqualTo(new Exited(0, Output.of("up\n"), Output.of("odd\n")));
-        assertThat(runner.run(NODE, Command.act(newId(), "echo done", PATIENT))).isEqualTo(printed("done\n"));
+        assertThat(runner.run(NODE, Command.change(newId(), "echo done", PATIENT)))
+                .isEqualTo(printed("done\n"));
     }
 
     @Test
@@ -483,11 +485,13 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void aKeyThatIsAddedLaterIsSeen() throws Exception {
         Server stranger = servers.startUnknown("stranger");
         Target target = SshServerFixture.target("stranger");
-        assertThat(runner.run(target, Command.read(newId(), "true", PATIENT))).isInstanceOf(NotStarted.class);
+        assertThat(runner.run(target, Command.readOnly(newId(), "true", PATIENT)))
+                .isInstanceOf(NotStarted.class);
 
         servers.trust(stranger, stranger.hostKey);
 
-        assertThat(runner.run(target, Command.read(newId(), "true", PATIENT))).isInstanceOf(Exited.class);
+        assertThat(runner.run(target, Command.readOnly(newId(), "true", PATIENT)))
+                .isInstanceOf(Exited.class);
     }
 
     @Test
@@ -522,7 +526,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
         servers.put("beyond", server.port(), servers.identityFile(), jumpHostAt(port));
 
         for (String node : List.of("direct", "behind", "beyond")) {
-            assertThat(runner.run(SshServerFixture.target(node), Command.read(newId(), "true", PATIENT)))
+            assertThat(runner.run(SshServerFixture.target(node), Command.readOnly(newId(), "true", PATIENT)))
                     .as(node)
                     .isInstanceOfSatisfying(NotStarted.class, not -> {
                         assertThat(not.reason()).as(not.why()).isEqualTo(Reason.THROTTLED);
@@ -553,7 +557,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void saysWhichAlgorithmToEnable() {
         server.offerOnlyPostQuantumKeyExchange();
 
-        assertThat(runner.run(NODE, Command.read(newId(), "true", PATIENT)))
+        assertThat(runner.run(NODE, Command.readOnly(newId(), "true", PATIENT)))
                 .isInstanceOfSatisfying(NotStarted.class, not -> {
                     assertThat(not.reason()).as(not.why()).isEqualTo(Reason.NO_ALGORITHM);
                     assertThat(not.why())
@@ -609,7 +613,8 @@ final class SshCommandRunnerIT extends RealNodeContract {
         Duration second = Duration.ofSeconds(1);
         try (SshCommandRunner hasty = new SshCommandRunner(servers::find, settings(PATIENT, second, second))) {
             for (String node : List.of("hangs", "behind")) {
-                CommandResult result = hasty.run(SshServerFixture.target(node), Command.read(newId(), "true", PATIENT));
+                CommandResult result =
+                        hasty.run(SshServerFixture.target(node), Command.readOnly(newId(), "true", PATIENT));
 
                 assertThat(NodePresence.of(result)).as(node).isEqualTo(NodePresence.UNKNOWN);
                 assertThat(Reading.endingText(result)).as(node).contains("accepts connections but does not respond");
@@ -622,7 +627,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
         SshAccess like = access(Optional.empty(), false);
 
         assertThat(runner.runOn(
-                        new JumpHost("ops", "nobody.invalid", 22), like, Command.read(newId(), "true", PATIENT)))
+                        new JumpHost("ops", "nobody.invalid", 22), like, Command.readOnly(newId(), "true", PATIENT)))
                 .isInstanceOfSatisfying(NotStarted.class, not -> {
                     assertThat(not.reason()).isEqualTo(Reason.NO_WAY);
                     assertThat(not.why()).contains("its name does not resolve", "nobody.invalid");
@@ -660,7 +665,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     private CommandResult readOn(String node, String line) {
-        return runner.run(SshServerFixture.target(node), Command.read(newId(), line, PATIENT));
+        return runner.run(SshServerFixture.target(node), Command.readOnly(newId(), line, PATIENT));
     }
 
     private static Optional<JumpHost> jumpHostAt(int port) {

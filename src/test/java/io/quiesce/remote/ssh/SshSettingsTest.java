@@ -22,8 +22,8 @@ final class SshSettingsTest {
 
     @Test
     void aPeerIsMissedOneIntervalAfterTheLastKeepAlive() {
-        assertThat(SshSettings.DEFAULTS.untilMissed()).isEqualTo(Duration.ofSeconds(25));
-        assertThat(settings(Duration.ofSeconds(15), Duration.ofSeconds(2), 3).untilMissed())
+        assertThat(SshSettings.DEFAULTS.keepAliveTimeout()).isEqualTo(Duration.ofSeconds(25));
+        assertThat(settings(Duration.ofSeconds(15), Duration.ofSeconds(2), 3).keepAliveTimeout())
                 .isEqualTo(Duration.ofSeconds(8));
     }
 

@@ -97,7 +97,7 @@ final class SshWireIT extends WireContract {
 
     /** Logs in beforehand, so the next data after a channel opens is the request and not part of a login. */
     private void connect(Case one) {
-        runner.run(SshServerFixture.target(one.node()), Command.read("connect", "true", Duration.ofSeconds(60)));
+        runner.run(SshServerFixture.target(one.node()), Command.readOnly("connect", "true", Duration.ofSeconds(60)));
         await().atMost(30, TimeUnit.SECONDS).until(() -> server.channels(one.node()) == 0);
     }
 
@@ -111,9 +111,9 @@ final class SshWireIT extends WireContract {
     }
 
     @Override
-    protected void mend(Case one) {
+    protected void fix(Case one) {
         server.told.remove(one.node());
-        wire(one).mend();
+        wire(one).fix();
     }
 
     @Override

@@ -117,7 +117,7 @@ class ClusterRightsStoriesIT extends ReservedClusterStory {
         run.asks(PLAN);
 
         // no group has an address here, so nothing polls
-        Runnable poll = () -> ReflectionTestUtils.invokeMethod(beans.getBean("matters"), "poll");
+        Runnable poll = () -> ReflectionTestUtils.invokeMethod(beans.getBean("notificationThreads"), "poll");
         poll.run();
         time.pass(Duration.ofSeconds(1));
         poll.run();

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.core.basics.Starter;
-import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,8 +40,8 @@ class ClusterRulesTest {
         ClusterRules rules = rules(NO_SETTINGS, "{}", "{}", "{}");
 
         assertThat(rules.namesGroups()).isFalse();
-        assertThat(rules.ofAll()).isEqualTo(new ApprovalRules(false, List.of()));
-        assertThat(rules.of("a").whoMayAnswer(List.of("operator", "approver")))
+        assertThat(rules.findCombined()).isEqualTo(new ApprovalRules(false, List.of()));
+        assertThat(rules.find("a").whoMayAnswer(List.of("operator", "approver")))
                 .isEqualTo("Any operator or approver may answer.");
     }
 
@@ -49,7 +49,7 @@ class ClusterRulesTest {
     void aClusterOverridesTheSettingsKeyByKey() {
         ApprovalSettings settings = new ApprovalSettings(true, List.of("ops"), List.of("leads"), List.of());
         ClusterRules rules = rules(settings, "{ second-person: false, start: [dba, night] }", "{}", "{}");
-        ApprovalRules a = rules.of("a");
+        ApprovalRules a = rules.find("a");
 
         assertThat(a.secondPerson()).isFalse();
         assertThat(a.refusal(START, List.of("night"))).isEmpty();
@@ -57,8 +57,8 @@ class ClusterRulesTest {
         assertThat(a.refusal(ANSWER, List.of("dba"))).isPresent();
         assertThat(a.refusal(ABORT, List.of())).isEmpty();
         for (String withDefaults : List.of("b", "gone")) {
-            assertThat(rules.of(withDefaults).secondPerson()).isTrue();
-            assertThat(rules.of(withDefaults).refusal(START, List.of("dba"))).isPresent();
+            assertThat(rules.find(withDefaults).secondPerson()).isTrue();
+            assertThat(rules.find(withDefaults).refusal(START, List.of("dba"))).isPresent();
         }
     }
 
@@ -69,7 +69,7 @@ class ClusterRulesTest {
                         "{ second-person: true, answer: dba }",
                         "{ answer: [web, night] }",
                         "{ second-person: false, answer: [dc] }")
-                .of("east");
+                .find("east");
 
         assertThat(site.secondPerson()).isTrue();
         assertThat(site.refusal(ANSWER, List.of("dc", "dba", "night"))).isEmpty();
@@ -84,7 +84,7 @@ class ClusterRulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"administrator", "camunda-admin", Starter.POWER_FAILURE})
     void someNeedNoGroup(String exempt) {
-        assertThat(rules(NO_SETTINGS, "{ start: [dba] }", "{}", "{}").of("a").refusal(START, List.of(exempt)))
+        assertThat(rules(NO_SETTINGS, "{ start: [dba] }", "{}", "{}").find("a").refusal(START, List.of(exempt)))
                 .isEmpty();
     }
 
@@ -102,7 +102,7 @@ class ClusterRulesTest {
             })
     void aFaultyRuleIsNeverReadAsNoRule(String rule) {
         assertThatThrownBy(() -> rules(NO_SETTINGS, rule, "{}", "{}"))
-                .isInstanceOf(InventoryFaults.class)
+                .isInstanceOf(InvalidInventoryException.class)
                 .hasMessageContaining("clusters[0].approval");
     }
 

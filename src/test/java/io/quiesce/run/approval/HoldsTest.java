@@ -36,11 +36,11 @@ class HoldsTest {
 
         assertThat(holds.place("ceph", UNTIL, "closing", "olga")).isTrue();
         assertThat(holds.place("ceph", UNTIL.plusDays(1), "other", "alan")).isFalse();
-        assertThat(holds.all().values()).containsExactly(new Hold("ceph", UNTIL, "closing", "olga", NOW));
+        assertThat(holds.findAll().values()).containsExactly(new Hold("ceph", UNTIL, "closing", "olga", NOW));
         assertThat(holds.lift("web", "done", "alan")).isFalse();
         assertThat(holds.lift("ceph", "done", "alan")).isTrue();
 
-        assertThat(holds.all()).isEmpty();
+        assertThat(holds.findAll()).isEmpty();
         assertThat(jdbc.sql("select concat_ws(' ', kind, person, cluster, comment_text) from audit_event order by no")
                         .query(String.class)
                         .list())

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StepCatalogueTest {
 
-    private static final StepCatalogue CATALOGUE = StepCatalogue.in("io.quiesce.run");
+    private static final StepCatalogue CATALOGUE = StepCatalogue.scan("io.quiesce.run");
     private static final StepDescription SHEEP = CATALOGUE.find("countSheep").orElseThrow();
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class StepOrderTest {
 
-    private static final StepCatalogue CATALOGUE = StepCatalogue.in("io.quiesce.**.steps");
+    private static final StepCatalogue CATALOGUE = StepCatalogue.scan("io.quiesce.**.steps");
 
     @Test
     void everyStepNamedInAnOrderExists() {
@@ -41,7 +41,7 @@ class StepOrderTest {
         Set<String> steps = new TreeSet<>();
         order.needs().forEach(steps::addAll);
         steps.removeIf(need -> need.startsWith(StepOrder.FORCE));
-        steps.addAll(order.owes());
+        steps.addAll(order.followedBy());
         steps.addAll(order.undoes());
         return steps;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepServices;
 import io.quiesce.support.StoreFixture;
@@ -24,17 +24,17 @@ class OpenChangeTableTest extends StoreFixture {
         changes.open("run", "east", change);
 
         var entry = new OpenChanges.Entry(change, "run", NOW);
-        assertThat(changes.of("east")).containsExactly(change);
+        assertThat(changes.findByCluster("east")).containsExactly(change);
         assertThat(changes.findAll()).isEqualTo(Map.of("east", List.of(entry)));
-        assertThat(changes.now()).containsExactly("run");
+        assertThat(changes.neededRunIds()).containsExactly("run");
 
         StepServices services =
-                new StepServices(new ControllersInMemory(source).leases(), null, null, transcript, null, clock);
+                new StepServices(new BmcsInMemory(source).leases(), null, null, transcript, null, clock);
         StepContext step = new StepContext("run", "work", "Task_Step", "olga", Map.of(), 0, NOW, null, services);
         changes.close(step, "n1", "drawn", "noout");
 
-        assertThat(changes.of("east")).isEmpty();
-        assertThat(changes.last("east", "n1", "drawn", "noout")).contains(entry);
-        assertThat(changes.openSince("east", NOW)).containsExactly(change);
+        assertThat(changes.findByCluster("east")).isEmpty();
+        assertThat(changes.findLatest("east", "n1", "drawn", "noout")).contains(entry);
+        assertThat(changes.findOpenSince("east", NOW)).containsExactly(change);
     }
 }

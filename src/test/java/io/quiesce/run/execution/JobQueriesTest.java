@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 class JobQueriesTest extends StoreFixture {
 
     private static final Target NODE = new Target("east", "n1");
-    private static final Command STOP = Command.act("stop", "systemctl stop db", Duration.ofSeconds(1));
+    private static final Command STOP = Command.change("stop", "systemctl stop db", Duration.ofSeconds(1));
     private static final CommandResult STILL_RUNS = StepTries.STILL_RUNS;
 
-    private final HeldActs held = new HeldActs(jdbc, transcript);
+    private final HeldJobs held = new HeldJobs(jdbc, transcript);
     private final SentChanges changes = new SentChanges(held, jdbc, clockAt(4));
 
     private StepContext attempt(String work, CommandResult answer) {
@@ -36,13 +36,13 @@ class JobQueriesTest extends StoreFixture {
     void aJobIsHeldUntilItIsReleased() {
         StepContext first = attempt("first", STILL_RUNS);
         changes.send(first, NODE, STOP);
-        assertThat(held.unended("run"))
-                .extracting(HeldActs.Unended::node, HeldActs.Unended::line, HeldActs.Unended::sentAt)
+        assertThat(held.findUnfinished("run"))
+                .extracting(HeldJobs.UnfinishedJob::node, HeldJobs.UnfinishedJob::line, HeldJobs.UnfinishedJob::sentAt)
                 .containsExactly(tuple("n1", STOP.line(), NOW));
         assertThat(changes.waited(first, NODE, STOP)).isEqualTo(Duration.ofSeconds(4));
 
         changes.release(first, NODE, STOP);
-        assertThat(held.unended("run")).isEmpty();
+        assertThat(held.findUnfinished("run")).isEmpty();
     }
 
     @Test
@@ -50,8 +50,8 @@ class JobQueriesTest extends StoreFixture {
         changes.send(attempt("first", STILL_RUNS), NODE, STOP);
         StepContext second = attempt("second", new CommandResult.Exited(1, Output.EMPTY, Output.EMPTY));
 
-        assertThat(changes.latest(second, NODE, STOP)).isEmpty();
-        assertThat(held.unended("run")).isEmpty();
+        assertThat(changes.pollLatest(second, NODE, STOP)).isEmpty();
+        assertThat(held.findUnfinished("run")).isEmpty();
     }
 
     @Test

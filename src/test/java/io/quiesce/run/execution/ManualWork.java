@@ -13,7 +13,7 @@ public final class ManualWork {
     public ManualWork(ApplicationContext beans) {
         beans.getBean(ScheduledTasks.class).stop();
         this.workers = beans.getBean(Workers.class);
-        this.flights = (Map<?, ?>) ReflectionTestUtils.getField(beans.getBean(Flights.class), "flights");
+        this.flights = (Map<?, ?>) ReflectionTestUtils.getField(beans.getBean(ActiveWork.class), "flights");
     }
 
     /** Whether a thread has a step. It asks no database, so a test may poll it often. */

@@ -294,7 +294,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
 
     @Test
     void aDisturbedStepIsDoneAgainAFewTimesAndThenFails() {
-        steps.tell("disturbed", context -> Outcome.disturbed(Failure.of(NO_ANSWER, "s", "The line was cut.")));
+        steps.tell("disturbed", context -> Outcome.transientFailure(Failure.of(NO_ANSWER, "s", "The line was cut.")));
 
         String run = runs.start(
                 step(Bpmn.createExecutableProcess("disturbed").startEvent(), "Task_Step")
@@ -315,7 +315,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
     void aStepThatWasDisturbedOnceInALongWhileIsNotGivenUp() {
         String run = start("patient", context -> switch (context.round()) {
             case 0, 1, 3, 4, 6 -> Outcome.again(Duration.ofMillis(20));
-            case 2, 5 -> Outcome.disturbed(Failure.of(NO_ANSWER, "s", "The line was cut."));
+            case 2, 5 -> Outcome.transientFailure(Failure.of(NO_ANSWER, "s", "The line was cut."));
             default -> Outcome.done();
         });
 

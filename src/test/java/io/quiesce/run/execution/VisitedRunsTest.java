@@ -11,14 +11,14 @@ class VisitedRunsTest {
 
     @Test
     void aRunIsNewOnlyAtItsFirstVisit() {
-        assertThat(known.meet("a")).isTrue();
-        assertThat(known.meet("a")).isFalse();
-        assertThat(known.meet("b")).isTrue();
+        assertThat(known.register("a")).isTrue();
+        assertThat(known.register("a")).isFalse();
+        assertThat(known.register("b")).isTrue();
     }
 
     @Test
     void remembersWhatWasTriedOfEachRunByItself() {
-        known.meet("a");
+        known.register("a");
         known.stopsTried("a").add("a.n1.act");
         known.stopsTried("b").add("b.n1.act");
 
@@ -28,28 +28,28 @@ class VisitedRunsTest {
 
     @Test
     void forgetsRunsThatAreOverAndWhatWasTriedOfThem() {
-        known.meet("a");
+        known.register("a");
         known.stopsTried("a").add("a.n1.act");
-        known.meet("b");
+        known.register("b");
         known.stopsTried("b").add("b.n1.act");
 
-        known.forgetWhatIsOver(asked -> {
+        known.removeEnded(asked -> {
             assertThat(asked).containsExactlyInAnyOrder("a", "b");
             return Set.of("b");
         });
 
         assertThat(known.runIds()).containsExactly("b");
         assertThat(known.stopsTried("b")).containsExactly("b.n1.act");
-        assertThat(known.meet("a")).as("it is met as if for the first time").isTrue();
+        assertThat(known.register("a")).as("it is met as if for the first time").isTrue();
         assertThat(known.stopsTried("a")).isEmpty();
     }
 
     @Test
     void keepsARunThatIsAddedWhileEndedRunsAreForgotten() {
-        known.meet("a");
+        known.register("a");
 
-        known.forgetWhatIsOver(asked -> {
-            known.meet("c");
+        known.removeEnded(asked -> {
+            known.register("c");
             return Set.of();
         });
 

@@ -48,12 +48,12 @@ class WorkRowsTest extends StoreFixture {
         insert("work", "activity_instance_id, state", "activity", "RUNNING");
 
         assertThat(rows.find("work")).contains(ITEM);
-        assertThat(rows.due(5)).containsExactly("work");
+        assertThat(rows.findDue(5)).containsExactly("work");
         assertThat(rows.isDueFor("run", Duration.ofSeconds(1))).isTrue();
-        assertThat(rows.openOf("activity")).contains("id");
-        assertThat(rows.openBeside("instance", "Task_Step", "bean")).containsExactly("work");
-        assertThat(rows.openForRun("run", "bean")).isTrue();
-        assertThat(rows.goingOn(Set.of("run", "gone"))).containsExactly("run");
+        assertThat(rows.findOpen("activity")).contains("id");
+        assertThat(rows.findOpenBeside("instance", "Task_Step", "bean")).containsExactly("work");
+        assertThat(rows.hasOpenForRun("run", "bean")).isTrue();
+        assertThat(rows.findActiveRuns(Set.of("run", "gone"))).containsExactly("run");
     }
 
     @Test
@@ -69,7 +69,7 @@ class WorkRowsTest extends StoreFixture {
     @Test
     void workIsPostponedAndEnds() {
         assertThat(rows.claim("work")).isTrue();
-        assertThat(rows.putOff("work", Duration.ofSeconds(5), 3)).isTrue();
+        assertThat(rows.postpone("work", Duration.ofSeconds(5), 3)).isTrue();
         assertThat(rows.makeDue("run")).containsExactly("work");
         assertThat(rows.claim("work")).isTrue();
         rows.heartbeat();
@@ -89,7 +89,7 @@ class WorkRowsTest extends StoreFixture {
         rows.claim("work");
 
         assertThat(rows.markStuck("work", WorkState.RUNNING, "full")).isTrue();
-        assertThat(rows.stuckOf("run")).containsExactly("work");
+        assertThat(rows.findStuck("run")).containsExactly("work");
         assertThat(rows.unstick("work")).isTrue();
         assertThat(rows.cancelStuckBeside("run")).isFalse();
     }
@@ -98,11 +98,11 @@ class WorkRowsTest extends StoreFixture {
     void cancelledWorkStaysWithItsEngineUntilThatLetsGo() {
         rows.claim("work");
         rows.cancel("work");
-        assertThat(rows.lost(List.of("work"))).containsExactly("work");
+        assertThat(rows.findLost(List.of("work"))).containsExactly("work");
         assertThat(rows.cancelledHere()).containsExactly("work");
         assertThat(rows.isOurs("work")).isTrue();
 
-        rows.leave("work");
+        rows.releaseCancelled("work");
         assertThat(rows.isOurs("work")).isFalse();
     }
 
@@ -111,7 +111,7 @@ class WorkRowsTest extends StoreFixture {
         insert("work", "state, owner, heartbeat", "RUNNING", "two", Instant.EPOCH);
         rows.claim("work");
 
-        assertThat(rows.takeBack(new WorkRows.WorkRound("work", 0))).isTrue();
+        assertThat(rows.requeue(new WorkRows.WorkRound("work", 0))).isTrue();
         assertThat(rows.takeOver(Duration.ofSeconds(9))).isEqualTo(1);
         assertThat(rows.isBlockedElsewhere(ITEM, Duration.ofSeconds(9))).isFalse();
     }
@@ -121,12 +121,12 @@ class WorkRowsTest extends StoreFixture {
         Failure failure = new Failure(
                 "step", "n1", "", "", "Failed.", "", List.of("n1"), List.of(), List.of(), List.of(), "code");
         rows.claim("work");
-        rows.end("work", Json.write(new KeptOutcome(Map.of(), Map.of(), failure)));
+        rows.end("work", Json.write(new StoredOutcome(Map.of(), Map.of(), failure)));
         rows.close("work");
 
         StepFailures failures = new StepFailures(jdbc);
-        assertThat(failures.latest("run")).contains(new StepFailures.FailedStep("run", at(-1), NOW, failure));
-        assertThat(failures.scopeOf("run", Json.treeOf(failure)))
+        assertThat(failures.findLatest("run")).contains(new StepFailures.FailedStep("run", at(-1), NOW, failure));
+        assertThat(failures.findScope("run", Json.treeOf(failure)))
                 .map(DecisionScope::step)
                 .contains("bean");
     }

@@ -19,7 +19,7 @@ import io.quiesce.run.plan.RowStatus;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.run.step.StepServices;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.drawn.RunCommand;
@@ -186,16 +186,16 @@ class CommandGateIT {
         CommandRunner anyStep = guarded(context -> Outcome.done(), "Task_Any", Map.of(), hosts);
 
         for (Command change : List.of(
-                Command.act("a", "stop", deadline),
-                Command.longAct("b", "stop", deadline),
-                Command.lastAct("c", "stop", deadline),
+                Command.change("a", "stop", deadline),
+                Command.longChange("b", "stop", deadline),
+                Command.lastChange("c", "stop", deadline),
                 Command.power("d", "power on", deadline),
                 Command.power("e", "power force-off", deadline))) {
-            assertThatThrownBy(() -> anyStep.run(P1, change)).isInstanceOf(StepRefused.class);
+            assertThatThrownBy(() -> anyStep.run(P1, change)).isInstanceOf(StepRefusedException.class);
         }
         anyStep.run(P1, Command.power("f", "power state", deadline));
         guarded(beans.getBean("cleanUpRun", Step.class), "Task_CleanUp", Map.of(), hosts)
-                .run(P1, Command.act("g", "remove", deadline));
+                .run(P1, Command.change("g", "remove", deadline));
 
         assertThat(hosts.lines()).containsExactly("power state", "remove");
     }
@@ -210,7 +210,7 @@ class CommandGateIT {
         CommandRunner runner =
                 guarded(beans.getBean(RunCommand.class), run.plan().get(0).task(), inputs, hosts);
 
-        assertThatRefusal(() -> runner.run(P1, Command.read("a", "drawn other", Duration.ofSeconds(1))))
+        assertThatRefusal(() -> runner.run(P1, Command.readOnly("a", "drawn other", Duration.ofSeconds(1))))
                 .hasReason(NOT_IN_PLAN)
                 .mentions("drawn other");
         assertThat(hosts.lines()).isEmpty();

@@ -9,9 +9,9 @@ import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.PlannedAct;
-import io.quiesce.core.facts.Surveyed;
-import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
@@ -19,11 +19,11 @@ import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.Placement;
-import io.quiesce.steps.planning.DrawnActs;
+import io.quiesce.steps.planning.DrawnActions;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.PlanFixtures;
-import io.quiesce.steps.survey.DrawnPlanner;
-import io.quiesce.steps.survey.SurveyedDiagram;
+import io.quiesce.steps.preflight.DiagramPreflightResult;
+import io.quiesce.steps.preflight.DrawnPlanner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +40,7 @@ class PlanCheckTest {
     private static final String STOP = "stop {{pool}} {{osds}}";
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
-    private final ControllersInMemory kept = new ControllersInMemory();
+    private final BmcsInMemory kept = new BmcsInMemory();
     private final Plans plans = kept.plans();
 
     private String planHash = "";
@@ -50,7 +50,7 @@ class PlanCheckTest {
     /** What the planner makes of the cluster's values. */
     private Map<String, List<String>> values = Map.of("pool", List.of("a"));
 
-    private final DrawnActs drawn = (run, given) -> DrawnPlanner.plan(
+    private final DrawnActions drawn = (run, given) -> DrawnPlanner.plan(
             List.of(
                     PlanFixtures.act("Ask", "runCommand", Map.of("nodes", "all", "command", "count", "keepAs", "osds")),
                     PlanFixtures.act("Stop", "runCommand", inputs(stop), Placement.ALWAYS, scripts),
@@ -60,7 +60,8 @@ class PlanCheckTest {
 
     private final PlanCheck check = PlanFixtures.planCheck(kept, plans, OffPlan.class, () -> planHash, drawn);
 
-    record OffPlan(String cluster, String hash, List<PlannedAct> acts, List<Finding> findings) implements Surveyed {
+    record OffPlan(String cluster, String hash, List<PlannedAction> actions, List<Finding> findings)
+            implements PreflightResult {
         @Override
         public boolean mayChange(String bean, String node) {
             return node.equals("n2");
@@ -78,10 +79,10 @@ class PlanCheckTest {
 
     private void plan() {
         planHash = new NewPlans(plans, drawn, PlanFixtures.DRAINS)
-                .keep(
+                .save(
                         RUN,
                         new OffPlan("test-ovs", "off", List.of(), List.of()),
-                        new PlanFixtures.Look(OffPlan.class),
+                        new PlanFixtures.StubPreflight(OffPlan.class),
                         new PlanView("a test", "", "olga", "", null, null, List.of(), List.of(), null, null))
                 .hash();
     }
@@ -113,7 +114,7 @@ class PlanCheckTest {
     }
 
     private static Command usersChange(String line) {
-        return Command.act("command", line, DEADLINE).fromUser();
+        return Command.change("command", line, DEADLINE).fromUser();
     }
 
     @ParameterizedTest
@@ -183,7 +184,7 @@ class PlanCheckTest {
     @Test
     void aStepInJavaChangesOnlyTheNodesThatThePlanHasForIt() {
         approve();
-        Command off = Command.lastAct("power-off", "poweroff", DEADLINE);
+        Command off = Command.lastChange("power-off", "poweroff", DEADLINE);
         PlanCheck.Pass planned = pass("Task_Off", "powerOffNodes", Map.of());
 
         planned.require(new Target("test-ovs", "n2"), off);
@@ -226,7 +227,7 @@ class PlanCheckTest {
     void aRunWithoutAPlanOrWithOneOfTheFirstReleaseHasNothingToCompare() {
         assertThatCode(() -> send("n3", "stop all")).doesNotThrowAnyException();
 
-        plans.keep(RUN, "test-ovs", "old", "{\"cluster\":\"test-ovs\",\"findings\":[]}", "look");
+        plans.save(RUN, "test-ovs", "old", "{\"cluster\":\"test-ovs\",\"findings\":[]}", "look");
 
         assertThatCode(() -> send("n3", "stop all")).doesNotThrowAnyException();
     }
@@ -234,7 +235,7 @@ class PlanCheckTest {
     @Test
     void aRefusalNamesQuiescesOwnStepsAndCommandsByTheirIds() {
         approve();
-        Command off = Command.lastAct("power-off", "poweroff", DEADLINE);
+        Command off = Command.lastChange("power-off", "poweroff", DEADLINE);
 
         assertThatRefusal(() -> pass("Task_New", "rebootHosts", Map.of("nodes", "all")))
                 .mentions("Task_New");
@@ -259,7 +260,7 @@ class PlanCheckTest {
     }
 
     private void readUnplanned(String bean) {
-        check.passForReads(at("Task_New", Map.of("nodes", "all", "command", "wipe")), bean);
+        check.passForReadOnly(at("Task_New", Map.of("nodes", "all", "command", "wipe")), bean);
     }
 
     @Test
@@ -273,13 +274,13 @@ class PlanCheckTest {
     }
 
     /** Approves a plan without permits, as earlier releases stored it. */
-    private void approveReleased(String cluster, boolean listsEveryCommand, String survey) {
+    private void approveReleased(String cluster, boolean listsEveryCommand, String preflight) {
         String body =
                 """
                 {"cluster":"%s","hash":"off","acts":[],"findings":[],"drawn":[],"listsEveryCommand":%s}"""
                         .formatted(cluster, listsEveryCommand);
         planHash = PlanDocument.parse(body).fingerprint(OffPlan.class);
-        plans.keep(RUN, cluster, planHash, body, survey);
+        plans.save(RUN, cluster, planHash, body, preflight);
         plans.approve(RUN, "olga");
     }
 
@@ -314,6 +315,7 @@ class PlanCheckTest {
         assertThat(check.requireApprovedOfAnyType(RUN, OffPlan.class)).isInstanceOf(OffPlan.class);
 
         approve();
-        assertThat(check.requireApprovedOfAnyType(RUN, SurveyedDiagram.class)).isInstanceOf(OffPlan.class);
+        assertThat(check.requireApprovedOfAnyType(RUN, DiagramPreflightResult.class))
+                .isInstanceOf(OffPlan.class);
     }
 }

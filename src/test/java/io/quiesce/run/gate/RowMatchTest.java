@@ -21,8 +21,8 @@ class RowMatchTest {
 
     private static final CommandSpec INPUTS = CommandSpec.of("actByCommand", Map.of("nodes", "all", "command", "stop"));
     private static final Command STOP =
-            Command.act("command", "stop", Duration.ofSeconds(1)).fromUser();
-    private static final Command REBOOT = Command.act("reboot", "reboot", Duration.ofSeconds(1));
+            Command.change("command", "stop", Duration.ofSeconds(1)).fromUser();
+    private static final Command REBOOT = Command.change("reboot", "reboot", Duration.ofSeconds(1));
 
     /** The row is for n1 and n2, and its line only for n1. */
     private static DrawnRow row(StepKind kind, boolean sendsOwnCommands) {

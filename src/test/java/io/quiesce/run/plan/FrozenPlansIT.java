@@ -2,12 +2,12 @@ package io.quiesce.run.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.scenario.engines.LeftBehind;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.steps.children.SeriesPlan;
-import io.quiesce.steps.survey.SurveyedDiagram;
+import io.quiesce.steps.preflight.DiagramPreflightResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,13 +49,13 @@ class FrozenPlansIT {
                 .isEqualTo(plan.getKey()));
     }
 
-    private static Class<? extends Surveyed> typeOf(String cluster, PlanDocument plan) {
+    private static Class<? extends PreflightResult> typeOf(String cluster, PlanDocument plan) {
         if (plan.text().contains("\"turns\"")) {
             return SeriesPlan.class;
         }
         if (cluster.startsWith("ovs-")) {
-            return SurveyedShutdown.class;
+            return ShutdownPreflightResult.class;
         }
-        return cluster.startsWith("vx-") ? SurveyedLeave.class : SurveyedDiagram.class;
+        return cluster.startsWith("vx-") ? LeavePreflightResult.class : DiagramPreflightResult.class;
     }
 }

@@ -6,28 +6,28 @@ import static io.quiesce.core.facts.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.core.facts.SampleCode;
-import io.quiesce.core.facts.Surveyed;
 import io.quiesce.steps.machines.HostCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PlanChangesTest {
 
-    private static final PlannedAct STOP = new PlannedAct("e1", "stop the virtual machine web");
-    private static final PlannedAct OFF = new PlannedAct("e1", "power off");
+    private static final PlannedAction STOP = new PlannedAction("e1", "stop the virtual machine web");
+    private static final PlannedAction OFF = new PlannedAction("e1", "power off");
     private static final Finding CLOCK =
-            needsConsent("e1", HostCode.CLOCK_SKEW, 6).ofKind("clock");
+            needsConsent("e1", HostCode.CLOCK_SKEW, 6).withKind("clock");
 
-    private record Plan(String hash, List<PlannedAct> acts, List<Finding> findings) implements Surveyed {
+    private record Plan(String hash, List<PlannedAction> actions, List<Finding> findings) implements PreflightResult {
         @Override
         public String cluster() {
             return "ovs";
         }
     }
 
-    private static Plan doing(PlannedAct... acts) {
+    private static Plan doing(PlannedAction... acts) {
         return new Plan(List.of(acts).toString(), List.of(acts), List.of());
     }
 
@@ -99,7 +99,7 @@ class PlanChangesTest {
     void theSameFindingOnAnotherNodeIsAnother() {
         assertThat(between(
                         finding(CLOCK),
-                        finding(needsConsent("e2", HostCode.CLOCK_SKEW, 6).ofKind("clock"))))
+                        finding(needsConsent("e2", HostCode.CLOCK_SKEW, 6).withKind("clock"))))
                 .hasSize(1);
     }
 
@@ -107,7 +107,7 @@ class PlanChangesTest {
     void anAmountThatChangesByItselfIsNoChange() {
         assertThat(between(
                         finding(CLOCK),
-                        finding(needsConsent("e1", HostCode.CLOCK_SKEW, 7).ofKind("clock"))))
+                        finding(needsConsent("e1", HostCode.CLOCK_SKEW, 7).withKind("clock"))))
                 .isEmpty();
     }
 
@@ -121,7 +121,7 @@ class PlanChangesTest {
 
     @Test
     void aGraverFindingIsAChangeAndAMilderOneIsNot() {
-        Finding graver = blocks("e1", HostCode.CLOCK_SKEW, 6).ofKind("clock");
+        Finding graver = blocks("e1", HostCode.CLOCK_SKEW, 6).withKind("clock");
 
         assertThat(between(finding(CLOCK), finding(graver))).hasSize(1);
         assertThat(between(finding(graver), finding(CLOCK))).isEmpty();

@@ -2,9 +2,9 @@ package io.quiesce.run.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
+import io.quiesce.run.lock.PlansInMemory;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -31,14 +31,14 @@ class PlansTest {
     }
 
     private StoredPlan kept() {
-        return plans.of("run").orElseThrow();
+        return plans.find("run").orElseThrow();
     }
 
     @Test
     void rememberTheLastPlanThatAPersonAgreedTo() {
         migrations.load().migrate();
 
-        plans.keep("run", "ovs", "1", "first", SURVEY_STEP);
+        plans.save("run", "ovs", "1", "first", SURVEY_STEP);
         assertThat(kept().madeAt()).isEqualTo(NOON);
         assertThat(kept().survey()).isEqualTo(SURVEY_STEP);
         assertThat(kept().lastAgreed()).isEmpty();
@@ -46,9 +46,9 @@ class PlansTest {
         plans.approve("run", "olga");
         assertThat(kept().lastAgreed()).contains(new AgreedPlan("first", "olga"));
 
-        plans.keep("run", "ovs", "2", "second", SURVEY_STEP);
+        plans.save("run", "ovs", "2", "second", SURVEY_STEP);
         // the engine was killed, so the step runs again and replaces a plan that nobody has approved
-        plans.keep("run", "ovs", "3", "third", SURVEY_STEP);
+        plans.save("run", "ovs", "3", "third", SURVEY_STEP);
         assertThat(kept().approvedBy()).isNull();
         assertThat(kept().lastAgreed()).contains(new AgreedPlan("first", "olga"));
 
@@ -73,6 +73,6 @@ class PlansTest {
         assertThat(kept().survey()).isNull();
         NodeMachines machines = PlansInMemory.machines(database, Clock.systemUTC());
         machines.approve("run");
-        assertThat(machines.of("run")).containsEntry("m1", new NodeMachine("m1", "id-1", "one"));
+        assertThat(machines.findApproved("run")).containsEntry("m1", new NodeMachine("m1", "id-1", "one"));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.SampleCode;
 import io.quiesce.run.plan.PlanView.Guest;
 import io.quiesce.run.plan.PlanView.HeldVolume;
@@ -26,7 +26,7 @@ class StoredViewTest {
 
     private static StoredView withListsOf(int count) {
         PlanView view = EMPTY.with(
-                        PlanRow.numbered(many(count, i -> new PlannedAct("e1", "stop vm" + i))),
+                        PlanRow.numbered(many(count, i -> new PlannedAction("e1", "stop vm" + i))),
                         many(count, i -> ShownFinding.of(Finding.informs("e1", SampleCode.TEXT, "note " + i))))
                 .withGuests(many(count, i -> new Guest("e1", "vm" + i, "running", "no")))
                 .withVolumes(many(count, i -> new HeldVolume("dg/vol" + i, "pid 1", "process")));

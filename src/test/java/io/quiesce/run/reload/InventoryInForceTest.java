@@ -11,8 +11,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.transcript.TestRows;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.RunInventories;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.RunInventories;
 import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ class InventoryInForceTest {
         }
 
         void keepFor(String cluster, String runId) {
-            inForce.keepFor(new Lease(cluster, runId, "r", "p", "", Map.of(), Instant.EPOCH));
+            inForce.saveForRun(new ClusterLock(cluster, runId, "r", "p", "", Map.of(), Instant.EPOCH));
         }
 
         List<String> nodes(String cluster) {

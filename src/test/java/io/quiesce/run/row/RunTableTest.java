@@ -35,9 +35,9 @@ class RunTableTest extends StoreFixture {
         insert("ACT_HI_DETAIL", "PROC_INST_ID_, ACT_INST_ID_, NAME_, TEXT_", id, id, "cluster", "east");
         RunRows rows = new RunRows(jdbc);
         rows.rebuild();
-        new TransactionTemplate(transactions).executeWithoutResult(status -> rows.changed(id));
+        new TransactionTemplate(transactions).executeWithoutResult(status -> rows.markChanged(id));
 
-        assertThat(rows.of(List.of(id)).values())
+        assertThat(rows.findByIds(List.of(id)).values())
                 .containsExactly(new RunRow(
                         id,
                         "proc_def_id_",
@@ -56,8 +56,8 @@ class RunTableTest extends StoreFixture {
         assertThat(rows.idsShortenedTo("0123abcd")).containsExactly(id);
 
         jdbc.sql("delete from ACT_HI_PROCINST").update();
-        new TransactionTemplate(transactions).executeWithoutResult(status -> rows.changed(id));
-        assertThat(rows.of(List.of(id))).isEmpty();
+        new TransactionTemplate(transactions).executeWithoutResult(status -> rows.markChanged(id));
+        assertThat(rows.findByIds(List.of(id))).isEmpty();
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.quiesce.run.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.lease.ChildRuns;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.support.StoreFixture;
 import java.time.Duration;
 import java.util.List;
@@ -12,18 +12,19 @@ import org.junit.jupiter.api.Test;
 
 class SeriesStoreTest extends StoreFixture {
 
-    private static final Lease LOCK = new Lease("east", "run", "reboot", "olga", "patch day", Map.of("a", "b"), at(-1));
+    private static final ClusterLock LOCK =
+            new ClusterLock("east", "run", "reboot", "olga", "patch day", Map.of("a", "b"), at(-1));
     private static final Pace PACE = new Pace(true, Duration.ofMinutes(1), null);
     private static final Turn TURN = new Turn("n1", List.of("n1"), "");
 
     private final SeriesStore store = new SeriesStore(jdbc, new ChildRuns(jdbc, clock), transcript, clock);
 
     SeriesStoreTest() {
-        store.list(LOCK, "planning", new Listing("patch", List.of(TURN), List.of(), List.of()), PACE);
+        store.saveTurns(LOCK, "planning", new Listing("patch", List.of(TURN), List.of(), List.of()), PACE);
     }
 
     private Series series() {
-        return store.of("run").orElseThrow();
+        return store.find("run").orElseThrow();
     }
 
     private TurnProgress turn() {
@@ -42,7 +43,7 @@ class SeriesStoreTest extends StoreFixture {
     @Test
     void aRefusedTurnIsSkippedAndRequeued() {
         assertThat(store.begin("run", "n1")).isTrue();
-        store.refused("run", "n1", "busy");
+        store.saveRefusal("run", "n1", "busy");
         assertThat(store.skip("run", turn(), "bob")).isTrue();
 
         assertThat(turn())
@@ -53,12 +54,12 @@ class SeriesStoreTest extends StoreFixture {
 
     @Test
     void aSeriesPausesOnRequest() {
-        store.goOn("run");
+        store.markRunning("run");
         store.finish("run", "n1");
         assertThat(store.requestPause("run", "bob")).isTrue();
         new SeriesStore(jdbc, null, transcript, clockAt(1)).pause(series(), "work");
 
-        assertThat(store.before("later", "east", "patch"))
+        assertThat(store.findPrevious("later", "east", "patch"))
                 .contains(new Series(
                         "run",
                         "east",
@@ -70,6 +71,6 @@ class SeriesStoreTest extends StoreFixture {
                         null,
                         new Series.Pause(at(1), "work"),
                         true));
-        assertThat(store.now()).containsExactly("run");
+        assertThat(store.neededRunIds()).containsExactly("run");
     }
 }

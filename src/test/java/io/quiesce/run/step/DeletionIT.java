@@ -17,9 +17,9 @@ import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.run.execution.Diagrams;
 import io.quiesce.run.execution.Work;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.LeaseHeld;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLockedException;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.support.InEngine;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ class DeletionIT extends EngineWithToldSteps {
     ScriptedCommandRunner nodes;
 
     @Autowired
-    Leases leases;
+    ClusterLocks locks;
 
     @Autowired
     Work work;
@@ -56,7 +56,7 @@ class DeletionIT extends EngineWithToldSteps {
 
     @AfterEach
     void giveTheClusterBack() {
-        leases.of("test-ovs").ifPresent(lease -> leases.release(lease.runId()));
+        locks.findByCluster("test-ovs").ifPresent(lock -> locks.release(lock.runId()));
     }
 
     @Test
@@ -66,14 +66,15 @@ class DeletionIT extends EngineWithToldSteps {
         CountDownLatch begun = new CountDownLatch(1);
         AtomicReference<CommandResult> afterwards = new AtomicReference<>();
         String run = start("deleted", context -> {
-            context.runner().run(NODE, Command.act("begin", "begin deleted", Duration.ofSeconds(5)));
+            context.runner().run(NODE, Command.change("begin", "begin deleted", Duration.ofSeconds(5)));
             begun.countDown();
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {
                 // a step that swallows the interrupt, and takes its time before it goes on
                 awaitQuietly(cleaning);
-                afterwards.set(context.runner().run(NODE, Command.act("more", "more deleted", Duration.ofSeconds(5))));
+                afterwards.set(
+                        context.runner().run(NODE, Command.change("more", "more deleted", Duration.ofSeconds(5))));
             }
             return Outcome.done(Map.of("late", true));
         });
@@ -88,11 +89,11 @@ class DeletionIT extends EngineWithToldSteps {
         await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> nodes.stopped().stream()
                 .noneMatch(stopped -> stopped.id().equals(Origin.runPrefix(run))));
         assertThatThrownBy(() -> lease("another run"))
-                .isInstanceOf(LeaseHeld.class)
+                .isInstanceOf(ClusterLockedException.class)
                 .hasMessageContaining(run);
         cleaning.countDown();
 
-        await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isEmpty());
+        await().atMost(PATIENCE).until(() -> locks.findByCluster("test-ovs").isEmpty());
         assertThat(nodes.stopped()).contains(new ScriptedCommandRunner.Named(NODE, Origin.runPrefix(run)));
         assertThat(afterwards.get()).isInstanceOf(CommandResult.NotStarted.class);
         assertThat(nodes.lines()).doesNotContain("more deleted");
@@ -122,7 +123,7 @@ class DeletionIT extends EngineWithToldSteps {
         hang.awaitInterrupted();
         assertThat(runs.isOver(run)).isTrue();
         assertThat(runs.workState(run)).isEqualTo("CANCELLED");
-        assertThat(leases.of("test-ovs")).isEmpty();
+        assertThat(locks.findByCluster("test-ovs")).isEmpty();
         assertThat(notes(jdbc, run)).isEmpty();
     }
 
@@ -182,7 +183,7 @@ class DeletionIT extends EngineWithToldSteps {
         hang.awaitInterrupted();
         assertThat(texts(jdbc, "select state from work where root_id = ? order by step", run))
                 .containsExactly("CANCELLED", "CLOSED");
-        assertThat(leases.of("test-ovs")).isEmpty();
+        assertThat(locks.findByCluster("test-ovs")).isEmpty();
     }
 
     /** The engine can delete an instance without the instances that it called. Those would run on as orphans. */
@@ -198,7 +199,7 @@ class DeletionIT extends EngineWithToldSteps {
         runtime.deleteProcessInstance(run, "deleted over REST", true, false, true, true);
 
         hang.awaitInterrupted();
-        await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isEmpty());
+        await().atMost(PATIENCE).until(() -> locks.findByCluster("test-ovs").isEmpty());
         assertThat(runtime.createProcessInstanceQuery()
                         .processDefinitionKey("oneStep")
                         .list())
@@ -245,7 +246,7 @@ class DeletionIT extends EngineWithToldSteps {
     void aRunThatVanishedWithoutTellingAnybodyIsCleanedUp() {
         lease("a run that is no more");
 
-        await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isEmpty());
+        await().atMost(PATIENCE).until(() -> locks.findByCluster("test-ovs").isEmpty());
 
         assertThat(notes(jdbc, "a run that is no more")).anyMatch(note -> note.contains("was deleted"));
     }
@@ -272,7 +273,7 @@ class DeletionIT extends EngineWithToldSteps {
     private Outcome endWhileTheOtherHangs(Hang other) {
         other.awaitBegun(1);
         // otherwise the run may end before the test has taken its cluster lock
-        await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isPresent());
+        await().atMost(PATIENCE).until(() -> locks.findByCluster("test-ovs").isPresent());
         return Outcome.done();
     }
 
@@ -281,7 +282,7 @@ class DeletionIT extends EngineWithToldSteps {
     }
 
     private void lease(String run) {
-        leases.take(new Lease("test-ovs", run, "oneStep", "olga", "a test", Map.of(), Instant.now()));
+        locks.take(new ClusterLock("test-ovs", run, "oneStep", "olga", "a test", Map.of(), Instant.now()));
     }
 
     private String leaseState() {

@@ -25,7 +25,7 @@ public record FailureAssert(Failure failure) {
     }
 
     public static FailureAssert assertThatRefusal(ThrowingCallable step) {
-        StepRefused refused = catchThrowableOfType(StepRefused.class, step);
+        StepRefusedException refused = catchThrowableOfType(StepRefusedException.class, step);
         assertThat(refused).as("the refusal").isNotNull();
         return new FailureAssert(refused.failure());
     }

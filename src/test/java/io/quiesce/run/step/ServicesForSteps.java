@@ -3,7 +3,7 @@ package io.quiesce.run.step;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import java.time.Clock;
 
 /** The services of a {@link StepContext} without an engine. Nodes are asked one after the other. */
@@ -18,7 +18,7 @@ public final class ServicesForSteps {
         return of(null, null, transcript, clock);
     }
 
-    public static StepServices of(Leases leases, Inventory inventory, Transcript transcript, Clock clock) {
-        return new StepServices(leases, inventory, null, transcript, new FanOut(Runnable::run, 1), clock);
+    public static StepServices of(ClusterLocks locks, Inventory inventory, Transcript transcript, Clock clock) {
+        return new StepServices(locks, inventory, null, transcript, new FanOut(Runnable::run, 1), clock);
     }
 }

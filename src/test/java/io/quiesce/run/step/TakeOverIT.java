@@ -14,19 +14,19 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner.Named;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.BugReportText;
 import io.quiesce.record.transcript.BugReports;
-import io.quiesce.record.transcript.Debts;
 import io.quiesce.record.transcript.MemoKind;
+import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.Sample;
-import io.quiesce.record.transcript.Superseded;
+import io.quiesce.record.transcript.SupersededException;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.Diagrams;
-import io.quiesce.run.lease.Controllers;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lock.BmcIdentities;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.support.InEngine;
 import java.time.Duration;
@@ -72,7 +72,7 @@ class TakeOverIT extends EngineWithToldSteps {
     BugReports reports;
 
     @Autowired
-    Debts debts;
+    OutstandingItems outstandingItems;
 
     @Autowired
     Plans plans;
@@ -81,7 +81,7 @@ class TakeOverIT extends EngineWithToldSteps {
     NodeMachines machines;
 
     @Autowired
-    Controllers controllers;
+    BmcIdentities bmcs;
 
     /** The run whose step was given to another engine. */
     private volatile String stale = "";
@@ -92,8 +92,8 @@ class TakeOverIT extends EngineWithToldSteps {
         Hang hang = steps.hanging(Outcome.done());
         AtomicInteger times = new AtomicInteger();
         String run = start("taken over", context -> {
-            context.runner().run(NODE, Command.read("look", "cat taken-over", Duration.ofSeconds(5)));
-            context.runner().run(NODE, Command.act("touch", "touch taken-over", Duration.ofSeconds(5)));
+            context.runner().run(NODE, Command.readOnly("look", "cat taken-over", Duration.ofSeconds(5)));
+            context.runner().run(NODE, Command.change("touch", "touch taken-over", Duration.ofSeconds(5)));
             return times.incrementAndGet() == 1 ? hang.run(context) : Outcome.done();
         });
         hang.awaitBegun(1);
@@ -203,7 +203,7 @@ class TakeOverIT extends EngineWithToldSteps {
         nodes.when("touch too late").prints("");
         String run = start("too late", context -> {
             set(context.runId(), OF_LIVING_ENGINE);
-            context.runner().run(NODE, Command.act("touch", "touch too late", Duration.ofSeconds(5)));
+            context.runner().run(NODE, Command.change("touch", "touch too late", Duration.ofSeconds(5)));
             return Outcome.done();
         });
         await().atMost(PATIENCE).until(() -> steps.asked("too late").size() == 1);
@@ -221,13 +221,13 @@ class TakeOverIT extends EngineWithToldSteps {
         Map<String, Runnable> writes = Map.ofEntries(
                 entry("note", () -> transcript.note(stale, "what a stale engine believes")),
                 entry("sample", () -> transcript.recordSample(stale, "flush", new Sample(NOW, 1, 2, "volumes", ""))),
-                entry("point_of_no_return", () -> transcript.passesPointOfNoReturn(stale, "n1")),
+                entry("point_of_no_return", () -> transcript.recordPointOfNoReturn(stale, "n1")),
                 entry("shutdown_record", () -> memos.change(MemoKind.SHUTDOWN, stale, "test-ovs", "{}", all -> all)),
-                entry("bug_report", () -> reports.keep(stale, NOW, REPORT, REPORT, number -> "report " + number)),
-                entry("debt", () -> debts.keep(stale, DebtKind.NODES_OFF, List.of("n1"))),
-                entry("plan", () -> plans.keep(stale, "test-ovs", "hash", "{}", "survey")),
-                entry("machine", () -> machines.keep(stale, "test-ovs", List.of(new NodeMachine("n1", "id", "name")))),
-                entry("power_before", () -> controllers.keepBefore(stale, Map.of("n1", "ON"))));
+                entry("bug_report", () -> reports.save(stale, NOW, REPORT, REPORT, number -> "report " + number)),
+                entry("debt", () -> outstandingItems.save(stale, OutstandingKind.NODES_OFF, List.of("n1"))),
+                entry("plan", () -> plans.save(stale, "test-ovs", "hash", "{}", "survey")),
+                entry("machine", () -> machines.save(stale, "test-ovs", List.of(new NodeMachine("n1", "id", "name")))),
+                entry("power_before", () -> bmcs.savePowerBefore(stale, Map.of("n1", "ON"))));
         Map<String, String> refused = new ConcurrentHashMap<>();
         String run = start("writes too late", context -> {
             stale = context.runId();
@@ -263,7 +263,7 @@ class TakeOverIT extends EngineWithToldSteps {
         await().atMost(PATIENCE).until(() -> !outcome.get().isEmpty());
 
         assertThat(outcome).hasValue("superseded");
-        assertThat(memos.of(MemoKind.SHUTDOWN, run)).contains("what was true");
+        assertThat(memos.find(MemoKind.SHUTDOWN, run)).contains("what was true");
         runtime.deleteProcessInstance(run, "the test is over");
         // the clean-up reads the memos of all runs
         jdbc.sql("delete from shutdown_record where root_id = ?").param(run).update();
@@ -275,7 +275,7 @@ class TakeOverIT extends EngineWithToldSteps {
         String run = start("approves too late", context -> {
             String runId = context.runId();
             set(runId, OF_LIVING_ENGINE);
-            CompletableFuture.runAsync(() -> plans.keep(runId, "test-ovs", "new", "what has changed", "survey"))
+            CompletableFuture.runAsync(() -> plans.save(runId, "test-ovs", "new", "what has changed", "survey"))
                     .join();
             outcome.set(outcome(() -> plans.approve(runId, "who agreed to the old plan")));
             return Outcome.done();
@@ -283,7 +283,7 @@ class TakeOverIT extends EngineWithToldSteps {
         await().atMost(PATIENCE).until(() -> !outcome.get().isEmpty());
 
         assertThat(outcome).hasValue("superseded");
-        assertThat(plans.of(run).orElseThrow().approvedBy()).isNull();
+        assertThat(plans.find(run).orElseThrow().approvedBy()).isNull();
         runtime.deleteProcessInstance(run, "the test is over");
     }
 
@@ -293,7 +293,7 @@ class TakeOverIT extends EngineWithToldSteps {
         try {
             write.run();
             return "written";
-        } catch (Superseded superseded) {
+        } catch (SupersededException superseded) {
             return "superseded";
         }
     }
@@ -363,7 +363,7 @@ class TakeOverIT extends EngineWithToldSteps {
             }
             before.addAll(nodes.stopped());
             List.of("heard", "overtaken").forEach(what -> context.runner()
-                    .run(NODE, Command.act(what, "touch " + what, Duration.ofSeconds(5))));
+                    .run(NODE, Command.change(what, "touch " + what, Duration.ofSeconds(5))));
             return hang.run(context);
         });
         var subProcess = Bpmn.createExecutableProcess("overtaken")
@@ -419,7 +419,7 @@ class TakeOverIT extends EngineWithToldSteps {
             if (context.round() > 0) {
                 return Outcome.done();
             }
-            context.runner().run(node, Command.act("touch", "touch first-round", Duration.ofSeconds(5)));
+            context.runner().run(node, Command.change("touch", "touch first-round", Duration.ofSeconds(5)));
             return Outcome.again(Duration.ofMillis(50));
         });
         runs.awaitOver(run);

@@ -9,7 +9,7 @@ import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.ShippedFiles;
-import io.quiesce.runbooks.refusals.DeploymentRefused;
+import io.quiesce.runbooks.refusals.DeploymentRefusedException;
 import io.quiesce.runbooks.rules.DeploymentRules;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
@@ -39,7 +39,7 @@ class DeploymentCheckTest {
     @Test
     void refusesWithEachPlaceInTheMessageAndFileByFile() {
         assertThatThrownBy(() -> strict.deploy(deployment(true)))
-                .isInstanceOfSatisfying(DeploymentRefused.class, refused -> {
+                .isInstanceOfSatisfying(DeploymentRefusedException.class, refused -> {
                     assertThat(refused.getMessage())
                             .contains("2 problems:")
                             .contains("x.bpmn, Task_X [unknown-step]: There is no step named 'x'. Apply a template.")

@@ -11,10 +11,11 @@ class DeploymentStoresTest extends StoreFixture {
 
     @Test
     void storesDigestsByTheirSource() {
-        runbooks.keep(Door.WATCHED, "reboot", new Digests("files", "content"));
-        runbooks.forget(Door.SHIPPED, "reboot");
+        runbooks.save(DeploymentSource.WATCHED, "reboot", new Digests("files", "content"));
+        runbooks.forget(DeploymentSource.SHIPPED, "reboot");
 
-        assertThat(runbooks.locked(Door.WATCHED, "reboot")).contains(new Digests("files", "content"));
+        assertThat(runbooks.findForUpdate(DeploymentSource.WATCHED, "reboot"))
+                .contains(new Digests("files", "content"));
     }
 
     @Test
@@ -40,9 +41,12 @@ class DeploymentStoresTest extends StoreFixture {
         deleted.record("run", "bob");
         deleted.removeOperationLog("run");
 
-        assertThat(deleted.of("run"))
+        assertThat(deleted.findByRun("run"))
                 .containsExactly(new DeletedInstance("run", "run", "reboot", "east", "olga", "bob", NOW));
-        assertThat(deleted.of("other")).extracting(DeletedInstance::instanceId).containsExactly("instance_id");
-        assertThat(deleted.phasesOf("run")).containsExactly("The history of the phase 'Flush' was deleted.");
+        assertThat(deleted.findByRun("other"))
+                .extracting(DeletedInstance::instanceId)
+                .containsExactly("instance_id");
+        assertThat(deleted.describeDeletedPhases("run"))
+                .containsExactly("The history of the phase 'Flush' was deleted.");
     }
 }

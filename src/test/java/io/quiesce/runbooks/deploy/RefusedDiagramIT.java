@@ -10,7 +10,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.ShippedFiles;
-import io.quiesce.runbooks.refusals.DeploymentRefused;
+import io.quiesce.runbooks.refusals.DeploymentRefusedException;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.support.InEngine;
@@ -77,7 +77,7 @@ class RefusedDiagramIT {
         Map<String, String> broken = Shipped.swapped(misspelled, DIAGRAM, " camunda:historyTimeToLive=\"P180D\"", "");
 
         assertThatThrownBy(() -> deployment(broken).deploy())
-                .isInstanceOfSatisfying(DeploymentRefused.class, refused -> assertThat(refused.violations())
+                .isInstanceOfSatisfying(DeploymentRefusedException.class, refused -> assertThat(refused.violations())
                         .extracting(Violation::rule)
                         .containsExactlyInAnyOrder(Rule.UNKNOWN_STEP, Rule.HISTORY_TIME_TO_LIVE))
                 .hasMessageStartingWith("Deployment refused; the current version stays in use. 2 problems:")
@@ -159,8 +159,8 @@ class RefusedDiagramIT {
                 Shipped.swapped(Shipped.runbook(RUNBOOK), DIAGRAM, " camunda:historyTimeToLive=\"P180D\"", ""),
                 DIAGRAM,
                 diagram -> {
-                    ServiceTask lease = diagram.getModelElementById("Task_TakeLease");
-                    lease.builder().exclusiveGateway("Gateway_Whither").endEvent("End_Here");
+                    ServiceTask lock = diagram.getModelElementById("Task_TakeLease");
+                    lock.builder().exclusiveGateway("Gateway_Whither").endEvent("End_Here");
                     diagram.<ExclusiveGateway>getModelElementById("Gateway_Whither")
                             .builder()
                             .endEvent("End_There");
@@ -206,10 +206,10 @@ class RefusedDiagramIT {
         write(folder, Shipped.swapped(Shipped.runbook("vxvm-rejoin"), rejoin, name, "name=\"Bring it back\""));
 
         ShippedFiles files = new ShippedFiles(folder.resolve("processes"), folder.resolve("forms"));
-        NotDeployed notDeployed = new NotDeployed();
+        FolderRefusals folderRefusals = new FolderRefusals();
         Inventory none = new Inventory(List.of());
-        WatchedFolder noFolder = new WatchedFolder("", files, deployments, notDeployed, none);
-        new RunbookDeployer(files, noFolder, deployments, notDeployed, none, stacks).deployAll();
+        WatchedFolder noFolder = new WatchedFolder("", files, deployments, folderRefusals, none);
+        new RunbookDeployer(files, noFolder, deployments, folderRefusals, none, stacks).deployAll();
 
         assertThat(active(RUNBOOK).getId()).isEqualTo(before.getId());
         assertThat(active("vxvm-rejoin").getName()).isEqualTo("Bring it back");

@@ -203,7 +203,7 @@ class UploadStoriesIT extends Story<ScriptedHosts> {
     @Test
     void anUpgradeReplacesAnUploadWithoutEdits() {
         accept(Map.of(DIAGRAM, shipped(DIAGRAM)));
-        deployed.keep(Door.SHIPPED, RUNBOOK, new Digests("earlier", "earlier"));
+        deployed.save(DeploymentSource.SHIPPED, RUNBOOK, new Digests("earlier", "earlier"));
 
         deployShipped();
 
@@ -260,7 +260,8 @@ class UploadStoriesIT extends Story<ScriptedHosts> {
 
     private void deployShipped(Map<String, String> files) {
         Runbook runbook = new Runbook(RUNBOOK, Set.of(RUNBOOK), files, Optional.empty(), false);
-        assertThat(deployments.deploy(Door.SHIPPED, runbook, files)).isInstanceOf(DeploymentOutcome.UpToDate.class);
+        assertThat(deployments.deploy(DeploymentSource.SHIPPED, runbook, files))
+                .isInstanceOf(DeploymentOutcome.UpToDate.class);
     }
 
     private DeployedVersion current() {

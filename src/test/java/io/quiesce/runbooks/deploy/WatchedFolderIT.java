@@ -103,7 +103,7 @@ class WatchedFolderIT {
     @LocalServerPort
     int port;
 
-    private final NotDeployed notDeployed = new NotDeployed();
+    private final FolderRefusals folderRefusals = new FolderRefusals();
 
     private EngineRest rest;
 
@@ -168,7 +168,7 @@ class WatchedFolderIT {
         looks(look, 3);
 
         assertThat(active(id).getId()).isEqualTo(before.getId());
-        assertThat(notDeployed.now()).singleElement().satisfies(refusal -> {
+        assertThat(folderRefusals.current()).singleElement().satisfies(refusal -> {
             assertThat(refusal.what()).isEqualTo("The runbook x.bpmn in " + folder + " is not deployed");
             assertThat(refusal.why())
                     .singleElement()
@@ -179,7 +179,7 @@ class WatchedFolderIT {
         write(folder, "x.bpmn", copy(ASSESS, id));
         looks(look, 2);
         assertThat(active(id).getId()).isEqualTo(before.getId());
-        assertThat(notDeployed.now()).isEmpty();
+        assertThat(folderRefusals.current()).isEmpty();
     }
 
     @Test
@@ -195,7 +195,7 @@ class WatchedFolderIT {
         look.poll();
 
         assertThat(latest(id)).isNotNull();
-        assertThat(notDeployed.now()).isEmpty();
+        assertThat(folderRefusals.current()).isEmpty();
     }
 
     @Test
@@ -246,7 +246,7 @@ class WatchedFolderIT {
         StartForms broken = new StartForms(null);
 
         DeploymentOutcome outcome = new RunbookDeployments(repository, broken, memory, history, transactions)
-                .deploy(Door.SHIPPED, Shipped.RUNBOOKS.get(0), Map.of());
+                .deploy(DeploymentSource.SHIPPED, Shipped.RUNBOOKS.get(0), Map.of());
 
         assertThat(outcome)
                 .isInstanceOfSatisfying(DeploymentOutcome.Undeployable.class, refused -> assertThat(refused.why())
@@ -271,7 +271,7 @@ class WatchedFolderIT {
         other.poll();
 
         assertThat(active(id).getVersion()).isOne();
-        assertThat(notDeployed.now()).isEmpty();
+        assertThat(folderRefusals.current()).isEmpty();
     }
 
     /** Otherwise both engines would deploy, if one deploys before the other has noticed. */
@@ -280,10 +280,11 @@ class WatchedFolderIT {
         Digests digests = new Digests("files", "content");
 
         assertThatThrownBy(() -> new TransactionTemplate(transactions).executeWithoutResult(status -> {
-                    assertThat(memory.locked(Door.WATCHED, "raced")).isEmpty();
-                    CompletableFuture.runAsync(() -> memory.keepFirst(Door.WATCHED, "raced", digests))
+                    assertThat(memory.findForUpdate(DeploymentSource.WATCHED, "raced"))
+                            .isEmpty();
+                    CompletableFuture.runAsync(() -> memory.insert(DeploymentSource.WATCHED, "raced", digests))
                             .join();
-                    memory.keepFirst(Door.WATCHED, "raced", digests);
+                    memory.insert(DeploymentSource.WATCHED, "raced", digests);
                 }))
                 .isInstanceOf(DuplicateKeyException.class);
     }
@@ -306,11 +307,11 @@ class WatchedFolderIT {
         }
         write(folder, ASSESS + ".bpmn", text(ASSESS).replace("${assessRecovery}", "${assesRecovery}"));
         WatchedFolder look =
-                new WatchedFolder(folder.toString(), shipped, deployments, notDeployed, new Inventory(List.of()));
+                new WatchedFolder(folder.toString(), shipped, deployments, folderRefusals, new Inventory(List.of()));
 
-        new RunbookDeployer(shipped, look, deployments, notDeployed, new Inventory(List.of()), stacks).deployAll();
+        new RunbookDeployer(shipped, look, deployments, folderRefusals, new Inventory(List.of()), stacks).deployAll();
         assertThat(active(ASSESS).getName()).isEqualTo("Veritas: assess an unclean leave");
-        assertThat(notDeployed.now())
+        assertThat(folderRefusals.current())
                 .extracting(FolderRefusal::what)
                 .containsExactly("The runbook " + ASSESS + " in " + folder + " is not deployed");
 
@@ -331,7 +332,7 @@ class WatchedFolderIT {
         looks(look, 2);
         Files.delete(mount);
         looks(look, 2);
-        assertThat(notDeployed.now())
+        assertThat(folderRefusals.current())
                 .extracting(FolderRefusal::what)
                 .containsExactly("The folder " + mount + " (quiesce.runbooks) cannot be read");
         Files.createDirectory(mount);
@@ -339,7 +340,7 @@ class WatchedFolderIT {
         looks(look, 2);
 
         assertThat(active(id).getVersion()).isOne();
-        assertThat(notDeployed.now()).isEmpty();
+        assertThat(folderRefusals.current()).isEmpty();
     }
 
     @Test
@@ -375,7 +376,7 @@ class WatchedFolderIT {
     }
 
     private static boolean deployed(RunbookDeployments by, Runbook runbook) {
-        DeploymentOutcome outcome = by.deploy(Door.SHIPPED, runbook, runbook.resources());
+        DeploymentOutcome outcome = by.deploy(DeploymentSource.SHIPPED, runbook, runbook.resources());
         assertThat(outcome).isInstanceOf(DeploymentOutcome.UpToDate.class);
         return ((DeploymentOutcome.UpToDate) outcome).deployed();
     }
@@ -387,7 +388,7 @@ class WatchedFolderIT {
 
     private WatchedFolder started(Path place) {
         WatchedFolder look =
-                new WatchedFolder(place.toString(), shipped, deployments, notDeployed, new Inventory(List.of()));
+                new WatchedFolder(place.toString(), shipped, deployments, folderRefusals, new Inventory(List.of()));
         look.deployAtStart();
         return look;
     }

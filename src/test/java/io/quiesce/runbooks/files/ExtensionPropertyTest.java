@@ -15,7 +15,7 @@ class ExtensionPropertyTest {
     @Test
     void aPropertyWithoutAValueDoesNotCountAsFilled() {
         EndEvent end = Bpmn.createProcess().startEvent().endEvent("End").done().getModelElementById("End");
-        assertThat(ExtensionProperty.of(end, "nextName")).isEmpty();
+        assertThat(ExtensionProperty.find(end, "nextName")).isEmpty();
         CamundaProperty property = end.getModelInstance().newInstance(CamundaProperty.class);
         property.setCamundaName("nextName");
         CamundaProperties properties = end.getModelInstance().newInstance(CamundaProperties.class);
@@ -23,9 +23,9 @@ class ExtensionPropertyTest {
         end.setExtensionElements(end.getModelInstance().newInstance(ExtensionElements.class));
         end.getExtensionElements().addChildElement(properties);
 
-        assertThat(ExtensionProperty.of(end, "nextName")).contains("");
-        assertThat(ExtensionProperty.filled(end, "nextName")).isEmpty();
+        assertThat(ExtensionProperty.find(end, "nextName")).contains("");
+        assertThat(ExtensionProperty.findNonBlank(end, "nextName")).isEmpty();
         property.setCamundaValue("Switch on again");
-        assertThat(ExtensionProperty.filled(end, "nextName")).contains("Switch on again");
+        assertThat(ExtensionProperty.findNonBlank(end, "nextName")).contains("Switch on again");
     }
 }

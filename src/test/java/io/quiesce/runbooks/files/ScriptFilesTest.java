@@ -129,7 +129,7 @@ class ScriptFilesTest {
         ScriptFiles files = ScriptFiles.of(Map.of("x.sh", content, "../lib.sh", "true"));
 
         assertThatThrownBy(() -> files.require(name))
-                .isInstanceOf(UnusableScript.class)
+                .isInstanceOf(UnusableScriptException.class)
                 .hasMessageContaining(problem);
     }
 

@@ -43,7 +43,7 @@ class StackFilesTest {
         ScriptFiles two = FILES.replacedBy(ScriptFiles.of(Map.of("scripts/my-db/may-stop.py", "pass\n")));
 
         assertThatThrownBy(() -> new StackFiles(two, ScriptFiles.NONE).mayStop("my-db"))
-                .isInstanceOf(UnusableScript.class)
+                .isInstanceOf(UnusableScriptException.class)
                 .hasMessageContainingAll("may-stop.py", "may-stop.sh");
     }
 }

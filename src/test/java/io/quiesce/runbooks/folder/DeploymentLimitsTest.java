@@ -10,7 +10,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quiesce.runbooks.deploy.DeploymentCheck;
 import io.quiesce.runbooks.files.Limit;
-import io.quiesce.runbooks.refusals.DeploymentRefused;
+import io.quiesce.runbooks.refusals.DeploymentRefusedException;
 import io.quiesce.runbooks.rules.LargeDeployments;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +88,7 @@ class DeploymentLimitsTest {
     @MethodSource("excessive")
     void refusesAndNamesTheLimit(Supplier<Map<String, String>> files, String limit) {
         assertThatThrownBy(() -> check.deploy(deployment(files.get())))
-                .isInstanceOf(DeploymentRefused.class)
+                .isInstanceOf(DeploymentRefusedException.class)
                 .hasMessageContaining("1 problem:")
                 .hasMessageContaining("exceeds the limit of " + limit);
     }
@@ -98,7 +98,7 @@ class DeploymentLimitsTest {
         Files.writeString(
                 folder.resolve("deep.bpmn"), LargeDeployments.nested(2_000).get(Xml.FILE));
 
-        assertThat(FolderFiles.in(folder).contents().get("deep.bpmn"))
+        assertThat(FolderFiles.readAll(folder).contents().get("deep.bpmn"))
                 .isInstanceOfSatisfying(FolderFileContent.Unusable.class, unusable -> assertThat(unusable.why())
                         .contains("256 levels of nested XML elements"));
     }
@@ -109,7 +109,7 @@ class DeploymentLimitsTest {
             Files.writeString(folder.resolve(i + ".bpmn"), Xml.file("<task/>".repeat(3_500)));
         }
 
-        assertThatThrownBy(() -> FolderFiles.in(folder))
+        assertThatThrownBy(() -> FolderFiles.readAll(folder))
                 .hasMessageContaining("the folder exceeds the limit of 12,000 tasks, events and gateways");
     }
 

@@ -12,7 +12,7 @@ class FileNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"x.bpmn", "Prüfung.bpmn", "50% + 1.form", "日本語.bpmn"})
     void keepTheirCharactersUnchanged(String name) {
-        assertThat(FileNames.of(Path.of("/runbooks", name))).isEqualTo(name);
+        assertThat(FileNames.nameOf(Path.of("/runbooks", name))).isEqualTo(name);
     }
 
     @Test

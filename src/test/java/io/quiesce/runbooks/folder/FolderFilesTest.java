@@ -26,7 +26,7 @@ class FolderFilesTest {
         write("processes/old/y.bpmn", "5");
         write("old/z.bpmn", "6");
 
-        assertThat(FolderFiles.in(folder).contents())
+        assertThat(FolderFiles.readAll(folder).contents())
                 .containsOnlyKeys("flat.bpmn", "flat.form", "processes/x.bpmn", "forms/x.form");
     }
 
@@ -38,7 +38,7 @@ class FolderFilesTest {
         write("x.bpmn~", "3");
         Files.createDirectory(folder.resolve("y.bpmn"));
 
-        assertThat(FolderFiles.in(folder).contents()).isEmpty();
+        assertThat(FolderFiles.readAll(folder).contents()).isEmpty();
     }
 
     @Test
@@ -51,7 +51,7 @@ class FolderFilesTest {
         write("other.xml", "<other/>");
         write("night.bpmn.bak", diagram);
 
-        assertThat(FolderFiles.in(folder).contents())
+        assertThat(FolderFiles.readAll(folder).contents())
                 .containsOnlyKeys("Night.BPMN", "night.xml", "night", "Start.FORM");
     }
 
@@ -59,7 +59,7 @@ class FolderFilesTest {
     void sayWhenTheyAreTooLarge() throws IOException {
         Files.write(folder.resolve("x.bpmn"), new byte[6 * 1024 * 1024]);
 
-        assertThat(FolderFiles.in(folder).contents().get("x.bpmn"))
+        assertThat(FolderFiles.readAll(folder).contents().get("x.bpmn"))
                 .isInstanceOfSatisfying(FolderFileContent.Unusable.class, large -> assertThat(large.why())
                         .startsWith("It exceeds the limit of 5,242,880 bytes in one diagram or form."));
     }
@@ -67,12 +67,12 @@ class FolderFilesTest {
     @Test
     void haveChangedWhenTheirContentHas() throws IOException {
         write("x.bpmn", "before");
-        FolderFiles before = FolderFiles.in(folder);
+        FolderFiles before = FolderFiles.readAll(folder);
         write("x.bpmn", "after");
 
-        assertThat(FolderFiles.in(folder).digests()).isNotEqualTo(before.digests());
+        assertThat(FolderFiles.readAll(folder).digests()).isNotEqualTo(before.digests());
         write("x.bpmn", "before");
-        assertThat(FolderFiles.in(folder).digests()).isEqualTo(before.digests());
+        assertThat(FolderFiles.readAll(folder).digests()).isEqualTo(before.digests());
     }
 
     @Test
@@ -80,7 +80,7 @@ class FolderFilesTest {
         write("good.bpmn", "<ü/>");
         Files.write(folder.resolve("latin.bpmn"), "<ü/>".getBytes(StandardCharsets.ISO_8859_1));
 
-        FolderFiles files = FolderFiles.in(folder);
+        FolderFiles files = FolderFiles.readAll(folder);
 
         assertThat(files.contents().get("good.bpmn"))
                 .isInstanceOfSatisfying(FolderFileContent.DecodedText.class, good -> assertThat(good.text())
@@ -96,7 +96,7 @@ class FolderFilesTest {
         Path link = folder.resolve("x.bpmn");
         Files.createSymbolicLink(link, link);
 
-        assertThat(FolderFiles.in(folder).contents().get("x.bpmn"))
+        assertThat(FolderFiles.readAll(folder).contents().get("x.bpmn"))
                 .isInstanceOfSatisfying(FolderFileContent.Unusable.class, loop -> assertThat(loop.why())
                         .startsWith("It cannot be read: ")
                         .contains(link.toString()));
@@ -108,7 +108,7 @@ class FolderFilesTest {
         Path file = Files.writeString(folder.resolve("file"), "");
 
         assertThatThrownBy(() -> FolderFiles.require(missing.toString()))
-                .isInstanceOf(FolderUnusable.class)
+                .isInstanceOf(UnusableFolderException.class)
                 .hasMessage("quiesce.runbooks is '%s', expected a folder that can be read, with diagrams (*.bpmn) and"
                                 .formatted(missing)
                         + " forms (*.form): it does not exist.");

@@ -39,7 +39,7 @@ class FolderScriptsTest {
     }
 
     private FolderRunbooks found() throws IOException {
-        return FolderRunbooks.of(FolderFiles.in(folder), Shipped.DIAGRAMS, Shipped.FORMS, SHIPPED);
+        return FolderRunbooks.of(FolderFiles.readAll(folder), Shipped.DIAGRAMS, Shipped.FORMS, SHIPPED);
     }
 
     @ParameterizedTest

@@ -22,7 +22,7 @@ class RunbookFilesTest {
         Files.createSymbolicLink(folder.resolve("gone.bpmn"), folder.resolve("nowhere"));
         Files.writeString(folder.resolve("README.md"), "");
 
-        RunbookFiles files = RunbookFiles.in(folder, "processes", FileKind.DIAGRAM);
+        RunbookFiles files = RunbookFiles.read(folder, "processes", FileKind.DIAGRAM);
 
         assertThat(files.texts()).containsOnlyKeys("good.bpmn");
         assertThat(files.faults())

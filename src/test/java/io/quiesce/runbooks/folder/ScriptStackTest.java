@@ -50,7 +50,7 @@ class ScriptStackTest {
     }
 
     private FolderRunbooks found() throws IOException {
-        return ShippedFiles.inJar().completing(FolderFiles.in(folder));
+        return ShippedFiles.inJar().completing(FolderFiles.readAll(folder));
     }
 
     private Map<String, Runbook> runbooks() throws IOException {
@@ -70,7 +70,7 @@ class ScriptStackTest {
                         .nodes(),
                 List.of())));
         RunbookRules rules = new RunbookRules(
-                StepCatalogue.in("io.quiesce.**.steps"), inventory, new KnownRunbooks(List.of(), inventory));
+                StepCatalogue.scan("io.quiesce.**.steps"), inventory, new KnownRunbooks(List.of(), inventory));
         DryDeployment deployment = new DryDeployment(new DeploymentCheck(rules, ShippedFiles.inJar()), inventory);
         assertThat(runbooks().values()).flatMap(deployment::violations).isEmpty();
     }

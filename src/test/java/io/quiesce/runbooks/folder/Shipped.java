@@ -43,7 +43,7 @@ public final class Shipped {
     public static final List<Runbook> RUNBOOKS = Runbook.among(DIAGRAMS, FORMS, SCRIPTS);
 
     private static final RunbookRules RULES = new RunbookRules(
-            StepCatalogue.in("io.quiesce.**.steps"),
+            StepCatalogue.scan("io.quiesce.**.steps"),
             InventoryFile.read(Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN),
             Shipped::starts);
 
@@ -82,7 +82,7 @@ public final class Shipped {
 
     /** A runbook as the previous release had it, with the phases and forms of today. */
     static Map<String, String> earlier(String id) {
-        Map<String, String> earlier = RunbookFiles.in(
+        Map<String, String> earlier = RunbookFiles.read(
                         Path.of("src/test/resources/previous-release/processes"), "none", FileKind.DIAGRAM)
                 .texts();
         return WholeRunbook.of(id, Objects.requireNonNull(earlier.get(id + ".bpmn20.xml"), id));
@@ -91,7 +91,7 @@ public final class Shipped {
     /** A runbook as the previous release had it, with its phases of that time. */
     static Map<String, String> released(String id) {
         Map<String, String> diagrams = new TreeMap<>();
-        RunbookFiles.in(Path.of("src/test/resources/previous-release/processes"), "none", FileKind.DIAGRAM)
+        RunbookFiles.read(Path.of("src/test/resources/previous-release/processes"), "none", FileKind.DIAGRAM)
                 .texts()
                 .forEach((file, text) -> diagrams.put(file.replace(".bpmn20.xml", ".bpmn"), text));
         return of(id, Runbook.among(diagrams, FORMS, SCRIPTS));

@@ -52,7 +52,7 @@ class ShippedRunbooksTest {
     void theJarHasEveryScript() throws IOException {
         assertThat(RunbookFiles.scriptsInJar().keySet())
                 .isNotEmpty()
-                .containsAll(ScriptFolder.in(Path.of("processes"), SizeCheck.ofFolder())
+                .containsAll(ScriptFolder.readAll(Path.of("processes"), SizeCheck.ofFolder())
                         .keySet());
     }
 }

@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 /** Bundles a custom runbook with the shipped phases, forms and scripts that it uses, as the watched folder does. */
 public final class WholeRunbook {
 
-    static final Map<String, String> DIAGRAMS =
-            RunbookFiles.in(Path.of("processes"), "processes", FileKind.DIAGRAM).texts();
+    static final Map<String, String> DIAGRAMS = RunbookFiles.read(Path.of("processes"), "processes", FileKind.DIAGRAM)
+            .texts();
     static final Map<String, String> FORMS =
-            RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM).texts();
+            RunbookFiles.read(Path.of("forms"), "forms", FileKind.FORM).texts();
     static final Map<String, String> SCRIPTS =
             RunbookFiles.scriptsIn(Path.of("processes")).texts();
 

@@ -36,20 +36,20 @@ class FormListsTest {
 
     @Test
     void writesTheNamesOfTheInventoryIntoTheField() {
-        assertThat(FormLists.with(FORM, List.of(cluster("a"), cluster("b"))))
+        assertThat(FormLists.fillIn(FORM, List.of(cluster("a"), cluster("b"))))
                 .contains("{\"label\":\"a\",\"value\":\"a\"},{\"label\":\"b\",\"value\":\"b\"}")
                 .doesNotContain("\"x\"");
     }
 
     @Test
     void choosesTheOnlyClusterBeforehand() {
-        assertThat(FormLists.with(FORM, List.of(cluster("a")))).contains("\"defaultValue\":\"a\"");
-        assertThat(FormLists.with(FORM, List.of(cluster("a"), cluster("b")))).doesNotContain("defaultValue");
+        assertThat(FormLists.fillIn(FORM, List.of(cluster("a")))).contains("\"defaultValue\":\"a\"");
+        assertThat(FormLists.fillIn(FORM, List.of(cluster("a"), cluster("b")))).doesNotContain("defaultValue");
     }
 
     @Test
     void offersTheNodesOfTheClusterThatIsChosen() throws Exception {
-        String filled = FormLists.with(NODES, List.of(cluster("a", "m1", "m2"), cluster("b", "n1")));
+        String filled = FormLists.fillIn(NODES, List.of(cluster("a", "m1", "m2"), cluster("b", "n1")));
 
         assertThat(json.readTree(filled).at("/components/0/valuesExpression").asText())
                 .isEqualTo("=if cluster = \"a\" then [{\"label\": \"m1\", \"value\": \"m1\"},"
@@ -60,7 +60,7 @@ class FormListsTest {
     @Test
     void theNodesOfALargeClusterStayWithinTheLimitsOfADeployment() {
         String[] names = IntStream.range(0, 1_000).mapToObj(i -> "host-" + i).toArray(String[]::new);
-        String filled = FormLists.with(NODES, List.of(cluster("a", names)));
+        String filled = FormLists.fillIn(NODES, List.of(cluster("a", names)));
 
         assertThat(filled).contains("host-999");
         assertThatNoException().isThrownBy(() -> SizeCheck.ofDeployment().addContent("start.form", filled));
@@ -70,12 +70,12 @@ class FormListsTest {
     void leavesAFormWithoutSuchAFieldAsItIs() {
         String other = "{ \"components\": [] }";
 
-        assertThat(FormLists.with(other, List.of(cluster("a")))).isSameAs(other);
+        assertThat(FormLists.fillIn(other, List.of(cluster("a")))).isSameAs(other);
     }
 
     @Test
     void leaveAnUnreadableFormToTheRules() {
-        assertThat(FormLists.with("<form/>", List.of(cluster("a")))).isEqualTo("<form/>");
+        assertThat(FormLists.fillIn("<form/>", List.of(cluster("a")))).isEqualTo("<form/>");
     }
 
     @Test
@@ -83,7 +83,7 @@ class FormListsTest {
         Cluster withBackend =
                 cluster("a", List.of(node("m1", MASTER), node("b1", BACKEND), node("both", BACKEND, MASTER)));
 
-        assertThat(FormLists.with(NODES, List.of(withBackend)))
+        assertThat(FormLists.fillIn(NODES, List.of(withBackend)))
                 .contains("m1", "both")
                 .doesNotContain("b1");
     }

@@ -14,22 +14,25 @@ class VisibleTextTest {
 
     @Test
     void leaveOrdinaryTextAlone() {
-        assertThat(VisibleText.in("Ändern: 100 %\n\tübermorgen, שלום, 東京 ✓"))
+        assertThat(VisibleText.reveal("Ändern: 100 %\n\tübermorgen, שלום, 東京 ✓"))
                 .isEqualTo("Ändern: 100 %\n\tübermorgen, שלום, 東京 ✓");
     }
 
     /** Behind the mark a page would show "gpj.exe" as "exe.jpg". */
     @Test
     void replaceTextDirectionMarks() {
-        assertThat(VisibleText.in("a\u202Egpj.exe")).isEqualTo("a[U+202E]gpj.exe");
-        assertThat(VisibleText.in("\u2066x\u2069\u200F")).isEqualTo("[U+2066]x[U+2069][U+200F]");
+        assertThat(VisibleText.reveal("a\u202Egpj.exe")).isEqualTo("a[U+202E]gpj.exe");
+        assertThat(VisibleText.reveal("\u2066x\u2069\u200F")).isEqualTo("[U+2066]x[U+2069][U+200F]");
     }
 
     @Test
     void replaceInvisibleAndControlCharacters() {
-        assertThat(VisibleText.in("ovs\u200B-m1\uFEFF\u00AD")).isEqualTo("ovs[U+200B]-m1[U+FEFF][U+00AD]");
-        assertThat(VisibleText.in("\u001b[31m\r\u0000\u007f\u0085")).isEqualTo("\u241b[31m\u240d\u2400\u2421[U+0085]");
-        assertThat(VisibleText.in("\uDB40\uDC41")).as("a tag, beyond 16 bits").isEqualTo("[U+E0041]");
+        assertThat(VisibleText.reveal("ovs\u200B-m1\uFEFF\u00AD")).isEqualTo("ovs[U+200B]-m1[U+FEFF][U+00AD]");
+        assertThat(VisibleText.reveal("\u001b[31m\r\u0000\u007f\u0085"))
+                .isEqualTo("\u241b[31m\u240d\u2400\u2421[U+0085]");
+        assertThat(VisibleText.reveal("\uDB40\uDC41"))
+                .as("a tag, beyond 16 bits")
+                .isEqualTo("[U+E0041]");
     }
 
     @Test

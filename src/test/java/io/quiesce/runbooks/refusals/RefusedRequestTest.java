@@ -24,7 +24,7 @@ class RefusedRequestTest {
 
     @Test
     void namesTheRequestBeforeTheReason() {
-        assertThat(RefusedRequest.of(RequestRefused.wrong("Not now.").ofStart("Shut down", "ovs-lab")))
+        assertThat(RefusedRequest.of(RequestRefused.wrong("Not now.").forStart("Shut down", "ovs-lab")))
                 .contains(new RefusedRequest(RequestTarget.RUN, "", "Shut down, ovs-lab: Not now."));
     }
 

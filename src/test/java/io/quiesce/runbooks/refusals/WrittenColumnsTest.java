@@ -19,13 +19,13 @@ class WrittenColumnsTest {
                   ?
                 )""";
 
-        assertThat(WrittenColumns.of(sql, List.of("id", "firstName")))
+        assertThat(WrittenColumns.parse(sql, List.of("id", "firstName")))
                 .isEqualTo(Map.of("ACT_ID_USER.ID_", "id", "ACT_ID_USER.FIRST_", "firstName"));
     }
 
     @Test
     void knowTheFieldsOfAnUpdate() {
-        assertThat(WrittenColumns.of(
+        assertThat(WrittenColumns.parse(
                         "update ACT_RU_TASK set REV_ = ?, NAME_= ? where ID_ = ?",
                         List.of("revisionNext", "name", "id")))
                 .containsEntry("ACT_RU_TASK.NAME_", "name");
@@ -33,9 +33,9 @@ class WrittenColumnsTest {
 
     @Test
     void knowNoFieldsOfOtherStatements() {
-        assertThat(WrittenColumns.of("delete from ACT_RU_TASK where ID_ = ?", List.of("id")))
+        assertThat(WrittenColumns.parse("delete from ACT_RU_TASK where ID_ = ?", List.of("id")))
                 .isEmpty();
-        assertThat(WrittenColumns.of("update T set A_ = coalesce(?, A_), B_ = ?", List.of("a", "b")))
+        assertThat(WrittenColumns.parse("update T set A_ = coalesce(?, A_), B_ = ?", List.of("a", "b")))
                 .as("which field is whose cannot be told")
                 .isEmpty();
     }

@@ -12,7 +12,7 @@ class ReleaseRowsTest extends StoreFixture {
         ReleaseRows rows = new ReleaseRows(jdbc, clock);
         rows.add("digest", ReleaseState.SignatureKind.FINAL, "bob", "fine");
 
-        assertThat(rows.of("digest"))
+        assertThat(rows.findSignatures("digest"))
                 .containsExactly(new ReleaseState.Signature(ReleaseState.SignatureKind.FINAL, "bob", NOW, "fine"));
     }
 }

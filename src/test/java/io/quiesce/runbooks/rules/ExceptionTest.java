@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.runbooks.Sketch;
 import io.quiesce.runbooks.folder.Shipped;
-import io.quiesce.runbooks.rules.checks.ReviewedException;
+import io.quiesce.runbooks.rules.checks.RuleExemption;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
 import java.util.Map;
@@ -45,7 +45,7 @@ class ExceptionTest {
         Map<String, String> runbook = excepting("Task_PowerOffNodes", "step-too-early");
 
         assertThat(Shipped.broken(runbook)).isEmpty();
-        assertThat(ReviewedException.in(Shipped.submission(runbook)))
+        assertThat(RuleExemption.findAll(Shipped.submission(runbook)))
                 .singleElement()
                 .satisfies(exception -> {
                     assertThat(exception.reason()).isEqualTo(REASON);

@@ -57,11 +57,11 @@ class HarmlessChangesTest {
 
     /** Draws a task onto the flow that leaves <i>Lock cluster</i>. */
     private static UserTask afterLease(BpmnModelInstance diagram, String id) {
-        FlowNode lease = diagram.getModelElementById("Task_TakeLease");
-        SequenceFlow flow = lease.getOutgoing().iterator().next();
+        FlowNode lock = diagram.getModelElementById("Task_TakeLease");
+        SequenceFlow flow = lock.getOutgoing().iterator().next();
         FlowNode next = flow.getTarget();
         flow.getParentElement().removeChildElement(flow);
-        lease.builder().userTask(id).name("Check the door").connectTo(next.getId());
+        lock.builder().userTask(id).name("Check the door").connectTo(next.getId());
         return diagram.getModelElementById(id);
     }
 

@@ -93,8 +93,8 @@ class SmallDiagramsTest {
 
     @Test
     void aBranchBesideTheLeaseIsAWayAroundIt() {
-        var lease = step(start().parallelGateway("Fork"), "Lease", "takeLease");
-        var fork = step(lease, "After", ACTS).endEvent().moveToNode("Fork");
+        var lock = step(start().parallelGateway("Fork"), "Lease", "takeLease");
+        var fork = step(lock, "After", ACTS).endEvent().moveToNode("Fork");
 
         assertThat(leaseViolations(step(fork, "Beside", ACTS).endEvent())).containsExactly("Beside");
     }

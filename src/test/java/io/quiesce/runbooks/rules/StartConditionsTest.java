@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class StartConditionsTest {
 
-    private static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
+    private static final StepCatalogue STEPS = StepCatalogue.scan("io.quiesce.**.steps");
     private static final String SHUTDOWN = "open-vstorage-shutdown";
 
     private static final Cluster CLUSTER = InventoryFile.read(

@@ -141,7 +141,7 @@ class SubmissionTest {
     }
 
     private static List<String> faults(Map<String, FileText> files) {
-        return DeploymentFault.behind(Shipped.broken(new Submission(files, Optional.empty()))).stream()
+        return DeploymentFault.groupByCause(Shipped.broken(new Submission(files, Optional.empty()))).stream()
                 .map(DeploymentFault::sentence)
                 .toList();
     }

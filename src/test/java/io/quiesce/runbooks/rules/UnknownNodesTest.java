@@ -75,7 +75,7 @@ class UnknownNodesTest {
 
     private static List<String> problems(List<Cluster> clusters, BpmnModelInstance... diagrams) {
         RunbookRules rules = new RunbookRules(
-                StepCatalogue.in("io.quiesce.**.steps"),
+                StepCatalogue.scan("io.quiesce.**.steps"),
                 new Inventory(clusters),
                 () -> Map.of(
                         "open-vstorage-shutdown", new RunbookStartVariables(Set.of("cluster", "reason"), Set.of()),

@@ -1,8 +1,8 @@
 package io.quiesce.scenario.bench;
 
-import io.quiesce.record.audit.HostIndexMigration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.record.audit.HostIndexMigration;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.engines.Forked;
 import io.quiesce.support.Postgres;

@@ -9,15 +9,15 @@ import java.util.Map;
  */
 public record Growth(Map<String, Double> usual, Map<String, Double> larger) {
 
-    public double of(String figure) {
-        return larger.get(figure) / usual.get(figure);
+    public double ratio(String metric) {
+        return larger.get(metric) / usual.get(metric);
     }
 
     @Override
     public String toString() {
         StringBuilder table = new StringBuilder("%n%-50s %12s %12s %8s%n".formatted("", "usual", "larger", "growth"));
-        usual.forEach((figure, value) -> table.append(String.format(
-                Locale.ROOT, "%-50s %12.1f %12.1f %8.1f%n", figure, value, larger.get(figure), of(figure))));
+        usual.forEach((metric, value) -> table.append(String.format(
+                Locale.ROOT, "%-50s %12.1f %12.1f %8.1f%n", metric, value, larger.get(metric), ratio(metric))));
         return table.toString();
     }
 }

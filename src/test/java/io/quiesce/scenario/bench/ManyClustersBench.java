@@ -68,10 +68,10 @@ class ManyClustersBench {
 
         System.out.println(growth);
         for (String figure : List.of(START, FRONT_PAGE, TASKS)) {
-            assertThat(growth.of(figure)).as("growth of: " + figure).isLessThan(MOST);
+            assertThat(growth.ratio(figure)).as("growth of: " + figure).isLessThan(MOST);
         }
         // There are ten times as many starts, and each may take twice as long.
-        assertThat(growth.of(ALL_STARTS)).as("growth of: " + ALL_STARTS).isLessThan(2 * MOST);
+        assertThat(growth.ratio(ALL_STARTS)).as("growth of: " + ALL_STARTS).isLessThan(2 * MOST);
     }
 
     private Map<String, Double> measure(int clusters) throws IOException {

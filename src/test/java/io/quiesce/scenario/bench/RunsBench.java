@@ -68,7 +68,8 @@ class RunsBench {
                 System.out.println(growth);
                 measure(engine.awaitPort(), runs);
                 assertThat(withFew.keySet())
-                        .allSatisfy(page -> assertThat(growth.of(page)).as(page).isLessThan(MAX_GROWTH));
+                        .allSatisfy(
+                                page -> assertThat(growth.ratio(page)).as(page).isLessThan(MAX_GROWTH));
             }
         }
     }

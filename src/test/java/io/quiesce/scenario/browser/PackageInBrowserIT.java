@@ -107,7 +107,7 @@ class PackageInBrowserIT {
         tasklist.follows("Restart ovs-lab");
         assertThat(hosts.off()).contains("ovs-e1", "ovs-m1");
 
-        hosts.mend("ovs-e1", "frozen-flush");
+        hosts.fix("ovs-e1", "frozen-flush");
         switchTo("operator", tasklist);
         tasklist.searchRunbook("vStorage", "Open vStorage: restart environment");
         tasklist.select("Cluster", "ovs-lab");
@@ -120,7 +120,7 @@ class PackageInBrowserIT {
         hosts.fault("vx-2", "process-holder", Map.of());
         startOnVeritas(tasklist, "Veritas: clean leave of a node");
         tasklist.opensWithAnswersInSight("Decide on long drain");
-        hosts.mend("vx-2", "process-holder");
+        hosts.fix("vx-2", "process-holder");
         tasklist.follows("Node has left cleanly");
         assertThat(tasklist.warning()).contains("close its GAB ports");
 

@@ -28,11 +28,14 @@ class PackagedManualIT {
     @Test
     void everyLinkAndAnchorWorks() throws IOException {
         try (Stream<Path> files = Files.walk(doc)) {
-            List<Path> pages = files.filter(file -> file.toString().endsWith(".md")).toList();
+            List<Path> pages =
+                    files.filter(file -> file.toString().endsWith(".md")).toList();
 
             assertThat(pages).hasSizeGreaterThan(30);
             for (Path page : pages) {
-                assertThat(Page.read(page.toRealPath()).brokenLinks()).as("%s", page).isEmpty();
+                assertThat(Page.read(page.toRealPath()).brokenLinks())
+                        .as("%s", page)
+                        .isEmpty();
             }
         }
     }

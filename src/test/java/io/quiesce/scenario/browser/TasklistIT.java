@@ -72,9 +72,9 @@ class TasklistIT extends ScenarioIT {
             assertThat(hosts.off()).as("nobody has decided").isEmpty();
             wire.meets(Trouble.CUT);
             pages.sees(By.id("trouble"), "This page may be out of date");
-            hosts.mend("ovs-e1", FROZEN);
+            hosts.fix("ovs-e1", FROZEN);
             tasklist.waitUntilGone("Decide on long flush");
-            wire.mend();
+            wire.fix();
 
             assertThat(run.end()).isEqualTo("End_ServerIsOff");
             pages.sees(By.id("state"), "Node is off");
@@ -161,7 +161,7 @@ class TasklistIT extends ScenarioIT {
         screen.sees(By.cssSelector("#followed-run #next button"), "Restart");
         screen.reads(By.cssSelector(".q-top a[href$='/questions']"), "Questions");
 
-        hosts.mend("ovs-e1", FROZEN);
+        hosts.fix("ovs-e1", FROZEN);
         tasklist.searchRunbook("vStorage", "Open vStorage: restart environment");
         tasklist.select("Cluster", "ovs-lab");
         tasklist.fill("Reason", "The UPS is in");

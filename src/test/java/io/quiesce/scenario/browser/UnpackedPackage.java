@@ -23,8 +23,9 @@ record UnpackedPackage(Path root) {
     }
 
     Forked startService() throws IOException {
-        Path directory = Files.createDirectories(Path.of(ofUnit("WorkingDirectory")));
-        return Forked.command(directory, "service", List.of(ofUnit("ExecStart").split(" ")));
+        Path directory = Files.createDirectories(Path.of(unitSetting("WorkingDirectory")));
+        return Forked.command(
+                directory, "service", List.of(unitSetting("ExecStart").split(" ")));
     }
 
     Forked startCommand(String... arguments) throws IOException {
@@ -33,7 +34,7 @@ record UnpackedPackage(Path root) {
         return Forked.command(root, "command", line);
     }
 
-    private String ofUnit(String key) throws IOException {
+    private String unitSetting(String key) throws IOException {
         return relocated("usr/lib/systemd/system/quiesce.service")
                 .lines()
                 .filter(line -> line.startsWith(key + "="))

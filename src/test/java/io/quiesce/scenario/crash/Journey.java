@@ -94,7 +94,7 @@ public record Journey(
             Map.of(),
             APPROVED,
             "End_EnvironmentIsBack",
-            hosts -> hosts.mend("ovs-e1", "acpi-deaf-vm"));
+            hosts -> hosts.fix("ovs-e1", "acpi-deaf-vm"));
 
     private static final Journey ABANDONED_SHUTDOWN = new Journey(
             "shut down, abandoned in the flush",
@@ -142,7 +142,7 @@ public record Journey(
             Map.of("node", "ovs-m2", "patch", true),
             APPROVED,
             "End_NodeIsBack",
-            hosts -> hosts.mend("ovs-m2", "frozen-flush"));
+            hosts -> hosts.fix("ovs-m2", "frozen-flush"));
 
     private static final Journey ACCEPTED_CHECK = new Journey(
             "health check, a broker restarted, a service that does not start accepted",
@@ -191,7 +191,7 @@ public record Journey(
                     "Task_ConfirmForce", List.of(answerAfterMending("confirm", "os-e1", "does-not-boot"))),
             "End_EnvironmentIsBack",
             hosts -> {
-                hosts.mend("os-e1", "acpi-deaf-vm");
+                hosts.fix("os-e1", "acpi-deaf-vm");
                 hosts.fault("os-e1", "does-not-boot", Map.of());
             });
 
@@ -203,7 +203,7 @@ public record Journey(
             approvalAnd(
                     // fixed only afterwards: a broker that starts by itself needs no force any more
                     "Task_DecideRabbitMq",
-                            List.of(answer("force_boot"), answer("retry", hosts -> brokers(hosts, hosts::mend))),
+                            List.of(answer("force_boot"), answer("retry", hosts -> brokers(hosts, hosts::fix))),
                     "Task_ConfirmForce", one("confirm"),
                     "Task_ResolveServices", one("accept"),
                     "Task_ReviewDifferences", one("accept")),
@@ -255,7 +255,7 @@ public record Journey(
             Map.of("node", "vx-3"),
             LEAVING,
             "End_NodeHasLeftCleanly",
-            hosts -> hosts.mend("vx-3", "process-holder"));
+            hosts -> hosts.fix("vx-3", "process-holder"));
 
     private static final Journey ABORTED_REJOIN = new Journey(
             "rejoin, aborted",
@@ -311,7 +311,7 @@ public record Journey(
             VCS,
             Map.of("drainLimit", "PT1S"),
             Map.of("Task_DecideLongRecovery", List.of(answer("wait"), answer("wait", hosts -> hosts.nodes()
-                    .forEach(node -> hosts.mend(node, "slow-resync"))))),
+                    .forEach(node -> hosts.fix(node, "slow-resync"))))),
             "End_ClusterIsWhole",
             NOTHING);
 
@@ -331,7 +331,7 @@ public record Journey(
             Map.of("node", "vb-2"),
             LEAVING,
             "End_NodeHasLeftCleanly",
-            hosts -> hosts.mend("vb-2", "process-holder"));
+            hosts -> hosts.fix("vb-2", "process-holder"));
 
     private static final Journey BARE_REJOIN = new Journey(
             "rejoin without a monitor",
@@ -421,7 +421,7 @@ public record Journey(
     }
 
     private static Answer answerAfterMending(String decision, String node, String fault) {
-        return answer(decision, hosts -> hosts.mend(node, fault));
+        return answer(decision, hosts -> hosts.fix(node, fault));
     }
 
     static List<Answer> one(String decision) {

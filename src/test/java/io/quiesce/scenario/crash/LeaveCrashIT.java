@@ -56,7 +56,7 @@ class LeaveCrashIT {
         assertThat(hosts.effects("left cluster")).isEmpty();
         assertThat(resumed.abort("operator", "the engine was down").status()).isEqualTo(409);
 
-        hosts.mend(node, "volume-reopened");
+        hosts.fix(node, "volume-reopened");
         assertThat(resumed.end()).isEqualTo("End_NodeHasLeftCleanly");
         assertThat(timesSent(hosts, node, asked)).isPositive();
         for (String once : List.of("leave begun", "left cluster")) {

@@ -68,7 +68,7 @@ class DatabaseAwayIT {
 
     @BeforeEach
     void reset() {
-        wire.mend();
+        wire.fix();
         shared.reset();
     }
 
@@ -96,7 +96,7 @@ class DatabaseAwayIT {
         assertThat(shared.lines()).as("lines in the transcript").isEqualTo(lines);
         assertThat(shared.heard()).as("what the hosts were sent").containsExactlyElementsOf(heard);
         shared.assertEveryCommandHasItsLine();
-        wire.mend();
+        wire.fix();
         long mended = System.nanoTime();
 
         await().atMost(BACK_WITHIN).pollInterval(Duration.ofMillis(50)).until(() -> shared.lines() > lines);
@@ -134,11 +134,11 @@ class DatabaseAwayIT {
             await().pollDelay(Duration.ofSeconds(14))
                     .atMost(Duration.ofSeconds(20))
                     .until(() -> true);
-            ofOther.mend();
+            ofOther.fix();
             await().pollDelay(Duration.ofSeconds(5))
                     .atMost(Duration.ofSeconds(20))
                     .until(() -> true);
-            ofOwner.mend();
+            ofOwner.fix();
 
             assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
             shared.assertAllWasDoneOnce();

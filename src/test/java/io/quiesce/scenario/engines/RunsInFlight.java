@@ -106,7 +106,7 @@ abstract class RunsInFlight {
         LabHosts hosts = upgrade.hosts(BARE);
         Run run = upgrade.earlierRun(BARE + "/vb-2");
 
-        hosts.mend("vb-2", "process-holder");
+        hosts.fix("vb-2", "process-holder");
 
         assertThat(Upgrade.endOfDrain(run)).isEqualTo("End_NodeHasLeftCleanly");
         assertThat(hosts.effects("left cluster")).hasSize(1);
@@ -118,7 +118,7 @@ abstract class RunsInFlight {
         LabHosts hosts = upgrade.hosts(CEPH);
         Run run = upgrade.earlierRun(CEPH);
 
-        hosts.mend("ce-c1", "image-held");
+        hosts.fix("ce-c1", "image-held");
 
         assertThat(Upgrade.endOfDrain(run)).isEqualTo("End_ClusterIsOff");
         assertThat(hosts.objectsOf("flag set")).containsExactly("noout");

@@ -64,7 +64,7 @@ class SilencesIT {
             try (Forked engine = engine()) {
                 int port = engine.awaitPort();
                 awaitSilenced(Duration.ZERO, "NodeDown db-1:9100");
-                hosts.mend("db-1", "does-not-boot");
+                hosts.fix("db-1", "does-not-boot");
                 hosts.power("db-1", "off");
                 hosts.power("db-1", "on");
                 assertThat(new Run(port, reboot, "hosts-lab").end()).isEqualTo("End_HostIsBack");

@@ -196,7 +196,7 @@ class TwoEnginesIT {
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> firstSentAfter(ended), sent -> !sent.isNegative());
         assertThat(takenOver).isLessThan(Promised.withinSeconds(5));
-        shared.hosts().mend("ovs-m1", "slow");
+        shared.hosts().fix("ovs-m1", "slow");
         assertThat(new Run(otherPort, run.id()).end()).isEqualTo("End_EnvironmentIsOff");
         shared.assertAllWasDoneOnce();
     }
@@ -232,7 +232,7 @@ class TwoEnginesIT {
         String busy = shared.awaitOwner("Task_SurveyEnvironment");
         await().atMost(Duration.ofSeconds(20))
                 .until(() -> !shared.hosts().atWork("ovs-m1").isEmpty());
-        shared.hosts().mend("ovs-m1", "slow");
+        shared.hosts().fix("ovs-m1", "slow");
         Run fromTheOther = new Run(busy.equals("east") ? west : east, run.id());
 
         assertThat(fromTheOther.abort("operator", "wrong cluster").status()).isEqualTo(202);

@@ -69,7 +69,7 @@ class UpgradeIT {
         assertThat(run.shown("Task_DecideLongDrain", "drain").toString()).contains("rman");
 
         run.decide("operator", "Task_DecideLongDrain", "wait");
-        vx.mend("vx-3", "process-holder");
+        vx.fix("vx-3", "process-holder");
 
         assertThat(Upgrade.endOfDrain(run)).isEqualTo("End_NodeHasLeftCleanly");
         assertThat(vx.effects("left cluster")).hasSize(1);

@@ -39,11 +39,11 @@ class CephIT extends CephScenarioIT {
     void theSecondOfThreeMonitorsIsBlockedAndItsRemedyStartsTheFirst() {
         hosts.fault("ce-1", "full-domain-name", Map.of());
         List.of("ce-2", "ce-3").forEach(node -> hosts.fault(node, "only-admin-key", Map.of()));
-        assertEnd(approved("ceph-stop-host", of("ce-1")), "End_HostIsOff");
+        assertEnd(approved("ceph-stop-host", variablesFor("ce-1")), "End_HostIsOff");
         assertThat(hosts.off()).containsExactly("ce-1");
         assertThat(happened("manager failed")).containsExactly("ce-1");
 
-        Run second = start("ceph-stop-host", of("ce-2"));
+        Run second = start("ceph-stop-host", variablesFor("ce-2"));
 
         assertThat(second.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"))
                         .status())
@@ -75,7 +75,7 @@ class CephIT extends CephScenarioIT {
 
         assertThat(shutdown.shown("Task_DecideLongWait", "drain").toString()).contains("CephFS share on ce-c1");
         assertThat(happened("service stopped")).containsExactly("ledger");
-        hosts.mend("ce-c1", "cephfs-client");
+        hosts.fix("ce-c1", "cephfs-client");
         assertEnd(shutdown, "End_ClusterIsOff");
         assertThat(happened("file system down")).containsExactly("share");
 
@@ -102,8 +102,8 @@ class CephIT extends CephScenarioIT {
 
     @Test
     void copiesOfTheReleasedRunbooksWorkWithThePhasesOfToday() throws IOException {
-        assertEnd(approved(releasedCopy("ceph-stop-host"), of("ce-4")), "End_HostIsOff");
-        assertEnd(approved(releasedCopy("ceph-start-host"), of("ce-4")), "End_HostIsBack");
+        assertEnd(approved(releasedCopy("ceph-stop-host"), variablesFor("ce-4")), "End_HostIsOff");
+        assertEnd(approved(releasedCopy("ceph-start-host"), variablesFor("ce-4")), "End_HostIsBack");
         assertThat(happened("host flag unset")).containsExactly("noout osd.3", "noout osd.4");
 
         assertEnd(approved(releasedCopy("ceph-shutdown"), WHOLE), "End_ClusterIsOff");

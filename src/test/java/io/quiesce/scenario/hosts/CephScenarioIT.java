@@ -20,7 +20,7 @@ abstract class CephScenarioIT extends DrawnScenarioIT {
         return "ceph-lab";
     }
 
-    static Map<String, Object> of(String node) {
+    static Map<String, Object> variablesFor(String node) {
         return Run.with(WHOLE, "node", node);
     }
 

@@ -166,8 +166,8 @@ class AbortOnHostsIT extends ScenarioIT {
                 .post("/runs/" + run.id() + "/give-back", Map.of("reason", "nothing runs on ovs-e1"));
         assertThat(given.status()).as(given.body().toString()).isEqualTo(200);
         assertThat(leases()).isZero();
-        hosts.mend("ovs-e1", "hangs");
-        hosts.mend("ovs-e1", "unreachable");
+        hosts.fix("ovs-e1", "hangs");
+        hosts.fix("ovs-e1", "unreachable");
     }
 
     private long commandCount(Run run, String node, String kind, String outcome) {

@@ -162,7 +162,7 @@ class DeadClusterIT {
         // a single request may have to wait for a processor
         assertThat(Duration.ofMillis(millis.get(millis.size() * 95 / 100))).isLessThan(PROMPT);
 
-        wires.forEach(Wire::mend);
+        wires.forEach(Wire::fix);
         assertThat(dead.abort("operator", "the wire is mended").ok()).isTrue();
         awaitEnded(dead);
         Run again = check(DEAD);

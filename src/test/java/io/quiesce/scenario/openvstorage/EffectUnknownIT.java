@@ -28,10 +28,10 @@ class EffectUnknownIT extends VxScenarioIT {
 
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(notes(run))
                 .anySatisfy(note -> assertThat(note).contains("may still be leaving")));
-        Desk.Answer other = tryToStart("operator", LEAVE, of("vx-2"));
+        Desk.Answer other = tryToStart("operator", LEAVE, variablesFor("vx-2"));
         assertThat(other.ok()).isFalse();
         assertThat(other.message()).contains("effect is unknown", run.id());
-        hosts.mend("vx-4", "volume-reopened");
+        hosts.fix("vx-4", "volume-reopened");
         awaitEffect("left cluster");
         assertThat(leases()).as("nobody but a person may say what came of it").isEqualTo(1);
 

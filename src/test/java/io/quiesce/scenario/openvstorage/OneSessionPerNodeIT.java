@@ -73,9 +73,9 @@ class OneSessionPerNodeIT {
             NodeExaminer look = new NodeExaminer(runner, Clock.systemUTC());
             VPoolProbe probe = new VPoolProbe(runner);
 
-            Map<Target, NodeAnswers> looks = fanOut.over(targets, target -> look.probe(target, cluster.vpools()));
+            Map<Target, NodeAnswers> looks = fanOut.runOnEach(targets, target -> look.probe(target, cluster.vpools()));
             Map<Target, List<Reading<VPoolProbeOutcome>>> probes =
-                    fanOut.over(targets, target -> mountedVPools(cluster, looks.get(target)).stream()
+                    fanOut.runOnEach(targets, target -> mountedVPools(cluster, looks.get(target)).stream()
                             .map(vpool -> probe.probe(target, vpool, "it"))
                             .toList());
 

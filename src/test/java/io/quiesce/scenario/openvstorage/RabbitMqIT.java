@@ -10,8 +10,8 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -67,7 +67,7 @@ class RabbitMqIT extends ScenarioIT {
     RepositoryService repository;
 
     @Autowired
-    Leases leases;
+    ClusterLocks locks;
 
     @Autowired
     Plans plans;
@@ -101,7 +101,7 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     private void byHand(Target target, String line) {
-        Command command = Command.read("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(60));
+        Command command = Command.readOnly("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(60));
         assertThat(((Exited) wire.run(target, command)).code()).as(line).isZero();
     }
 
@@ -121,7 +121,8 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     private List<Broker> look(List<Target> targets) {
-        return List.copyOf(fanOut.over(targets, new BrokerProbe(wire)::read).values());
+        return List.copyOf(
+                fanOut.runOnEach(targets, new BrokerProbe(wire)::read).values());
     }
 
     private static List<String> started(LabHosts hosts) {
@@ -162,7 +163,7 @@ class RabbitMqIT extends ScenarioIT {
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(look(List.of(systemdMaster(1)))).allMatch(Broker::runs));
 
-        fanOut.over(List.of(systemdMaster(2), systemdMaster(3)), this::started);
+        fanOut.runOnEach(List.of(systemdMaster(2), systemdMaster(3)), this::started);
 
         assertThat(look(List.of(systemdMaster(3), systemdMaster(2), systemdMaster(1))))
                 .allMatch(Broker::runs);
@@ -178,8 +179,9 @@ class RabbitMqIT extends ScenarioIT {
         deploy();
         String id = runtime.startProcessInstanceByKey("only-start-rabbitmq", cluster)
                 .getId();
-        leases.take(new Lease(cluster, id, "only-start-rabbitmq", "operator", "power work", Map.of(), Instant.now()));
-        plans.keep(id, cluster, plan.hash(), body(plan), "surveyBeforeRestart");
+        locks.take(
+                new ClusterLock(cluster, id, "only-start-rabbitmq", "operator", "power work", Map.of(), Instant.now()));
+        plans.save(id, cluster, plan.hash(), body(plan), "surveyBeforeRestart");
         plans.approve(id, "operator");
         runtime.setVariable(id, "planHash", plan.hash());
         runtime.createMessageCorrelation("Begin").processInstanceId(id).correlate();

@@ -36,8 +36,8 @@ class ShutdownIT extends ScenarioIT {
                         row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant()))
                 .single();
         assertThat(leftAlone).isGreaterThanOrEqualTo(Duration.ofSeconds(4));
-        hosts.mend("ovs-m2", "slow");
-        hosts.mend("ovs-m2", "frozen-flush");
+        hosts.fix("ovs-m2", "slow");
+        hosts.fix("ovs-m2", "frozen-flush");
         await().atMost(Duration.ofSeconds(60)).until(() -> run.tasks().isEmpty());
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
     }

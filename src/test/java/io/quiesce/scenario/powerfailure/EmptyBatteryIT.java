@@ -82,7 +82,7 @@ class EmptyBatteryIT {
         killEngineInFirstTier(first);
         // the last moment for Ceph comes 30 seconds after the report
         Instant cephIsDue = Instant.now().plusSeconds(35);
-        applications.mend("db-1", "service-will-not-stop");
+        applications.fix("db-1", "service-will-not-stop");
         for (String state : List.of("off", "on")) {
             List.of(applications, ceph).forEach(cluster -> cluster.nodes().forEach(node -> cluster.power(node, state)));
         }

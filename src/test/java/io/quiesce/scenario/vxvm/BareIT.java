@@ -43,7 +43,7 @@ class BareIT extends VxScenarioIT {
 
     @Test
     void aNodeLeavesAndComesBackWithItsMountAndItsApplication() {
-        Run leave = start(LEAVE, of("vb-2"));
+        Run leave = start(LEAVE, variablesFor("vb-2"));
         assertThat(leave.shown("Task_ApprovePlan", "planView").asText())
                 .contains("needs consent", "unmount /data", "stop batch");
         ShownFindings.of(leave).assertHas(LeaveCode.ONE_SURVIVOR);
@@ -75,14 +75,14 @@ class BareIT extends VxScenarioIT {
         hosts.fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));
         // VxVM 3.1 refuses a leave while a volume is open, here after 40 seconds of lab time
         hosts.fault("vb-2", "stopnode-refuses", Map.of("seconds", 40));
-        Run leave = start(LEAVE, Run.with(of("vb-2"), "drainLimit", "PT2S"));
+        Run leave = start(LEAVE, Run.with(variablesFor("vb-2"), "drainLimit", "PT2S"));
         ShownFindings.of(leave).assertHas(OpenVolumeCode.HELD_BY_EXPORT);
         assertThat(leave.shown("Task_ApprovePlan", "planView").toString()).contains("/data_nightly");
         leave.approve();
 
         awaitSample(leave, "volumes", "NFS");
         assertThat(hosts.effects("unmounted")).isEmpty();
-        hosts.mend("vb-2", "nfs-export");
+        hosts.fix("vb-2", "nfs-export");
         awaitUntil(() -> !leave.shown(LONG_DRAIN, "drain").toString().contains("NFS"));
         assertThat(leave.shown(LONG_DRAIN, "drain").toString()).contains("dd");
         leave.decide("operator", LONG_DRAIN, "offline-anyway");
@@ -90,8 +90,8 @@ class BareIT extends VxScenarioIT {
 
         leave.assertThatFailure().hasReason(REQUEST_REFUSED).mentions("shared volumes are open");
         assertThat(hosts.effects("leave begun")).isEmpty();
-        hosts.mend("vb-2", "process-holder");
-        hosts.mend("vb-2", "stopnode-refuses");
+        hosts.fix("vb-2", "process-holder");
+        hosts.fix("vb-2", "stopnode-refuses");
         hosts.fault("vb-2", "drops-line", Map.of("match", "stopnode", "when", "during"));
         hosts.fault("vb-2", "volume-reopened", Map.of("volume", "datadg/journal", "when", "leave"));
         leave.decide("operator", "Task_ResolveFailure", "retry");
@@ -99,7 +99,7 @@ class BareIT extends VxScenarioIT {
         awaitSample(leave, "leave", "dsmc");
         assertCannotBeAborted(leave);
         assertWaitsForHoursWithoutASessionOrARowOfHistory(leave);
-        hosts.mend("vb-2", "volume-reopened");
+        hosts.fix("vb-2", "volume-reopened");
         clock.putForward(Duration.ofSeconds(30));
 
         assertEnd(leave, "End_NodeHasLeftCleanly");

@@ -21,7 +21,7 @@ class LayoutsIT extends LayoutScenarioIT {
     @Test
     void theNodeStaysAMemberUntilItsSwitchedGroupIsOnline() throws IOException, InterruptedException {
         layout.apply("slow-start-on-target");
-        Run leave = start(LEAVE, Run.with(of("vx-2"), "drainLimit", "PT5S"));
+        Run leave = start(LEAVE, Run.with(variablesFor("vx-2"), "drainLimit", "PT5S"));
         leave.approve();
 
         leave.awaitTask(LONG_WAIT);
@@ -57,7 +57,7 @@ class LayoutsIT extends LayoutScenarioIT {
         String remedy = "hares -offline voter -sys vx-2";
         layout.apply("program-in-cvm-group");
         Set<String> before = layout.inService();
-        Run blocked = start(LEAVE, of("vx-2"));
+        Run blocked = start(LEAVE, variablesFor("vx-2"));
 
         Desk.Answer refusal = blocked.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
         assertThat(refusal.message()).contains(remedy);
@@ -107,7 +107,7 @@ class LayoutsIT extends LayoutScenarioIT {
     @Test
     void aSlowLsofDoesNotBlockThePlan() throws IOException {
         layout.apply("slow-lsof");
-        Run leave = start(LEAVE, of("vx-2"));
+        Run leave = start(LEAVE, variablesFor("vx-2"));
 
         assertThat(leave.shown("Task_ApprovePlan", "planView").asText())
                 .contains("(httpd, user apache)")

@@ -24,7 +24,7 @@ class LeaveIT extends VxScenarioIT {
         hosts.fault("vx-1", "frozen-system", Map.of());
         hosts.fault("vx-3", "disabled-private-group", Map.of());
         hosts.fault("vx-3", "nodestate-without-reason", Map.of());
-        Run leave = start(LEAVE, of("vx-3"));
+        Run leave = start(LEAVE, variablesFor("vx-3"));
         assertThat(leave.shown("Task_ApprovePlan", "planView").toString())
                 .contains("You accept this", "(oracle, user oracle)");
         // the run stops oracle and collectord itself
@@ -60,12 +60,12 @@ class LeaveIT extends VxScenarioIT {
         hosts.fault("vx-1", "drops-line", Map.of("match", "-offline cvm", "when", "during"));
         // keeps the group stopping long enough for a second request to be possible
         hosts.fault("vx-1", "volume-reopened", Map.of("volume", "rawdg/rawvol", "when", "leave"));
-        Run leave = start(LEAVE, of("vx-1"));
+        Run leave = start(LEAVE, variablesFor("vx-1"));
         ShownFindings.of(leave).assertHas(VcsCode.ENGINE_SHUTDOWN_PROMPTS, "PromptLocal");
 
         leave.approve();
         awaitSample(leave, "leave", "rawdg/rawvol is open");
-        hosts.mend("vx-1", "volume-reopened");
+        hosts.fix("vx-1", "volume-reopened");
 
         assertEnd(leave, "End_NodeHasLeftCleanly");
         assertAskedOnce("vx-1");
@@ -73,13 +73,13 @@ class LeaveIT extends VxScenarioIT {
         assertThat(sent("hastop")).isZero();
         assertThat(happenedOn("vx-1", "primary moved")).isEmpty();
 
-        hosts.mend("vx-1", "engine-shutdown");
+        hosts.fix("vx-1", "engine-shutdown");
         byHand("vx-1", "hastop -local");
         awaitEffect("engine stopped");
         for (String unusualOutput : List.of("wording", "nodestate-layout", "vxtask-unsupported")) {
             hosts.nodes().forEach(node -> hosts.fault(node, unusualOutput, Map.of()));
         }
-        Run rejoin = start(REJOIN, of("vx-1"));
+        Run rejoin = start(REJOIN, variablesFor("vx-1"));
         assertThat(rejoin.shown("Task_ApprovePlan", "planView").asText())
                 .contains(
                         "become CFS primary of /oradata again",

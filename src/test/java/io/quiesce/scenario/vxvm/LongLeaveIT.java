@@ -57,7 +57,7 @@ class LongLeaveIT {
                 .until(() -> hosts.journal("vb-2").size() > lines);
         assertThat(resumed.ended()).isFalse();
         assertThat(resumed.tasks()).isEmpty();
-        hosts.mend("vb-2", "volume-reopened");
+        hosts.fix("vb-2", "volume-reopened");
 
         assertThat(resumed.end()).isEqualTo("End_NodeHasLeftCleanly");
         assertThat(hosts.effects("leave begun")).hasSize(1);

@@ -47,7 +47,7 @@ class RecoveryIT extends VxScenarioIT {
         // the volume with a log is done, the one without is not
         awaitUntil(() -> hosts.effects("resync done").size() == 2
                 && progress(run, "oradg/archvol").stream().distinct().count() > 2);
-        hosts.mend("vx-1", "slow-resync");
+        hosts.fix("vx-1", "slow-resync");
 
         assertEnd(run, "End_ClusterIsWhole");
         assertThat(notes(run))

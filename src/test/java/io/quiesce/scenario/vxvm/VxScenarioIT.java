@@ -24,19 +24,19 @@ public abstract class VxScenarioIT extends ScenarioIT {
         return "vx-lab";
     }
 
-    public Map<String, Object> of(String node) {
+    public Map<String, Object> variablesFor(String node) {
         return Map.of("cluster", cluster(), "node", node, "reason", "a new memory module");
     }
 
     /** A leave whose plan a person has approved. */
     public Run leaving(String node) {
-        Run run = start(LEAVE, of(node));
+        Run run = start(LEAVE, variablesFor(node));
         run.approve();
         return run;
     }
 
     Run rejoining(String node) {
-        Run run = start(REJOIN, of(node));
+        Run run = start(REJOIN, variablesFor(node));
         run.approve();
         return run;
     }

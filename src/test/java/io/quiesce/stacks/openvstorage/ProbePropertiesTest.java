@@ -7,14 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.Noise;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.ExpectedServices;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
-import io.quiesce.stacks.openvstorage.node.Framework;
+import io.quiesce.stacks.openvstorage.node.FrameworkConfiguration;
 import io.quiesce.stacks.openvstorage.node.FrameworkProbe;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
@@ -77,7 +77,7 @@ class ProbePropertiesTest {
         Optional<?> read(int code, String text) {
             try {
                 return entry.apply(answering(exited(code, text, "")));
-            } catch (Unreadable refused) {
+            } catch (UnreadableOutputException refused) {
                 return Optional.empty();
             }
         }
@@ -162,7 +162,7 @@ class ProbePropertiesTest {
                         runner -> Optional.of(new FrameworkProbe(runner)
                                         .read(M1, MASTER)
                                         .framework())
-                                .filter(Framework::isKnown),
+                                .filter(FrameworkConfiguration::isKnown),
                         ",M2",
                         "[global]"),
                 framed(
@@ -171,7 +171,7 @@ class ProbePropertiesTest {
                         runner -> new Arakoon(runner)
                                 .members(M1, MASTER)
                                 .asOptional()
-                                .filter(members -> members.get("ovsdb").inStep()),
+                                .filter(members -> members.get("ovsdb").isInSync()),
                         "steady"),
                 framed(
                         "versions",
@@ -348,7 +348,7 @@ class ProbePropertiesTest {
 
         NodeFacts facts = new NodeProbe(node(units).runner(), CLOCK).read(M1).orElseThrow();
 
-        assertThat(ExpectedServices.of(facts, List.of("pool1"), Set.of(), Framework.UNKNOWN))
+        assertThat(ExpectedServices.listFor(facts, List.of("pool1"), Set.of(), FrameworkConfiguration.UNKNOWN))
                 .isNotEmpty()
                 .allMatch(facts::runs);
     }

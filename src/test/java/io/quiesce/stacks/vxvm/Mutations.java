@@ -2,7 +2,7 @@ package io.quiesce.stacks.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -94,7 +94,7 @@ public final class Mutations {
                 if (!read.equals(right)) {
                     permitted.accept(text, read);
                 }
-            } catch (Unreadable unreadable) {
+            } catch (UnreadableOutputException unreadable) {
                 refused++;
             } catch (RuntimeException | AssertionError wrong) {
                 throw new AssertionError("of this text:\n" + text, wrong);

@@ -213,7 +213,7 @@ class ApplicationStepsTest {
         run.skip(failure);
 
         assertThat(halt("after skip", NOW)).isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
-        assertThat(tries.openChanges().of(ApprovedRun.CLUSTER))
+        assertThat(tries.openChanges().findByCluster(ApprovedRun.CLUSTER))
                 .extracting(OpenChange::node, OpenChange::name)
                 .containsExactlyInAnyOrder(tuple("p2", "db"), tuple("p2", "web"));
     }
@@ -244,7 +244,7 @@ class ApplicationStepsTest {
         hosts.when("web start").prints("");
         assertThat(start("retry", NOW)).isEqualTo(DONE);
         assertThat(copiesOf("web start")).hasSize(1);
-        assertThat(tries.openChanges().of(ApprovedRun.CLUSTER)).isEmpty();
+        assertThat(tries.openChanges().findByCluster(ApprovedRun.CLUSTER)).isEmpty();
     }
 
     @Test
@@ -259,7 +259,7 @@ class ApplicationStepsTest {
 
         assertThat(start("retry", NOW)).isEqualTo(DONE);
         assertThat(copiesOf("db start")).isEmpty();
-        assertThat(tries.openChanges().of(ApprovedRun.CLUSTER)).isEmpty();
+        assertThat(tries.openChanges().findByCluster(ApprovedRun.CLUSTER)).isEmpty();
     }
 
     @Test
@@ -269,7 +269,7 @@ class ApplicationStepsTest {
         runsUntilHalted("p2", "db", StepTries.SUCCEEDED);
         halt("second", NOW);
 
-        assertThat(tries.openChanges().of(ApprovedRun.CLUSTER))
+        assertThat(tries.openChanges().findByCluster(ApprovedRun.CLUSTER))
                 .extracting(OpenChange::node)
                 .containsExactly("p2");
     }

@@ -6,15 +6,15 @@ import io.quiesce.steps.StepTries;
 import io.quiesce.steps.machines.ApprovedRun;
 import java.time.Duration;
 
-/** Makes the {@link HaltAgain} that the steps of other packages need. */
+/** Makes the {@link RestartedApplications} that the steps of other packages need. */
 public final class HaltAgainFixture {
 
     private HaltAgainFixture() {}
 
-    public static HaltAgain of(ApprovedRun run) {
+    public static RestartedApplications of(ApprovedRun run) {
         StepTries tries = new StepTries("halt", new ScriptedCommandRunner());
         ApplicationRounds rounds = new ApplicationRounds(tries.changes(Duration.ZERO), run.settings, run.waits);
-        return new HaltAgain(
+        return new RestartedApplications(
                 run.records,
                 rounds,
                 new StoppedApplications(tries.openChanges()),

@@ -2,7 +2,7 @@ package io.quiesce.steps.children;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
@@ -10,7 +10,7 @@ import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.series.Turn;
 import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class EarlierTiersTest {
     }
 
     private static ChildPlan noted(List<Finding> findings, List<RecordedCheck> checks) {
-        return TIERS.noted(new ChildPlan(
+        return TIERS.downgradeWarnings(new ChildPlan(
                 Turn.ofCluster("store", 2, "r"), new PlannedChild("", ""), findings, checks, List.of(), Map.of()));
     }
 
@@ -63,7 +63,7 @@ class EarlierTiersTest {
         ChildPlan plan = noted(
                 List.of(),
                 List.of(new RecordedCheck(
-                        "c", "Clients", CheckOrder.WITHOUT_COMMAND, "", Instant.EPOCH, List.of(result))));
+                        "c", "Clients", CheckDefinition.WITHOUT_COMMAND, "", Instant.EPOCH, List.of(result))));
 
         assertThat(plan.checks().get(0).findings())
                 .extracting(Finding::severity)

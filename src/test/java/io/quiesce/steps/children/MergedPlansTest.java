@@ -2,14 +2,14 @@ package io.quiesce.steps.children;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.facts.CheckOrder;
+import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.core.facts.StepKind;
-import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.series.Turn;
 import io.quiesce.steps.machines.HostCode;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class MergedPlansTest {
 
-    private static final CheckOrder ORDER =
-            new CheckOrder("all", false, "check {{node}}", Duration.ofMinutes(1), false, FindingSeverity.BLOCKS);
+    private static final CheckDefinition ORDER =
+            new CheckDefinition("all", false, "check {{node}}", Duration.ofMinutes(1), false, FindingSeverity.BLOCKS);
 
     private static ChildPlan child(
             String node, List<Finding> findings, List<RecordedCheck> checks, List<PlanRow> steps) {
@@ -44,7 +44,7 @@ class MergedPlansTest {
     }
 
     private static List<String> steps(ChildPlan... children) {
-        return MergedSteps.of(List.of(children)).stream()
+        return MergedSteps.merge(List.of(children)).stream()
                 .map(row -> "%d %s: %s".formatted(row.order(), row.node(), row.what()))
                 .toList();
     }
@@ -96,15 +96,15 @@ class MergedPlansTest {
                 .map(node -> child(
                         node,
                         List.of(Finding.needsConsent(node, HostCode.CLOCK_SKEW, node.equals("c") ? 9 : 300)
-                                .ofKind("clock")),
+                                .withKind("clock")),
                         List.of(),
                         List.of()))
                 .toList();
 
         assertThat(new MergedFindings("quarry", children).findings())
                 .containsExactly(
-                        Finding.needsConsent("a, b", HostCode.CLOCK_SKEW, 300).ofKind("clock"),
-                        Finding.needsConsent("c", HostCode.CLOCK_SKEW, 9).ofKind("clock"));
+                        Finding.needsConsent("a, b", HostCode.CLOCK_SKEW, 300).withKind("clock"),
+                        Finding.needsConsent("c", HostCode.CLOCK_SKEW, 9).withKind("clock"));
     }
 
     @Test

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.runbooks.files.ScriptFiles;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.RunScope;
@@ -27,27 +27,27 @@ class OutagesTest {
 
     private String runbook = "ceph-shutdown-copy";
     private Map<String, String> settings = Map.of();
-    private List<DrawnAct> shipped = List.of(act("haltApplications", "all"), off("mon, osd"), act("cleanUpRun", ""));
+    private List<DrawnAction> shipped = List.of(act("haltApplications", "all"), off("mon, osd"), act("cleanUpRun", ""));
 
-    private static DrawnAct act(String bean, String nodes, String... when) {
+    private static DrawnAction act(String bean, String nodes, String... when) {
         Placement placement = new Placement(List.of(when), List.of(), List.of(), false, false);
         return PlanFixtures.act(bean, bean, Map.of("nodes", nodes), placement, ScriptFiles.NONE);
     }
 
-    private static DrawnAct off(String nodes, String... when) {
+    private static DrawnAction off(String nodes, String... when) {
         return act("shutDownHosts", nodes, when);
     }
 
-    private static DrawnAct command(String nodes, String disrupts) {
+    private static DrawnAction command(String nodes, String disrupts) {
         return PlanFixtures.withProperties(act("runCommand", nodes), Map.of("disrupts", disrupts));
     }
 
-    private Outages outages(DrawnAct... acts) {
-        Lease lease = new Lease("ceph", "run", runbook, "olga", "a test", settings, Instant.EPOCH);
-        return new Outages(List.of(acts), new RunScope(lease, CEPH), () -> shipped);
+    private Outages outages(DrawnAction... acts) {
+        ClusterLock lock = new ClusterLock("ceph", "run", runbook, "olga", "a test", settings, Instant.EPOCH);
+        return new Outages(List.of(acts), new RunScope(lock, CEPH), () -> shipped);
     }
 
-    private boolean isWhole(DrawnAct... acts) {
+    private boolean isWhole(DrawnAction... acts) {
         return outages(acts).isWholeShutdown(CE_4);
     }
 

@@ -25,7 +25,7 @@ class PercentForecastTest {
     }
 
     private static Optional<Duration> forecast(SampledRows... looks) {
-        return PercentForecast.of(List.of(looks));
+        return PercentForecast.estimate(List.of(looks));
     }
 
     @Test

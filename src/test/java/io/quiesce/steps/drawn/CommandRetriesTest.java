@@ -57,14 +57,14 @@ class CommandRetriesTest {
         do {
             round = commands.next(work, inputs, runner, Duration.ofHours(++hours));
         } while (round.again().isPresent());
-        commands.runner(nodes, work).forgetActs();
+        commands.runner(nodes, work).forgetJobs();
         return round;
     }
 
     /** The connection breaks before a change reaches its node. */
     private CommandRunner brokenConnection() {
         ScriptedCommandRunner broken = new ScriptedCommandRunner();
-        broken.when(".*").by((target, command) -> command.kind().isAct() ? CUT : nodes.run(target, command));
+        broken.when(".*").by((target, command) -> command.kind().isChange() ? CUT : nodes.run(target, command));
         return broken;
     }
 
@@ -251,7 +251,7 @@ class CommandRetriesTest {
                  {"w": {"since": "1970-01-01T00:00:00Z", "begun": ["n2"], "done": [], "answers": {}}}}""";
 
         assertThat(Json.read("a record", stored, DrawnRecord.class))
-                .isEqualTo(DrawnRecord.EMPTY.at(
+                .isEqualTo(DrawnRecord.EMPTY.withProgress(
                         "w", CommandProgress.from(Instant.EPOCH).withBegun(List.of("n2"))));
     }
 }

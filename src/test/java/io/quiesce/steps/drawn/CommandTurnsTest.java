@@ -299,8 +299,8 @@ class CommandTurnsTest {
         nodes.when("go").answers(NO);
 
         assertThat(skipping(next("atOnce", "2"))).endsWith("It was not sent to the remaining nodes.");
-        assertThat(skipping(next("atOnce", "3"))).isEqualTo(CommandOrder.SKIPPING);
-        assertThat(skipping(next("atOnce", "any"))).isEqualTo(CommandOrder.SKIPPING);
+        assertThat(skipping(next("atOnce", "3"))).isEqualTo(ParsedCommand.SKIPPING);
+        assertThat(skipping(next("atOnce", "any"))).isEqualTo(ParsedCommand.SKIPPING);
     }
 
     @Test
@@ -331,7 +331,7 @@ class CommandTurnsTest {
         nodes.when("go").prints("").when("no").exits(1, "", "");
 
         assertThat(skipping(next("before", "no"))).startsWith("The command was not sent to these nodes");
-        assertThat(skipping(next(Duration.ofHours(1), "after", "no"))).isEqualTo(CommandOrder.SKIPPING);
-        assertThat(skipping(next("answer", "/a", "keepAs", "a"))).isEqualTo(CommandOrder.SKIPPING);
+        assertThat(skipping(next(Duration.ofHours(1), "after", "no"))).isEqualTo(ParsedCommand.SKIPPING);
+        assertThat(skipping(next("answer", "/a", "keepAs", "a"))).isEqualTo(ParsedCommand.SKIPPING);
     }
 }

@@ -13,9 +13,9 @@ import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.execution.HeldActs;
-import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.execution.HeldJobs;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
@@ -51,7 +51,7 @@ final class CommandsInMemory {
     /** The deployed scripts, by name. */
     final Map<String, String> scripts = new HashMap<>();
 
-    private final ControllersInMemory kept = new ControllersInMemory();
+    private final BmcsInMemory kept = new BmcsInMemory();
     private final DataSource database = PlansInMemory.database();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final Transcript transcript =
@@ -83,9 +83,9 @@ final class CommandsInMemory {
                 Instant.EPOCH,
                 runner,
                 ServicesForSteps.of(transcript, clock));
-        HeldActs held = new HeldActs(jdbc, transcript);
+        HeldJobs held = new HeldJobs(jdbc, transcript);
         CommandRetries retries = new CommandRetries(values, held, decisions);
-        CommandOrder order = CommandOrderReader.read(
+        ParsedCommand order = CommandInputParser.read(
                 context,
                 CommandSpec.of(SharedSteps.RUN_COMMAND, inputs),
                 PlanFixtures.whole(PlanFixtures.TEST_OVS),

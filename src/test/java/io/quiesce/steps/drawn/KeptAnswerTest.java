@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptAnswerTest {
 
     private static List<String> kept(String how, String printed) {
-        return new ExpectedResult(Set.of(0), true, new AnswerForm(how), Optional.of("answer"))
+        return new ExpectedResult(Set.of(0), true, new AnswerFormat(how), Optional.of("answer"))
                 .valuesToKeep(new Exited(0, Output.of(printed), Output.EMPTY));
     }
 

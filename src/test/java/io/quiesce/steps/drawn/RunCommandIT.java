@@ -15,8 +15,8 @@ import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.steps.support.RunScope;
@@ -56,7 +56,7 @@ class RunCommandIT {
     ScriptedCommandRunner nodes;
 
     @Autowired
-    Leases leases;
+    ClusterLocks locks;
 
     @Autowired
     RuntimeService runtime;
@@ -79,7 +79,7 @@ class RunCommandIT {
     void giveBack() {
         started.forEach(run -> {
             runtime.deleteProcessInstance(run, "the test is over");
-            leases.release(run);
+            locks.release(run);
         });
     }
 
@@ -247,7 +247,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, "Task_After");
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("0 3 4");
-        assertThat(values.of(scope(run))).containsEntry("osds", List.of("0", "3 4"));
+        assertThat(values.placeholders(scope(run))).containsEntry("osds", List.of("0", "3 4"));
         assertThat(asked("count --json"))
                 .extracting(asked -> asked.target().node())
                 .containsExactly("n1", "n2");
@@ -264,7 +264,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, next);
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("");
-        assertThat(values.of(scope(run))).containsEntry("osds", List.of());
+        assertThat(values.placeholders(scope(run))).containsEntry("osds", List.of());
     }
 
     @Test
@@ -428,9 +428,9 @@ class RunCommandIT {
 
     private String started(BpmnModelInstance diagram, Map<String, Object> variables) {
         told.tellDelegate(SCRIPT, execution -> {
-            leases.of("test-ovs").map(Lease::runId).ifPresent(leases::release);
+            locks.findByCluster("test-ovs").map(ClusterLock::runId).ifPresent(locks::release);
             String runId = execution.getProcessInstanceId();
-            leases.take(new Lease("test-ovs", runId, "run-command", "anna", "a test", settings, Instant.now()));
+            locks.take(new ClusterLock("test-ovs", runId, "run-command", "anna", "a test", settings, Instant.now()));
         });
         String run = runs.start(diagram, SCRIPT, variables);
         started.add(run);
@@ -438,7 +438,7 @@ class RunCommandIT {
     }
 
     private RunScope scope(String run) {
-        Lease lease = leases.ofRun(run);
-        return new RunScope(lease, inventory.require(lease.cluster()));
+        ClusterLock lock = locks.requireByRun(run);
+        return new RunScope(lock, inventory.require(lock.cluster()));
     }
 }

@@ -17,7 +17,7 @@ class ScriptEnvironmentTest {
         Map<String, List<String>> facts = Map.of("pools", List.of("a b", "c"));
         Cluster cluster = new Cluster(ovs.name(), ovs.stack(), ovs.nodes(), ovs.vpools(), ovs.applications(), facts);
 
-        assertThat(ScriptEnvironment.of(cluster, "run", Set.of("n3", "n1", "ledger")))
+        assertThat(ScriptEnvironment.sharedVariables(cluster, "run", Set.of("n3", "n1", "ledger")))
                 .containsEntry("QUIESCE_FACT_POOLS", "a b\nc")
                 .containsEntry("QUIESCE_SKIPPED", "n1 n3");
     }

@@ -90,7 +90,7 @@ class ScriptsIT {
         run.start(runbook);
         run.awaitTask("Task_ApprovePlan");
         JsonNode plan = beans.getBean(Plans.class)
-                .of(run.id())
+                .find(run.id())
                 .orElseThrow()
                 .document()
                 .view()
@@ -134,7 +134,7 @@ class ScriptsIT {
                 .list();
 
         assertThat(numbers).hasSize(2);
-        assertThat(evidence.input(run.id(), numbers.get(0))).map(Sha256::of).contains(sha256);
+        assertThat(evidence.input(run.id(), numbers.get(0))).map(Sha256::hex).contains(sha256);
         assertThat(evidence.inputs(run.id()))
                 .hasSize(2)
                 .allSatisfy(input -> assertThat(input.text()).contains(LIBRARY))

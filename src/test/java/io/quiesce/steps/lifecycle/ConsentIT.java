@@ -97,7 +97,7 @@ class ConsentIT {
         assertThat(shown("Task_Second", "force").path("what")).hasSize(count);
         answer("arno", "Task_Second", "confirm");
 
-        Decision force = decisions.confirmed(run, "destroy").orElseThrow();
+        Decision force = decisions.findConfirmed(run, "destroy").orElseThrow();
         assertThat(force.step()).isEqualTo("doAsTold");
         assertThat(force.objects()).hasSize(count).contains("n1/vm" + (count - 1));
     }
@@ -115,7 +115,8 @@ class ConsentIT {
 
         assertThat(request.path("what").findValuesAsText("what")).containsExactly("vm1");
         assertThat(request.path("note").asText()).startsWith("Not covered: 1 object ");
-        assertThat(decisions.confirmed(run, "destroy").orElseThrow().objects()).containsExactly("n1/vm1");
+        assertThat(decisions.findConfirmed(run, "destroy").orElseThrow().objects())
+                .containsExactly("n1/vm1");
     }
 
     @Test
@@ -126,7 +127,8 @@ class ConsentIT {
         assertThat(shown("Task_Second", "force").path("note").asText()).contains("the list is empty");
         answer("arno", "Task_Second", "confirm");
 
-        assertThat(decisions.confirmed(run, "destroy").orElseThrow().objects()).isEmpty();
+        assertThat(decisions.findConfirmed(run, "destroy").orElseThrow().objects())
+                .isEmpty();
     }
 
     @Test
@@ -137,7 +139,8 @@ class ConsentIT {
         answer("olga", "Task_Wait", "destroy");
         answer("arno", "Task_Second", "confirm");
 
-        assertThat(decisions.confirmed(run, "destroy").orElseThrow().objects()).containsExactly("n1/web");
+        assertThat(decisions.findConfirmed(run, "destroy").orElseThrow().objects())
+                .containsExactly("n1/web");
     }
 
     @ParameterizedTest
@@ -155,7 +158,8 @@ class ConsentIT {
         }
         answer("arno", "Task_Second", "confirm");
 
-        assertThat(KeepDebts.stepsLeftOut(decisions.of(run))).isOne();
+        assertThat(OutstandingItemRecorder.stepsLeftOut(decisions.findByRun(run)))
+                .isOne();
     }
 
     @Test
@@ -164,7 +168,7 @@ class ConsentIT {
 
         answer("olga", "Task_Failed", "skip");
 
-        assertThat(decisions.of(run)).singleElement().satisfies(skip -> {
+        assertThat(decisions.findByRun(run)).singleElement().satisfies(skip -> {
             assertThat(skip.question()).isEqualTo(Question.RESOLVE_FAILURE);
             assertThat(skip.step()).isEqualTo("doAsTold");
             assertThat(skip.objects()).containsExactlyInAnyOrder("n1", "n2");
@@ -214,7 +218,7 @@ class ConsentIT {
     }
 
     private void startDrain(List<DrainRow> rows) {
-        told.tell(SCRIPT, context -> drains.sampled(context, "guests", "guests", rows));
+        told.tell(SCRIPT, context -> drains.recordSample(context, "guests", "guests", rows));
         run = runs.start(forceBehind(step(start()), "destroy").endEvent().done(), SCRIPT);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.planning.PlanFixtures;
 import java.util.List;
 import java.util.Map;
@@ -15,15 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RepairTest {
 
     private static final OpenChange STOPPED = OpenChange.of("n1", OpenChange.APPLICATION, "shop", "shop is stopped");
-    private static final DrawnAct START = act("startApplications", "n1");
+    private static final DrawnAction START = act("startApplications", "n1");
 
     private Map<String, String> settings = Map.of();
 
-    private static DrawnAct act(String bean, String nodes) {
+    private static DrawnAction act(String bean, String nodes) {
         return PlanFixtures.act(bean, bean, Map.of("nodes", nodes));
     }
 
-    private boolean putsBack(OpenChange change, DrawnAct... acts) {
+    private boolean putsBack(OpenChange change, DrawnAction... acts) {
         return new Repair(PlanFixtures.scope(PlanFixtures.TEST_OVS, settings), List.of(acts)).putsBack(change);
     }
 
@@ -49,7 +49,7 @@ class RepairTest {
     @ParameterizedTest
     @CsvSource({"drained, true", "muted, false"})
     void aDrawnChangeNeedsATaskThatClearsIt(String clears, boolean repaired) {
-        DrawnAct task = PlanFixtures.withProperties(act("runCommand", "n1"), Map.of("clears", clears));
+        DrawnAction task = PlanFixtures.withProperties(act("runCommand", "n1"), Map.of("clears", clears));
 
         assertThat(putsBack(OpenChange.of("n1", OpenChange.DRAWN, "drained", "drained"), task))
                 .isEqualTo(repaired);

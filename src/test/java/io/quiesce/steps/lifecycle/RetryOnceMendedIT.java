@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
@@ -37,7 +37,7 @@ class RetryOnceMendedIT {
     private static final String QUESTION = "Task_ResolveFailure";
     private static final Failure FAILURE = Failure.of(NO_ANSWER, "Ask nodes", "n1: no route.")
             .onNodes(List.of("n1"))
-            .skippedBy("It is left out.");
+            .withSkipMeaning("It is left out.");
 
     @Autowired
     Runs runs;
@@ -49,7 +49,7 @@ class RetryOnceMendedIT {
     ScriptedCommandRunner nodes;
 
     @Autowired
-    Leases leases;
+    ClusterLocks locks;
 
     @Autowired
     RuntimeService runtime;
@@ -74,7 +74,7 @@ class RetryOnceMendedIT {
                     }
                     return true;
                 });
-        leases.release(run);
+        locks.release(run);
     }
 
     @Test
@@ -169,7 +169,7 @@ class RetryOnceMendedIT {
         told.tell(SCRIPT, context -> Outcome.failed(failure));
         told.tellDelegate(SCRIPT, execution -> {
             String runId = execution.getProcessInstanceId();
-            leases.take(new Lease("test-ovs", runId, "fails", "anna", "a test", Map.of(), Instant.now()));
+            locks.take(new ClusterLock("test-ovs", runId, "fails", "anna", "a test", Map.of(), Instant.now()));
         });
         BpmnModelInstance diagram = Bpmn.createExecutableProcess("failsAgainAndAgain")
                 .startEvent()

@@ -30,8 +30,8 @@ class RetryOnceMendedTest {
     void silenceIsOverOnceAllNodesAnswer() {
         Failure silence = failure.withSilent(List.of("n1", "n2"));
 
-        assertThat(RetryOnceMended.isMended(silence, List.of(ANSWERS, ANSWERS))).isTrue();
-        assertThat(RetryOnceMended.isMended(silence, List.of(ANSWERS, SILENT))).isFalse();
+        assertThat(RetryOnceMended.isFixed(silence, List.of(ANSWERS, ANSWERS))).isTrue();
+        assertThat(RetryOnceMended.isFixed(silence, List.of(ANSWERS, SILENT))).isFalse();
         assertThat(RetryOnceMended.retryComment(silence)).isEqualTo("n1 and n2 answer again.");
     }
 
@@ -39,10 +39,10 @@ class RetryOnceMendedTest {
     void onlyAPowerControlSaysThatANodeIsOff() {
         Failure notDown = failure.withNotDown(List.of("n1"));
 
-        assertThat(RetryOnceMended.isMended(notDown, List.of(OFF))).isTrue();
-        assertThat(RetryOnceMended.isMended(notDown, List.of(SILENT))).isFalse();
-        assertThat(RetryOnceMended.isMended(notDown, List.of(HANGS))).isFalse();
-        assertThat(RetryOnceMended.isMended(notDown, List.of(ANSWERS))).isFalse();
+        assertThat(RetryOnceMended.isFixed(notDown, List.of(OFF))).isTrue();
+        assertThat(RetryOnceMended.isFixed(notDown, List.of(SILENT))).isFalse();
+        assertThat(RetryOnceMended.isFixed(notDown, List.of(HANGS))).isFalse();
+        assertThat(RetryOnceMended.isFixed(notDown, List.of(ANSWERS))).isFalse();
         assertThat(RetryOnceMended.retryComment(notDown)).isEqualTo("n1 is off now.");
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class SecondPersonStartTest {
 
-    private static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
+    private static final StepCatalogue STEPS = StepCatalogue.scan("io.quiesce.**.steps");
 
     /** The guard lets every shipped runbook pass without an approval. */
     @Test

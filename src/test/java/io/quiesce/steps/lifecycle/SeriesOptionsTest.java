@@ -35,7 +35,7 @@ class SeriesOptionsTest {
         SeriesOptions options = new SeriesOptions(
                 Map.of("batchBy", "rack", "patch", "true", "onlyIfNeeded", "false", "drainLimit", "PT5M"));
 
-        assertThat(options.ofChild(List.of("a", "b")))
+        assertThat(options.childVariables(List.of("a", "b")))
                 .isEqualTo(Map.of("node", "a,b", "patch", "true", "drainLimit", "PT5M"));
     }
 }

@@ -4,7 +4,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.ScriptedCommandRunner;
-import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
@@ -18,8 +18,8 @@ import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -28,8 +28,9 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepServices;
 import io.quiesce.steps.openchanges.SentShutdowns;
-import io.quiesce.steps.planning.DrawnActs;
+import io.quiesce.steps.planning.DrawnActions;
 import io.quiesce.steps.planning.PlanFixtures;
+import io.quiesce.steps.preflight.DiagramPreflightResult;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Participants;
@@ -38,7 +39,6 @@ import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.Waits;
-import io.quiesce.steps.survey.SurveyedDiagram;
 import io.quiesce.steps.switching.PowerWait;
 import java.time.Clock;
 import java.time.Duration;
@@ -57,13 +57,13 @@ public final class ApprovedRun {
 
     public static final String CLUSTER = "test-plain";
 
-    /** The run id that {@link ControllersInMemory#hold} uses. */
+    /** The run id that {@link BmcsInMemory#hold} uses. */
     public static final String ID = "run of " + CLUSTER;
 
-    private static final Surveyed PLAN = new SurveyedDiagram(CLUSTER, false, List.of());
+    private static final PreflightResult PLAN = new DiagramPreflightResult(CLUSTER, false, List.of());
 
     public final ScriptedCommandRunner hosts = new ScriptedCommandRunner();
-    public final ControllersInMemory kept = new ControllersInMemory();
+    public final BmcsInMemory kept = new BmcsInMemory();
     public final FanOut fanOut = new FanOut(Runnable::run, 1);
     public final DrainSettings settings =
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ZERO);
@@ -74,17 +74,17 @@ public final class ApprovedRun {
     public final ChosenNodes nodes = new ChosenNodes(participants);
     public final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     public final PresenceProbe presenceProbe = new PresenceProbe(fanOut, inventory, (target, presence) -> {});
-    public final OwnControllers controllers = new OwnControllers(
+    public final BmcVerifier bmcs = new BmcVerifier(
             new BmcProbe(kept.controllers(), inventory, fanOut),
             kept.controllers(),
             inventory,
             kept.leases(),
             kept.transcript());
-    public final Reboots reboots = new Reboots(kept.boots(), kept.machines(), decisions, fanOut);
+    public final RebootDetector rebootDetector = new RebootDetector(kept.boots(), kept.machines(), decisions, fanOut);
     public final OpenChanges changes = new OpenChanges(kept.jdbc(), kept.transcript(), Clock.systemUTC(), inventory);
     public final SentShutdowns shutdowns = new SentShutdowns(changes, fanOut, inventory);
     public final Waits waits = new Waits(kept.transcript());
-    public final PowerWait power = new PowerWait(presenceProbe, controllers, reboots, settings, shutdowns, waits);
+    public final PowerWait power = new PowerWait(presenceProbe, bmcs, rebootDetector, settings, shutdowns, waits);
     public final PlanCheck plans = plans();
 
     private String lastFailed = "";
@@ -105,11 +105,11 @@ public final class ApprovedRun {
 
     private PlanCheck plans() {
         Plans all = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-        all.keep(ID, CLUSTER, PLAN.hash(), Json.write(PLAN), "look");
+        all.save(ID, CLUSTER, PLAN.hash(), Json.write(PLAN), "look");
         all.approve(ID, "olga");
 
-        DrawnActs none = (run, given) -> PlanFixtures.NOTHING_DRAWN;
-        return PlanFixtures.planCheck(kept, all, SurveyedDiagram.class, PLAN::hash, none);
+        DrawnActions none = (run, given) -> PlanFixtures.NOTHING_DRAWN;
+        return PlanFixtures.planCheck(kept, all, DiagramPreflightResult.class, PLAN::hash, none);
     }
 
     /** A step that is for all nodes of the cluster. */

@@ -10,18 +10,18 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Output;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.remote.hosts.Identity;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.runbooks.files.ScriptFiles;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.machines.HostProbe.InspectedHost;
 import io.quiesce.steps.planning.PlanFixtures;
@@ -77,12 +77,12 @@ class HostCheckTest {
     void aHostWithoutATimeIsNotRead() {
         assertThatThrownBy(() ->
                         HostProbe.parse("n1", sections("@name 0\n|n1\n@id 1\n@clock 1\n|no\n@end 0\n"), NOON, NOON))
-                .isInstanceOf(Unreadable.class);
+                .isInstanceOf(UnreadableOutputException.class);
     }
 
     @Test
     void aHostIsKnownByItsStacksIdAndByItsSystemsId(@TempDir Path folder) {
-        PretendedHost host = new PretendedHost(folder)
+        SimulatedHost host = new SimulatedHost(folder)
                 .program("uname", "echo storage1")
                 .file("/etc/openvstorage_id", "3K6zCllKaoL5gXUY")
                 .file("/etc/machine-id", "engine-host\n")
@@ -90,7 +90,7 @@ class HostCheckTest {
         Target node = new Target("ovs", "m1");
 
         InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
-                .at(List.of(node), Map.of(), Set.of(), host, new SeriesReadings.Readings())
+                .inspect(List.of(node), Map.of(), Set.of(), host, new SeriesReadings.Readings())
                 .get(node)
                 .orElseThrow();
 
@@ -98,7 +98,7 @@ class HostCheckTest {
                 .isEqualTo(new SeenMachine(new NodeMachine("m1", "3K6zCllKaoL5gXUY", "storage1"), "boot-1"))
                 .as("what the guard reads before a change")
                 .isEqualTo(MachineProbe.read(node, host).orElseThrow());
-        assertThat(Identity.beforeOff(List.of(seen.identity()), Set.of("m1"), Set.of("engine-host")))
+        assertThat(Identity.findShutdownObstacles(List.of(seen.identity()), Set.of("m1"), Set.of("engine-host")))
                 .extracting(Finding::severity)
                 .containsExactly(FindingSeverity.BLOCKS);
     }
@@ -147,8 +147,8 @@ class HostCheckTest {
 
     @Test
     void onlyNodesThatTheDiagramShutsDownHaveToProveThatTheyMayGoOff() {
-        DrawnAct off = PlanFixtures.act("Off", "shutDownHosts", Map.of("nodes", "extra, n3"));
-        DrawnAct on = PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "all"));
+        DrawnAction off = PlanFixtures.act("Off", "shutDownHosts", Map.of("nodes", "extra, n3"));
+        DrawnAction on = PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "all"));
 
         assertThat(HostCheck.goingOff(List.of(off, on), whole(TEST_OVS))).containsExactly("n2", "n3");
         assertThat(HostCheck.goingOff(List.of(on), whole(TEST_OVS))).isEmpty();
@@ -156,7 +156,7 @@ class HostCheckTest {
 
     @Test
     void eachNodeNeedsWhatItsCommandsCall() {
-        DrawnAct stop = PlanFixtures.act(
+        DrawnAction stop = PlanFixtures.act(
                 "Stop",
                 "runCommand",
                 Map.of("nodes", "extra", "command", "systemctl stop x", "before", "ceph -s", "askOn", "master"));
@@ -167,7 +167,7 @@ class HostCheckTest {
 
     @Test
     void aMissingInterpreterBlocksWhereItsScriptRuns() {
-        DrawnAct stop = PlanFixtures.act(
+        DrawnAction stop = PlanFixtures.act(
                 "Stop",
                 "runCommand",
                 Map.of(
@@ -194,14 +194,14 @@ class HostCheckTest {
     @ParameterizedTest
     @CsvSource({"0, no, false", "1000, yes, false", "1000, challenge, true"})
     void aShutdownNeedsRootOrTheConsentOfLogind(int user, String logind, boolean isRefused, @TempDir Path folder) {
-        PretendedHost host = new PretendedHost(folder)
+        SimulatedHost host = new SimulatedHost(folder)
                 .program("uname", "echo m1")
                 .program("id", "echo " + user)
                 .program("busctl", "case $* in *CanPowerOff) echo 's \"%s\"' ;; esac".formatted(logind));
         Target node = new Target("ovs", "m1");
 
         InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
-                .at(List.of(node), Map.of(), Set.of("m1"), host, new SeriesReadings.Readings())
+                .inspect(List.of(node), Map.of(), Set.of("m1"), host, new SeriesReadings.Readings())
                 .get(node)
                 .orElseThrow();
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Exited;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Sections;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import java.nio.file.Path;
@@ -20,15 +20,15 @@ class HostToolsTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host() {
-        PretendedHost host = new PretendedHost(directory);
+    private SimulatedHost host() {
+        SimulatedHost host = new SimulatedHost(directory);
         List.of("env", "setsid", "ps", "mkdir", "rm", "mv", "dd", "head", "wc", "sha256sum")
                 .forEach(name -> host.program(name, ":"));
         return host;
     }
 
-    private static List<Finding> lacks(PretendedHost host) {
-        Command look = Command.read("look", HostTools.script(), Duration.ofSeconds(9));
+    private static List<Finding> lacks(SimulatedHost host) {
+        Command look = Command.readOnly("look", HostTools.script(), Duration.ofSeconds(9));
         return HostTools.lacks("n1", Sections.read("the look", (Exited) host.run(new Target("c", "n1"), look)));
     }
 

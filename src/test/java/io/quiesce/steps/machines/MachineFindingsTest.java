@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.run.lease.NodeMachine;
+import io.quiesce.run.lock.NodeMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ class MachineFindingsTest {
     private static final List<String> NODES = List.of("m1", "m2", "m3", "e1", "vx-1", "vx-2", "db.site-a", "db.site-b");
 
     private static List<Finding> findings(NodeMachine... seen) {
-        return MachineFindings.of(List.of(seen), NODES, Map.of());
+        return MachineFindings.check(List.of(seen), NODES, Map.of());
     }
 
     @Test
@@ -25,7 +25,7 @@ class MachineFindingsTest {
         List<NodeMachine> all =
                 NODES.stream().map(node -> new NodeMachine(node, "id", node)).toList();
 
-        assertThat(MachineFindings.of(all, NODES, Map.of())).isEmpty();
+        assertThat(MachineFindings.check(all, NODES, Map.of())).isEmpty();
     }
 
     @Test
@@ -60,7 +60,7 @@ class MachineFindingsTest {
 
     @Test
     void anIpAddressIsNotShortenedLikeAHostName() {
-        assertThat(MachineFindings.of(
+        assertThat(MachineFindings.check(
                         List.of(new NodeMachine("10.0.0.1", "id", "10")), List.of("10.0.0.1", "10.0.0.2"), Map.of()))
                 .isEmpty();
     }
@@ -76,7 +76,7 @@ class MachineFindingsTest {
     void anotherMachineThanBeforeNeedsConsent(String id, String name, boolean same) {
         Map<String, NodeMachine> known = Map.of("m1", new NodeMachine("m1", "id-1", "storage7"));
 
-        List<Finding> found = MachineFindings.of(List.of(new NodeMachine("m1", id, name)), NODES, known);
+        List<Finding> found = MachineFindings.check(List.of(new NodeMachine("m1", id, name)), NODES, known);
 
         assertThat(found)
                 .extracting(Finding::severity)

@@ -75,6 +75,6 @@ class NeededSecretsTest {
         Files.delete(folder.resolve("db"));
         assertThat(findings("login $QUIESCE_SECRET_DB"))
                 .containsExactly(Finding.needsConsent("c", HostCode.SECRET_FROM_MEMORY, "DB", USERS, FAILED)
-                        .ofKind("secret-DB"));
+                        .withKind("secret-DB"));
     }
 }

@@ -31,20 +31,18 @@ class PowerChangeTest {
         return new Target("ovs", "n" + number);
     }
 
-    /** @param controllers for each node, the index of the machine whose BMC the inventory gives it */
-    private static Map<String, ObservedPower> look(List<Machine> machines, List<Integer> controllers) {
-        List<ControlledNode> nodes = new ArrayList<>();
+    /** @param bmcs for each node, the index of the machine whose BMC the inventory gives it */
+    private static Map<String, ObservedPower> look(List<Machine> machines, List<Integer> bmcs) {
+        List<BmcObservation> nodes = new ArrayList<>();
         for (int i = 0; i < machines.size(); i++) {
-            nodes.add(new ControlledNode(
+            nodes.add(new BmcObservation(
                     node(i),
                     "n" + i,
                     machines.get(i) == Machine.SERVES ? NodePresence.UP : NodePresence.DOWN,
                     Optional.empty(),
-                    "bmc" + controllers.get(i),
-                    Optional.of(new ControllerAnswer(
-                            machines.get(controllers.get(i)) == Machine.OFF
-                                    ? new PowerState.Off()
-                                    : new PowerState.On(),
+                    "bmc" + bmcs.get(i),
+                    Optional.of(new BmcReading(
+                            machines.get(bmcs.get(i)) == Machine.OFF ? new PowerState.Off() : new PowerState.On(),
                             Optional.empty())),
                     false));
         }
@@ -84,16 +82,16 @@ class PowerChangeTest {
         List<List<Machine>> moments = moments(List.of());
         int proved = 0;
         List<String> wrong = new ArrayList<>();
-        for (List<Integer> controllers : exchanges(List.of())) {
+        for (List<Integer> bmcs : exchanges(List.of())) {
             List<Map<String, ObservedPower>> looks =
-                    moments.stream().map(moment -> look(moment, controllers)).toList();
+                    moments.stream().map(moment -> look(moment, bmcs)).toList();
             for (Map<String, ObservedPower> before : looks) {
                 for (Map<String, ObservedPower> after : looks) {
                     for (int i = 0; i < NODES; i++) {
                         if (proves(node(i), before, after)) {
                             proved++;
-                            if (controllers.get(i) != i) {
-                                wrong.add(node(i) + " with " + controllers + ": " + before + " " + after);
+                            if (bmcs.get(i) != i) {
+                                wrong.add(node(i) + " with " + bmcs + ": " + before + " " + after);
                             }
                         }
                     }

@@ -12,15 +12,15 @@ import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Bmc;
+import io.quiesce.inventory.Bmc.Redfish;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
-import io.quiesce.inventory.PowerControl.Redfish;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.remote.power.PowerControls;
+import io.quiesce.remote.power.PowerDrivers;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.remote.power.PoweredRunner;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
@@ -52,25 +52,25 @@ class PresenceProbeTest {
 
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
     private final AtomicInteger powerReads = new AtomicInteger();
-    private HttpServer controller;
-    private PowerControls controls;
+    private HttpServer bmc;
+    private PowerDrivers controls;
     private Inventory inventory;
     private PresenceProbe presenceProbe;
     private final Map<Target, NodePresence> told = new ConcurrentHashMap<>();
 
     @BeforeEach
     void aNodeWithAPowerControlThatSaysOnAndOneWithout() throws IOException {
-        controller = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        controller.createContext("/redfish/v1/Systems/1", exchange -> {
+        bmc = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        bmc.createContext("/redfish/v1/Systems/1", exchange -> {
             powerReads.incrementAndGet();
             byte[] body = "{\"PowerState\": \"On\"}".getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
-        controller.start();
-        PowerControl redfish = new Redfish(
-                URI.create("http://127.0.0.1:" + controller.getAddress().getPort()),
+        bmc.start();
+        Bmc redfish = new Redfish(
+                URI.create("http://127.0.0.1:" + bmc.getAddress().getPort()),
                 "admin",
                 new SecretSource.SecretVariable("BMC"),
                 Optional.of("1"),
@@ -81,13 +81,13 @@ class PresenceProbeTest {
                 OpenVStorage.STACK,
                 List.of(node(PLAIN, Optional.empty()), node(GUARDED, Optional.of(redfish))),
                 List.of())));
-        controls = new PowerControls(Map.of("BMC", "s3cret"), (host, like, command) -> null, () -> true);
+        controls = new PowerDrivers(Map.of("BMC", "s3cret"), (host, like, command) -> null, () -> true);
         presenceProbe = new PresenceProbe(new FanOut(threads, 4), inventory, told::put);
     }
 
     @AfterEach
     void stop() {
-        controller.stop(0);
+        bmc.stop(0);
         threads.shutdownNow();
     }
 
@@ -129,7 +129,7 @@ class PresenceProbeTest {
         assertThat(presenceProbe.silentNodes(List.of(), nodes)).isEmpty();
     }
 
-    private static Node node(Target target, Optional<PowerControl> power) {
+    private static Node node(Target target, Optional<Bmc> power) {
         SshAccess ssh =
                 new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Node(target.node(), "127.0.0.1", 22, Set.of(OpenVStorage.EXTRA), ssh, power);

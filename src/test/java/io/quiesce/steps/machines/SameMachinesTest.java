@@ -14,14 +14,14 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +52,7 @@ class SameMachinesTest {
     @BeforeEach
     void anApprovedPlan() {
         preflight("first");
-        run.kept.plans().keep(ID, CLUSTER, "hash", "{}", "surveyHosts");
+        run.kept.plans().save(ID, CLUSTER, "hash", "{}", "surveyHosts");
         run.kept.plans().approve(ID, "olga");
         run.hosts.when("service .*|reboot|shutdown .*|true").prints("");
         boot(P1, "first");
@@ -64,7 +64,7 @@ class SameMachinesTest {
                 .map(node -> new SeenMachine(new NodeMachine(node, "id-" + node, node), bootId))
                 .toList();
         new RunMachines(run.kept.machines(), run.kept.locks(), run.kept.boots(), run.inventory)
-                .keep(ID, run.scope(), seen);
+                .saveAndLock(ID, run.scope(), seen);
         run.kept.machines().approve(ID);
     }
 
@@ -77,7 +77,7 @@ class SameMachinesTest {
         return new SameMachines(
                         run.kept.machines(),
                         run.kept.locks(),
-                        run.reboots,
+                        run.rebootDetector,
                         run.kept.plans(),
                         run.kept.transcript(),
                         run.shutdowns)
@@ -93,7 +93,7 @@ class SameMachinesTest {
     }
 
     private CommandResult send(CommandRunner runner, Target node, String line) {
-        return runner.run(node, Command.act("change-" + ++changes, line, Duration.ofSeconds(5)));
+        return runner.run(node, Command.change("change-" + ++changes, line, Duration.ofSeconds(5)));
     }
 
     private void assertGoesOn(Target node) {
@@ -102,7 +102,8 @@ class SameMachinesTest {
 
     private Failure asks(CommandRunner runner, Target node) {
         long before = sent();
-        StepRefused refused = catchThrowableOfType(StepRefused.class, () -> send(runner, node, CHANGE));
+        StepRefusedException refused =
+                catchThrowableOfType(StepRefusedException.class, () -> send(runner, node, CHANGE));
         assertThat(refused).as("the question").isNotNull();
         assertThat(sent()).as("changes sent").isEqualTo(before);
         assertThatFailure(refused.failure()).hasReason(UNEXPECTED_REBOOT);
@@ -136,7 +137,7 @@ class SameMachinesTest {
 
     @Test
     void readsWithoutAsking() {
-        newStep().run(P1, Command.read("status", "service nginx status", Duration.ofSeconds(5)));
+        newStep().run(P1, Command.readOnly("status", "service nginx status", Duration.ofSeconds(5)));
 
         assertThat(run.hosts.lines()).containsExactly("service nginx status");
     }
@@ -230,14 +231,14 @@ class SameMachinesTest {
 
     @Test
     void nodesThatCameBackAfterTheirShutdownAreNotShutDownAgainUnasked() {
-        Command shutdown = Command.lastAct("power-off", "shutdown -h now", Duration.ofSeconds(5));
+        Command shutdown = Command.lastChange("power-off", "shutdown -h now", Duration.ofSeconds(5));
         newStep().run(P1, shutdown);
         newStep().run(P2, shutdown);
         boot(P1, "the power is back");
         boot(P2, "the power is back");
 
         Failure failure = catchThrowableOfType(
-                        StepRefused.class, () -> resumedStep().run(P1, shutdown))
+                        StepRefusedException.class, () -> resumedStep().run(P1, shutdown))
                 .failure();
 
         assertThat(failure.node()).isEqualTo("p1, p2");
@@ -247,7 +248,7 @@ class SameMachinesTest {
 
     @Test
     void aNodeThatTheRunShutDownMayBeSwitchedOnByHand() {
-        newStep().run(P1, Command.lastAct("power-off", "shutdown -h now", Duration.ofSeconds(5)));
+        newStep().run(P1, Command.lastChange("power-off", "shutdown -h now", Duration.ofSeconds(5)));
         boot(P1, "second");
 
         assertGoesOn(P1);
@@ -270,7 +271,7 @@ class SameMachinesTest {
         boot(P1, "switched on by hand");
         run.power.notUpYet(run.context(Instant.now()), List.of(P1));
 
-        assertThat(run.kept.boots().of(ID, "p1").orElseThrow().id()).isEqualTo("switched on by hand");
+        assertThat(run.kept.boots().find(ID, "p1").orElseThrow().id()).isEqualTo("switched on by hand");
         boot(P1, "crashed");
         asks(newStep(), P1);
     }

@@ -61,6 +61,6 @@ class SentShutdownsTest {
     }
 
     private List<OpenChange> open() {
-        return run.changes.of(CLUSTER);
+        return run.changes.findByCluster(CLUSTER);
     }
 }

@@ -2,8 +2,8 @@ package io.quiesce.steps.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.lease.MachinesInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.MachinesInMemory;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.steps.support.LeaveOut;
 import java.time.Clock;
@@ -17,7 +17,7 @@ class ApprovePlanRuleTest {
     private final ApprovePlanRule rule = new ApprovePlanRule(plans, MachinesInMemory.at(Clock.systemUTC()));
 
     private void planWithFinding(String kind) {
-        plans.keep(
+        plans.save(
                 RUN,
                 "ovs",
                 "hash",

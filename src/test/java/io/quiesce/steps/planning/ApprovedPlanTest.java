@@ -12,16 +12,16 @@ import io.quiesce.core.facts.SampleCode;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.record.transcript.RunMemosInMemory;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.CheckResults;
-import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.run.step.PlanSurvey;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.planning.PlanFixtures.StopPlan;
 import java.time.Clock;
 import java.util.Collections;
@@ -32,9 +32,9 @@ import org.junit.jupiter.api.Test;
 class ApprovedPlanTest {
 
     private static final String RUN = "run of ovs";
-    private static final PlanSurvey LOOK = new PlanFixtures.Look(StopPlan.class);
+    private static final PreflightStep LOOK = new PlanFixtures.StubPreflight(StopPlan.class);
 
-    private final ControllersInMemory kept = new ControllersInMemory();
+    private final BmcsInMemory kept = new BmcsInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
     private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn, PlanFixtures.DRAINS);
     private final PlanCheck check =
@@ -55,12 +55,12 @@ class ApprovedPlanTest {
     void returnsThePlanOnlyWithTheApprovedHash() {
         StopPlan plan = new StopPlan("web", List.of(Finding.blocks("e1", SampleCode.TEXT, "It is down.")));
 
-        planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
+        planHash = approved.save(RUN, plan, LOOK, view("stop web")).hash();
         plans.approve(RUN, "olga");
 
         assertThat(check.requireApproved(RUN, StopPlan.class)).isEqualTo(plan);
         planHash = "another";
-        assertThatThrownBy(() -> check.requireApproved(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
+        assertThatThrownBy(() -> check.requireApproved(RUN, StopPlan.class)).isInstanceOf(StepRefusedException.class);
     }
 
     @Test
@@ -69,10 +69,10 @@ class ApprovedPlanTest {
         CheckResults results =
                 new CheckResults(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), Clock.systemUTC());
         PlanChecks checks = new PlanChecks(plans, results, PlanFixtures.typesOf(StopPlan.class));
-        String plain = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
+        String plain = approved.save(RUN, plan, LOOK, view("stop web")).hash();
         assertThat(checks.complete(RUN)).isEmpty();
 
-        results.keep(RUN, List.of(CheckResult.of("Disks", "e1", CheckStatus.WARNING, "sda is full.")));
+        results.save(RUN, List.of(CheckResult.of("Disks", "e1", CheckStatus.WARNING, "sda is full.")));
         planHash = checks.complete(RUN).orElseThrow().hash();
         assertThat(checks.complete(RUN).orElseThrow().hash())
                 .isEqualTo(planHash)
@@ -82,10 +82,10 @@ class ApprovedPlanTest {
                 .extracting(Finding::code)
                 .containsExactly("check.warning");
 
-        String altered = plans.of(RUN).orElseThrow().body().replace("sda", "sdb");
-        plans.keep(RUN, "ovs", planHash, altered, "look");
+        String altered = plans.find(RUN).orElseThrow().body().replace("sda", "sdb");
+        plans.save(RUN, "ovs", planHash, altered, "look");
         plans.approve(RUN, "olga");
-        assertThatThrownBy(() -> check.requireApproved(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
+        assertThatThrownBy(() -> check.requireApproved(RUN, StopPlan.class)).isInstanceOf(StepRefusedException.class);
     }
 
     private static PlanView view(String title, PlanRow... steps) {
@@ -103,7 +103,7 @@ class ApprovedPlanTest {
                 List.of(Finding.blocks("Ask", SampleCode.TEXT, "No value.")));
         StopPlan plan = new StopPlan("web", List.of(Finding.informs("e1", SampleCode.TEXT, "It is up.")));
 
-        ShownPlan shown = approved.keep(
+        ShownPlan shown = approved.save(
                 RUN, plan, LOOK, view("stop web", new PlanRow(1, "e1", null, "stop web", StepKind.change, null)));
 
         assertThat(shown.view().at("/steps/0/what").asText()).isEqualTo("stop web");
@@ -112,7 +112,7 @@ class ApprovedPlanTest {
                         "{\"order\":2,\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
                                 + " (forceful; only if: Sure? yes)\",\"kind\":\"change\"}");
         assertThat(shown.view().at("/findings/0/severity").asText()).isEqualTo("blocks");
-        assertThat(plans.of(RUN).orElseThrow().document().findings()).hasSize(2);
+        assertThat(plans.find(RUN).orElseThrow().document().findings()).hasSize(2);
     }
 
     @Test
@@ -120,19 +120,19 @@ class ApprovedPlanTest {
         drawn = new DrawnPlan(
                 List.of(row("tell one", "Approve plan")), List.of(Finding.blocks("Ask", SampleCode.TEXT, "No value.")));
         StopPlan plan = new StopPlan("web", List.of());
-        planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
+        planHash = approved.save(RUN, plan, LOOK, view("stop web")).hash();
         plans.approve(RUN, "olga");
 
         assertThat(check.requireApproved(RUN, StopPlan.class).machine()).isEqualTo("web");
         drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), drawn.findings());
-        assertThat(approved.keep(RUN, plan, LOOK, view("stop web")).hash()).isNotEqualTo(planHash);
+        assertThat(approved.save(RUN, plan, LOOK, view("stop web")).hash()).isNotEqualTo(planHash);
     }
 
     @Test
     void numbersTheStepsOfADiagramThatAloneSaysWhatIsDone() {
         drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), List.of());
 
-        assertThat(approved.keep(RUN, new StopPlan("web", List.of()), LOOK, view("stop web"))
+        assertThat(approved.save(RUN, new StopPlan("web", List.of()), LOOK, view("stop web"))
                         .view()
                         .at("/steps/0")
                         .toString())
@@ -143,7 +143,7 @@ class ApprovedPlanTest {
     @Test
     void readsAPlanStoredByAnEarlierRelease() {
         planHash = "hash of web";
-        plans.keep(RUN, "ovs", planHash, "{\"machine\":\"web\",\"findings\":[]}", "look");
+        plans.save(RUN, "ovs", planHash, "{\"machine\":\"web\",\"findings\":[]}", "look");
         plans.approve(RUN, "olga");
 
         assertThat(check.requireApproved(RUN, StopPlan.class).machine()).isEqualTo("web");
@@ -153,7 +153,7 @@ class ApprovedPlanTest {
     void saysHowManyActsTheFormDoesNotShow() {
         drawn = new DrawnPlan(Collections.nCopies(203, row("tell all", "")), List.of());
 
-        ShownPlan shown = approved.keep(RUN, new StopPlan("web", List.of()), LOOK, view("stop web"));
+        ShownPlan shown = approved.save(RUN, new StopPlan("web", List.of()), LOOK, view("stop web"));
 
         assertThat(shown.view().at("/steps/200/what").asText())
                 .isEqualTo(
@@ -165,7 +165,7 @@ class ApprovedPlanTest {
     @Test
     void namesTheFingerprintOfAnAlteredPlan() {
         planHash = "hash of web";
-        plans.keep(RUN, "ovs", planHash, "{\"machine\":\"db\",\"findings\":[]}", "look");
+        plans.save(RUN, "ovs", planHash, "{\"machine\":\"db\",\"findings\":[]}", "look");
         plans.approve(RUN, "olga");
 
         assertThatRefusal(() -> check.requireApproved(RUN, StopPlan.class))

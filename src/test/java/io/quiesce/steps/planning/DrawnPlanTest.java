@@ -6,23 +6,23 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PlannedPower;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.LegacyRows;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
-import io.quiesce.run.plan.ReleasedRows;
 import io.quiesce.run.plan.WholePlan;
 import io.quiesce.runbooks.deploy.DiagramCode;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Placement;
+import io.quiesce.steps.preflight.DiagramPreflightResult;
+import io.quiesce.steps.preflight.DrawnPlanner;
 import io.quiesce.steps.support.LeaveOut;
-import io.quiesce.steps.survey.DrawnPlanner;
-import io.quiesce.steps.survey.SurveyedDiagram;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +34,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DrawnPlanTest {
 
-    private static DrawnAct command(String name, Map<String, String> inputs, String... when) {
+    private static DrawnAction command(String name, Map<String, String> inputs, String... when) {
         return PlanFixtures.act(
                 name, "runCommand", inputs, new Placement(List.of(when), List.of(), List.of(), false, false));
     }
 
-    private static DrawnPlan plan(DrawnAct... acts) {
+    private static DrawnPlan plan(DrawnAction... acts) {
         return without("", acts);
     }
 
-    private static DrawnPlan without(String leftOut, DrawnAct... acts) {
+    private static DrawnPlan without(String leftOut, DrawnAction... acts) {
         return DrawnPlanner.plan(
                 List.of(acts),
                 PlanFixtures.scope(TEST_OVS, Map.of("node", "n2", LeaveOut.SETTING, leftOut)),
@@ -79,9 +79,9 @@ class DrawnPlanTest {
 
     @Test
     void leavesOutNodesAndSaysWhatThatMeans() {
-        DrawnAct all = command("Stop", Map.of("nodes", "all", "command", "stop", "acts", "yes"));
-        DrawnAct one = command("Sync", Map.of("nodes", "n1", "command", "sync", "acts", "yes"));
-        DrawnAct read = command("Look", Map.of("nodes", "master", "command", "count", "keepAs", "osds"));
+        DrawnAction all = command("Stop", Map.of("nodes", "all", "command", "stop", "acts", "yes"));
+        DrawnAction one = command("Sync", Map.of("nodes", "n1", "command", "sync", "acts", "yes"));
+        DrawnAction read = command("Look", Map.of("nodes", "master", "command", "count", "keepAs", "osds"));
 
         DrawnPlan plan = without("n1", all, one, read);
 
@@ -120,8 +120,8 @@ class DrawnPlanTest {
 
     @Test
     void findsAMisspeltNameInALineThatOnlyReadsToo() {
-        DrawnAct read = command("Read", Map.of("nodes", "all", "command", "count {{pol}}"));
-        DrawnAct checked = command(
+        DrawnAction read = command("Read", Map.of("nodes", "all", "command", "count {{pol}}"));
+        DrawnAction checked = command(
                 "Stop",
                 Map.of(
                         "nodes", "all",
@@ -129,7 +129,7 @@ class DrawnPlanTest {
                         "acts", "yes",
                         "before", "may {{pol}}",
                         "after", "is {{pol}}"));
-        DrawnAct wait =
+        DrawnAction wait =
                 PlanFixtures.act("Wait", "sampleCommand", Map.of("nodes", "all", "command", "left {{pol}} {{each}}"));
 
         assertThat(plan(read, checked, wait).findings())
@@ -141,7 +141,7 @@ class DrawnPlanTest {
     @Test
     void listsTheChecksAroundACommandUncutAndWithTheirNodes() {
         String longCheck = "x".repeat(400) + " && ok-to-stop";
-        DrawnAct stop = command(
+        DrawnAction stop = command(
                 "Stop",
                 Map.of(
                         "nodes", "n2, n3",
@@ -161,7 +161,7 @@ class DrawnPlanTest {
 
     @Test
     void listsTheCheckThatACallRunsBeforeItsCommand() {
-        DrawnAct act = PlanFixtures.act(
+        DrawnAction act = PlanFixtures.act(
                 "Stop", "actByCommand", Map.of("nodes", "all", "command", "stop", "before", "ok-to-stop"));
 
         assertThat(plan(act).rows()).extracting(DrawnRow::what).containsExactly("ok-to-stop", "stop");
@@ -183,7 +183,7 @@ class DrawnPlanTest {
                 TEST_OVS.nodes(),
                 List.of(),
                 List.of(new Application("db", "db up", "db halt", "db start")));
-        List<DrawnAct> acts = List.of(
+        List<DrawnAction> acts = List.of(
                 PlanFixtures.act("Halt", "haltApplications", Map.of("nodes", "all")),
                 PlanFixtures.act("Start", "startApplications", Map.of("nodes", "all")));
 
@@ -197,7 +197,7 @@ class DrawnPlanTest {
                         "halt what runs of: db (db halt)",
                         "db (db up)",
                         "start the applications that an earlier run has halted, of: db (db start)");
-        assertThat(ReleasedRows.of(rows))
+        assertThat(LegacyRows.convert(rows))
                 .extracting(DrawnRow::what)
                 .containsExactly(
                         "halt what runs of: db (db halt)", "start the applications that an earlier run has halted");
@@ -210,7 +210,7 @@ class DrawnPlanTest {
                 new Application("db", "up", "halt", "start", Optional.of(Set.of(nodes.get(0))), Optional.empty());
         Cluster cluster = new Cluster("c", TEST_OVS.stack(), TEST_OVS.nodes(), List.of(), List.of(db));
         PlanView empty = new PlanView("", "", "", "", null, null, List.of(), List.of(), null, null);
-        List<DrawnAct> halts = List.of(
+        List<DrawnAction> halts = List.of(
                 PlanFixtures.act("Here", "haltApplications", Map.of("nodes", nodes.get(0))),
                 PlanFixtures.act("Elsewhere", "haltApplications", Map.of("nodes", nodes.get(1))));
 
@@ -226,7 +226,7 @@ class DrawnPlanTest {
         Application db =
                 new Application("db", "up", "halt", "start", Optional.of(Set.of("n2", "n1")), Optional.empty());
         Cluster cluster = new Cluster("c", TEST_OVS.stack(), TEST_OVS.nodes(), List.of(), List.of(db));
-        DrawnAct halt = PlanFixtures.act("Halt", "haltApplications", Map.of("nodes", "all"));
+        DrawnAction halt = PlanFixtures.act("Halt", "haltApplications", Map.of("nodes", "all"));
 
         assertThat(DrawnPlanner.plan(List.of(halt), PlanFixtures.whole(cluster), Map.of())
                         .rows())
@@ -255,7 +255,7 @@ class DrawnPlanTest {
         WholePlan after = whole(PlanFixtures.act("Look", bean, inputs));
 
         assertThat(after.hash()).isNotEqualTo(before.hash());
-        assertThat(after.acts()).isNotEqualTo(before.acts());
+        assertThat(after.actions()).isNotEqualTo(before.actions());
     }
 
     @Test
@@ -267,9 +267,9 @@ class DrawnPlanTest {
                 PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "n3")),
                 PlanFixtures.act("Undo", "switchOnHosts", Map.of("nodes", "n1"), onAbort));
 
-        assertThat(plan.acts())
+        assertThat(plan.actions())
                 .filteredOn(act -> act.power() != null)
-                .extracting(PlannedAct::where, PlannedAct::power)
+                .extracting(PlannedAction::where, PlannedAction::power)
                 .containsExactly(
                         tuple("n1", PlannedPower.OFF), tuple("n2", PlannedPower.OFF), tuple("n3", PlannedPower.ON));
     }
@@ -277,16 +277,17 @@ class DrawnPlanTest {
     /** The gate compares this text with the one that an earlier release has stored. */
     @Test
     void aPowerOnKeepsItsReleasedText() {
-        DrawnAct powerOn = PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "n3"));
+        DrawnAction powerOn = PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "n3"));
 
-        assertThat(ReleasedRows.of(plan(powerOn).rows()))
+        assertThat(LegacyRows.convert(plan(powerOn).rows()))
                 .extracting(DrawnRow::what)
                 .containsExactly("switch on");
     }
 
-    private static WholePlan whole(DrawnAct... acts) {
+    private static WholePlan whole(DrawnAction... acts) {
         return new WholePlan(
-                new SurveyedDiagram("test-ovs", false, List.of()), plan(acts).rows());
+                new DiagramPreflightResult("test-ovs", false, List.of()),
+                plan(acts).rows());
     }
 
     private static void assertRefusal(Finding finding, DiagramCode code, String... named) {

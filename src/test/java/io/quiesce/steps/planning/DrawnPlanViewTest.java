@@ -3,8 +3,8 @@ package io.quiesce.steps.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.core.facts.PlannedAct;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.DrawnStep;
@@ -14,7 +14,7 @@ import io.quiesce.run.plan.PlanView.Guest;
 import io.quiesce.run.plan.RowMark;
 import io.quiesce.run.plan.RowStatus;
 import io.quiesce.run.plan.StepPosition;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class DrawnPlanViewTest {
         return new DrawnRow("x/Task_Do", "Do", List.of("e1", "e2"), "1", command, "", false, "Flush volumes");
     }
 
-    private static PlanView view(PlannedAct... ofStack) {
+    private static PlanView view(PlannedAction... ofStack) {
         List<PlanRow> steps = PlanRow.numbered(List.of(ofStack));
         return new PlanView("stop e1", "a test", "olga", "30 min", null, null, steps, List.of(), null, null);
     }
@@ -64,8 +64,9 @@ class DrawnPlanViewTest {
                 new StepPosition(row("sync").details().path(), "runCommand", false),
                 new StepPosition(List.of("Task_Start"), "start", false));
         DrawnPlan drawn = new DrawnPlan(List.of(row("sync")), List.of(), Map.of(), Set.of(), Map.of(), "", sequence);
-        PlanView ofStack =
-                view(new PlannedAct("e1", "start web").doneBy("start"), new PlannedAct("e1", "stop db").doneBy("stop"));
+        PlanView ofStack = view(
+                new PlannedAction("e1", "start web").doneBy("start"),
+                new PlannedAction("e1", "stop db").doneBy("stop"));
 
         assertThat(DrawnPlanView.addTo(ofStack, drawn).steps())
                 .extracting(PlanRow::order, PlanRow::what)
@@ -85,8 +86,8 @@ class DrawnPlanViewTest {
                 PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()),
                 (run, given) -> DRAWN,
                 PlanFixtures.DRAINS);
-        PlanSurvey survey = new PlanFixtures.Look(PlanFixtures.StopPlan.class);
-        return approved.keep("run", new PlanFixtures.StopPlan("web", List.of()), survey, view().withGuests(guests))
+        PreflightStep preflight = new PlanFixtures.StubPreflight(PlanFixtures.StopPlan.class);
+        return approved.save("run", new PlanFixtures.StopPlan("web", List.of()), preflight, view().withGuests(guests))
                 .hash();
     }
 }

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.ToldSteps;
@@ -46,7 +46,7 @@ public final class DrawnRuns implements AutoCloseable {
     public final Map<String, String> files = new HashMap<>();
 
     private final ProcessEngine engine;
-    private final Leases leases;
+    private final ClusterLocks locks;
     private final Plans plans;
     private final ToldSteps told;
     private String runId = "";
@@ -55,7 +55,7 @@ public final class DrawnRuns implements AutoCloseable {
     public DrawnRuns(ApplicationContext beans) {
         this.nodes = beans.getBean(ScriptedCommandRunner.class);
         this.engine = beans.getBean(ProcessEngine.class);
-        this.leases = beans.getBean(Leases.class);
+        this.locks = beans.getBean(ClusterLocks.class);
         this.plans = beans.getBean(Plans.class);
         this.told = beans.getBean(ToldSteps.class);
         // the pre-flight scripts get no answer, which is only a note when nodes may be off
@@ -73,9 +73,9 @@ public final class DrawnRuns implements AutoCloseable {
         files.forEach(deployment::addString);
         deployment.deploy();
         told.tellDelegate(SCRIPT, execution -> {
-            leases.of(CLUSTER).map(Lease::runId).ifPresent(leases::release);
+            locks.findByCluster(CLUSTER).map(ClusterLock::runId).ifPresent(locks::release);
             Map<String, String> settings = Map.of("drainLimit", "PT30M");
-            leases.take(new Lease(
+            locks.take(new ClusterLock(
                     CLUSTER,
                     execution.getProcessInstanceId(),
                     runbook.id(),
@@ -130,7 +130,7 @@ public final class DrawnRuns implements AutoCloseable {
     }
 
     public List<DrawnRow> plan() {
-        return plans.of(runId).orElseThrow().document().rows();
+        return plans.find(runId).orElseThrow().document().rows();
     }
 
     /** The commands of the drawing that have reached a node, in order. */
@@ -158,6 +158,6 @@ public final class DrawnRuns implements AutoCloseable {
         if (isActive()) {
             engine.getRuntimeService().deleteProcessInstance(runId, "the test is over");
         }
-        leases.release(runId);
+        locks.release(runId);
     }
 }

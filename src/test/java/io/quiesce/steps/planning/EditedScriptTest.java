@@ -6,9 +6,9 @@ import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.RowMark;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.Drawing;
-import io.quiesce.steps.survey.DrawnPlanner;
+import io.quiesce.steps.preflight.DrawnPlanner;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,10 +35,10 @@ class EditedScriptTest {
     }
 
     private static List<DrawnRow> marked(DrawnRunbook runbook) {
-        return ShippedDifferences.marked(rows(runbook.outline().acts()), rows(runbook.shippedActs()));
+        return ShippedDifferences.marked(rows(runbook.outline().actions()), rows(runbook.shippedActions()));
     }
 
-    private static List<DrawnRow> rows(List<DrawnAct> acts) {
+    private static List<DrawnRow> rows(List<DrawnAction> acts) {
         return DrawnPlanner.plan(acts, PlanFixtures.whole(PlanFixtures.TEST_OVS), Map.of())
                 .rows();
     }

@@ -2,7 +2,7 @@ package io.quiesce.steps.planning;
 
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lock.Battery;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
 final class OnMains implements Battery {
 
     @Override
-    public Optional<Instant> since(String cluster) {
+    public Optional<Instant> onBatterySince(String cluster) {
         return Optional.empty();
     }
 
@@ -26,12 +26,12 @@ final class OnMains implements Battery {
     }
 
     @Override
-    public boolean drives(String runId) {
+    public boolean isBatteryShutdown(String runId) {
         return false;
     }
 
     @Override
-    public boolean hasLostItsCause(String runId) {
+    public boolean mayBeUnnecessary(String runId) {
         return false;
     }
 
@@ -39,7 +39,7 @@ final class OnMains implements Battery {
     public void checkBoots(String runId, List<Target> hosts, CommandRunner runner) {}
 
     @Override
-    public boolean goesOn(String runId) {
+    public boolean hasGoOnPolicy(String runId) {
         return false;
     }
 
@@ -49,12 +49,12 @@ final class OnMains implements Battery {
     }
 
     @Override
-    public boolean isOutlook(String runId) {
+    public boolean isShutdownPreview(String runId) {
         return false;
     }
 
     @Override
-    public boolean hasDriven(String runId) {
+    public boolean wasBatteryShutdown(String runId) {
         return false;
     }
 }

@@ -1,23 +1,23 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.PlannedAct;
-import io.quiesce.core.facts.Surveyed;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.files.ScriptFiles;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.RunScope;
@@ -44,19 +44,19 @@ public final class PlanFixtures {
     public static final DrainSettings DRAINS =
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ZERO);
 
-    static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
+    static final StepCatalogue STEPS = StepCatalogue.scan("io.quiesce.**.steps");
 
     private PlanFixtures() {}
 
     /** A pre-flight step that only names the type of its plan. The tests register it as {@code look}. */
-    public record Look(Class<? extends Surveyed> plan) implements PlanSurvey {
+    public record StubPreflight(Class<? extends PreflightResult> planType) implements PreflightStep {
         @Override
         public Outcome run(StepContext context) {
             return Outcome.done();
         }
     }
 
-    record StopPlan(String machine, List<Finding> findings) implements Surveyed {
+    record StopPlan(String machine, List<Finding> findings) implements PreflightResult {
         @Override
         public String cluster() {
             return "ovs";
@@ -68,8 +68,8 @@ public final class PlanFixtures {
         }
 
         @Override
-        public List<PlannedAct> acts() {
-            return List.of(new PlannedAct("e1", "stop " + machine));
+        public List<PlannedAction> actions() {
+            return List.of(new PlannedAction("e1", "stop " + machine));
         }
     }
 
@@ -78,32 +78,32 @@ public final class PlanFixtures {
                 .require(name);
     }
 
-    public static DrawnAct act(String name, String bean, Map<String, String> inputs) {
+    public static DrawnAction act(String name, String bean, Map<String, String> inputs) {
         return act(name, bean, inputs, Placement.ALWAYS);
     }
 
-    static DrawnAct act(String name, String bean, Map<String, String> inputs, Placement placement) {
+    static DrawnAction act(String name, String bean, Map<String, String> inputs, Placement placement) {
         return act(name, bean, inputs, placement, ScriptFiles.NONE);
     }
 
-    public static DrawnAct act(
+    public static DrawnAction act(
             String name, String bean, Map<String, String> inputs, Placement placement, ScriptFiles scripts) {
         StepDescription step = STEPS.find(bean).orElseThrow();
-        return new DrawnAct(
+        return new DrawnAction(
                 "x",
                 List.of("Task_" + name),
                 name,
                 step,
                 inputs,
                 placement,
-                DrawnAct.Stage.LATER,
+                DrawnAction.Stage.LATER,
                 List.of(),
                 scripts,
                 Map.of());
     }
 
-    public static DrawnAct withProperties(DrawnAct act, Map<String, String> properties) {
-        return new DrawnAct(
+    public static DrawnAction withProperties(DrawnAction act, Map<String, String> properties) {
+        return new DrawnAction(
                 act.process(),
                 act.path(),
                 act.name(),
@@ -122,7 +122,7 @@ public final class PlanFixtures {
 
     public static RunScope scope(Cluster cluster, Map<String, String> settings) {
         return new RunScope(
-                new Lease(cluster.name(), "run", "runbook", "olga", "a test", settings, Instant.EPOCH), cluster);
+                new ClusterLock(cluster.name(), "run", "runbook", "olga", "a test", settings, Instant.EPOCH), cluster);
     }
 
     /** Returns an engine that knows only the process variable {@code planHash}. */
@@ -136,22 +136,22 @@ public final class PlanFixtures {
 
     /** Returns the gate's check of plans, for plans of the step {@code look}. */
     public static PlanCheck planCheck(
-            ControllersInMemory kept,
+            BmcsInMemory kept,
             Plans plans,
-            Class<? extends Surveyed> type,
+            Class<? extends PreflightResult> type,
             Supplier<String> planHash,
-            DrawnActs drawn) {
+            DrawnActions drawn) {
         return new PlanCheck(
                 kept.leases(),
                 plans,
                 typesOf(type),
                 engineWith(planHash),
-                new PlanAgain(drawn),
+                new ReplanningComparison(drawn),
                 kept.transcript(),
                 kept.jdbc());
     }
 
-    static PlanTypes typesOf(Class<? extends Surveyed> type) {
-        return new PlanTypes(Map.of("look", new Look(type)));
+    static PlanTypes typesOf(Class<? extends PreflightResult> type) {
+        return new PlanTypes(Map.of("look", new StubPreflight(type)));
     }
 }

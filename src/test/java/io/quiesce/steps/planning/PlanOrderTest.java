@@ -10,7 +10,7 @@ import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.steps.Drawing;
-import io.quiesce.steps.survey.DrawnPlanner;
+import io.quiesce.steps.preflight.DrawnPlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ class PlanOrderTest {
         return DrawnPlanner.plan(
                 DrawnRunbook.of("x", files, Map.of(), PlanFixtures.STEPS)
                         .outline()
-                        .acts(),
+                        .actions(),
                 PlanFixtures.whole(PlanFixtures.cluster("test-plain")),
                 Map.of());
     }

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.SampleCode;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanChanges;
 import io.quiesce.run.plan.PlanDocument;
@@ -37,11 +37,11 @@ class PlanWithoutCodesTest {
 
     private static final Finding FULL = needsConsent("e1", SampleCode.TEXT, "It is full.");
     private static final Finding LATE =
-            needsConsent("e2", SampleCode.TEXT, "It is 6 s late.").ofKind("clock");
+            needsConsent("e2", SampleCode.TEXT, "It is 6 s late.").withKind("clock");
 
-    private static final DrawnActs NOTHING = (run, given) -> PlanFixtures.NOTHING_DRAWN;
+    private static final DrawnActions NOTHING = (run, given) -> PlanFixtures.NOTHING_DRAWN;
 
-    private final ControllersInMemory kept = new ControllersInMemory();
+    private final BmcsInMemory kept = new BmcsInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
     private final NewPlans approved = new NewPlans(plans, NOTHING, PlanFixtures.DRAINS);
     private final PlanCheck check = PlanFixtures.planCheck(kept, plans, StopPlan.class, () -> HASH, NOTHING);
@@ -49,7 +49,7 @@ class PlanWithoutCodesTest {
     @BeforeEach
     void storeThePlan() {
         kept.hold("ovs");
-        plans.keep(RUN, "ovs", HASH, BODY, "look");
+        plans.save(RUN, "ovs", HASH, BODY, "look");
     }
 
     private static List<PlanChange> changesTo(Finding... now) {
@@ -61,8 +61,8 @@ class PlanWithoutCodesTest {
     private ShownPlan planAgain() {
         List<ShownFinding> shown = List.of(ShownFinding.of(FULL), ShownFinding.of(LATE));
         PlanView view = new PlanView("stop web", "a test", "olga", "30 min", null, null, List.of(), shown, null, null);
-        return approved.keep(
-                RUN, new StopPlan("web", List.of(FULL, LATE)), new PlanFixtures.Look(StopPlan.class), view);
+        return approved.save(
+                RUN, new StopPlan("web", List.of(FULL, LATE)), new PlanFixtures.StubPreflight(StopPlan.class), view);
     }
 
     @Test
@@ -79,7 +79,7 @@ class PlanWithoutCodesTest {
 
     @Test
     void coversTheSameFindingsWithCodes() {
-        Finding later = needsConsent("e2", SampleCode.TEXT, "It is 7 s late.").ofKind("clock");
+        Finding later = needsConsent("e2", SampleCode.TEXT, "It is 7 s late.").withKind("clock");
 
         assertThat(changesTo(FULL, LATE)).isEmpty();
         assertThat(changesTo(FULL, later)).isEmpty();
@@ -98,7 +98,7 @@ class PlanWithoutCodesTest {
         JsonNode view = planAgain().view();
 
         assertThat(view.at("/findings/0/code").asText()).isEqualTo("sample.text");
-        assertThat(plans.of(RUN).orElseThrow().document().findings()).containsExactly(FULL, LATE);
+        assertThat(plans.find(RUN).orElseThrow().document().findings()).containsExactly(FULL, LATE);
         assertThat(FULL.values()).isEqualTo(Map.of("text", List.of("It is full.")));
     }
 }

@@ -6,18 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.LegacyRows;
 import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.run.plan.ReleasedRows;
 import io.quiesce.run.plan.RowMark;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
-import io.quiesce.steps.survey.DrawnPlanner;
-import io.quiesce.steps.survey.SurveyedDiagram;
+import io.quiesce.run.step.StepRefusedException;
+import io.quiesce.steps.preflight.DiagramPreflightResult;
+import io.quiesce.steps.preflight.DrawnPlanner;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -42,22 +42,22 @@ class ReleasedPlanTest {
     private static final Map<String, String> STOP =
             Map.of("nodes", "all", "command", "stop {{pool}}", "acts", "yes", "before", "x".repeat(100));
 
-    private final ControllersInMemory kept = new ControllersInMemory();
+    private final BmcsInMemory kept = new BmcsInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
     private Map<String, List<String>> values = Map.of("pool", List.of("a"));
 
-    private final DrawnActs drawn = (run, given) -> DrawnPlanner.plan(
+    private final DrawnActions drawn = (run, given) -> DrawnPlanner.plan(
             Stream.of(PlanFixtures.act("Look", "runCommand", LOOK), PlanFixtures.act("Stop", "runCommand", STOP))
                     .map(given)
                     .toList(),
             PlanFixtures.whole(PlanFixtures.TEST_OVS),
             values);
-    private final PlanCheck any = PlanFixtures.planCheck(kept, plans, SurveyedDiagram.class, () -> HASH, drawn);
+    private final PlanCheck any = PlanFixtures.planCheck(kept, plans, DiagramPreflightResult.class, () -> HASH, drawn);
 
     @BeforeEach
     void approve() {
         kept.hold("test-ovs");
-        plans.keep(RUN, "test-ovs", HASH, BODY, "look");
+        plans.save(RUN, "test-ovs", HASH, BODY, "look");
         plans.approve(RUN, "olga");
     }
 
@@ -76,7 +76,8 @@ class ReleasedPlanTest {
 
     @Test
     void keepsItsHash() {
-        assertThat(PlanDocument.parse(BODY).fingerprint(SurveyedDiagram.class)).isEqualTo(HASH);
+        assertThat(PlanDocument.parse(BODY).fingerprint(DiagramPreflightResult.class))
+                .isEqualTo(HASH);
     }
 
     @Test
@@ -93,11 +94,10 @@ class ReleasedPlanTest {
                 today.stream().map(row -> row.marked(RowMark.ADDED, "")).toList();
         values = Map.of("pool", List.of("b"));
 
-        assertThat(ReleasedRows.areSame(released, today)).isTrue();
-        assertThat(ReleasedRows.areSame(released, edited)).isFalse();
-        assertThat(ReleasedRows.areSame(released, today.subList(0, 1))).isFalse();
-        assertThat(ReleasedRows.areSame(released, drawn.rowsOf(RUN, act -> act)))
-                .isFalse();
+        assertThat(LegacyRows.areSame(released, today)).isTrue();
+        assertThat(LegacyRows.areSame(released, edited)).isFalse();
+        assertThat(LegacyRows.areSame(released, today.subList(0, 1))).isFalse();
+        assertThat(LegacyRows.areSame(released, drawn.rowsOf(RUN, act -> act))).isFalse();
     }
 
     @Test
@@ -105,6 +105,6 @@ class ReleasedPlanTest {
         values = Map.of("pool", List.of("b"));
 
         assertThatThrownBy(() -> any.requirePlanned(at("Task_Stop", STOP), "runCommand"))
-                .isInstanceOf(StepRefused.class);
+                .isInstanceOf(StepRefusedException.class);
     }
 }

@@ -10,10 +10,10 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.record.transcript.TranscriptsInMemory;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
-import io.quiesce.run.lease.PlansInMemory;
-import io.quiesce.run.lease.WaitingRun;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
+import io.quiesce.run.lock.PlansInMemory;
+import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.PlanChange;
@@ -21,7 +21,7 @@ import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.machines.HostCode;
@@ -54,7 +54,7 @@ class RenewOldPlanTest {
 
     private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn, PlanFixtures.DRAINS);
 
-    private final Look look = new Look();
+    private final CountingPreflight countingPreflight = new CountingPreflight();
     private final StepContext context = new StepContext(
             "run",
             "work",
@@ -73,13 +73,13 @@ class RenewOldPlanTest {
     private RenewOldPlan step;
 
     /** A fake pre-flight step with settable answers, which counts its calls. */
-    private final class Look implements PlanSurvey {
+    private final class CountingPreflight implements PreflightStep {
         private String machine = "web";
         private String id = "id-1";
         private int times;
 
         @Override
-        public Class<StopPlan> plan() {
+        public Class<StopPlan> planType() {
             return StopPlan.class;
         }
 
@@ -87,9 +87,9 @@ class RenewOldPlanTest {
         public Outcome run(StepContext context) {
             times++;
             List<NodeMachine> seen = List.of(new NodeMachine("e1", id, "e1"));
-            machines.keep("run", "ovs", seen);
-            List<Finding> findings = MachineFindings.of(seen, List.of(), machines.lastApproved("ovs"));
-            ShownPlan shown = approved.keep("run", new StopPlan(machine, findings), this, view(machine));
+            machines.save("run", "ovs", seen);
+            List<Finding> findings = MachineFindings.check(seen, List.of(), machines.findLastApproved("ovs"));
+            ShownPlan shown = approved.save("run", new StopPlan(machine, findings), this, view(machine));
             return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
         }
     }
@@ -97,7 +97,7 @@ class RenewOldPlanTest {
     private static final class NoRunWaits implements LateStart {
 
         @Override
-        public Optional<WaitingRun> of(String runId) {
+        public Optional<WaitingRun> findWaiting(String runId) {
             return Optional.empty();
         }
 
@@ -122,14 +122,14 @@ class RenewOldPlanTest {
         step = new RenewOldPlan(
                 plans,
                 machines,
-                new PlanTypes(Map.of("look", look)),
+                new PlanTypes(Map.of("look", countingPreflight)),
                 new PlanSettings(Duration.ofMinutes(15)),
                 any -> {},
                 run -> Optional.empty(),
                 new NoRunWaits(),
                 new OnMains(),
-                (context, survey) -> {});
-        look.run(context);
+                (context, preflight) -> {});
+        countingPreflight.run(context);
         approve("olga");
     }
 
@@ -143,7 +143,7 @@ class RenewOldPlanTest {
     }
 
     private @Nullable String approvedBy() {
-        return plans.of("run").orElseThrow().approvedBy();
+        return plans.find("run").orElseThrow().approvedBy();
     }
 
     private void later(int minutes) {
@@ -159,7 +159,7 @@ class RenewOldPlanTest {
         later(14);
 
         assertThat(step.run(context)).isEqualTo(Outcome.done());
-        assertThat(look.times).isEqualTo(1);
+        assertThat(countingPreflight.times).isEqualTo(1);
         assertThat(notes()).isEmpty();
     }
 
@@ -175,7 +175,7 @@ class RenewOldPlanTest {
         later(15);
 
         assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
-        assertThat(look.times).isEqualTo(2);
+        assertThat(countingPreflight.times).isEqualTo(2);
         assertThat(approvedBy()).isEqualTo("olga");
         assertThat(notes()).singleElement().asString().endsWith("The plan is still valid.");
     }
@@ -183,17 +183,17 @@ class RenewOldPlanTest {
     @Test
     void anOldPlanThatHasChangedIsNotApprovedAndSaysWhatHasChanged() {
         later(20);
-        look.machine = "mail";
+        countingPreflight.machine = "mail";
 
         Outcome.Failed failed = (Outcome.Failed) step.run(context);
 
         assertThatFailure(failed).hasReason(PLAN_OUTDATED);
         assertThat(failed.mayPass()).isFalse();
         assertThat(failed.learned().variables())
-                .containsEntry("planHash", plans.of("run").orElseThrow().hash());
+                .containsEntry("planHash", plans.find("run").orElseThrow().hash());
         assertThat(String.valueOf(failed.learned().shown().get("planView")))
                 .contains("\"title\":\"mail\"", "\"agreedBy\":\"olga\"", "will be done too", "stop mail", "stop web");
-        assertThat(plans.of("run")
+        assertThat(plans.find("run")
                         .orElseThrow()
                         .document()
                         .view()
@@ -226,12 +226,12 @@ class RenewOldPlanTest {
     @Test
     void comparesWithTheSamePlanAfterTheEngineWasKilled() {
         later(20);
-        look.machine = "mail";
-        look.run(context);
+        countingPreflight.machine = "mail";
+        countingPreflight.run(context);
 
         assertThat(step.run(context)).isInstanceOf(Outcome.Failed.class);
 
-        look.machine = "web";
+        countingPreflight.machine = "web";
         assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
         assertThat(approvedBy()).isEqualTo("olga");
     }
@@ -249,7 +249,7 @@ class RenewOldPlanTest {
     }
 
     private String fingerprint(Finding finding, String title) {
-        return approved.keep("run", new StopPlan("web", List.of(finding)), look, view(title))
+        return approved.save("run", new StopPlan("web", List.of(finding)), countingPreflight, view(title))
                 .hash();
     }
 
@@ -257,7 +257,7 @@ class RenewOldPlanTest {
     @Test
     void anotherMachineAtTheAddressOfANodeIsAChange() {
         later(20);
-        look.id = "id-2";
+        countingPreflight.id = "id-2";
 
         assertThat(step.run(context)).isInstanceOf(Outcome.Failed.class);
         assertThat(step.run(context)).as("after a crash").isInstanceOf(Outcome.Failed.class);

@@ -15,9 +15,9 @@ import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.steps.Drawing;
+import io.quiesce.steps.preflight.DiagramPreflightResult;
+import io.quiesce.steps.preflight.DrawnPlanner;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.survey.DrawnPlanner;
-import io.quiesce.steps.survey.SurveyedDiagram;
 import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ class ShippedDifferencesTest {
         }
 
         String hash() {
-            return new WholePlan(new SurveyedDiagram("ceph", false, List.of()), rows).hash();
+            return new WholePlan(new DiagramPreflightResult("ceph", false, List.of()), rows).hash();
         }
     }
 
@@ -81,8 +81,9 @@ class ShippedDifferencesTest {
         Map<String, List<String>> values = Map.of("node", List.of("p1"));
         return new Compared(
                 ShippedDifferences.marked(
-                        DrawnPlanner.plan(drawn.outline().acts(), scope, values).rows(),
-                        DrawnPlanner.plan(drawn.shippedActs(), scope, values).rows()),
+                        DrawnPlanner.plan(drawn.outline().actions(), scope, values)
+                                .rows(),
+                        DrawnPlanner.plan(drawn.shippedActions(), scope, values).rows()),
                 drawn.differences().stream().map(ShippedDifferences::finding).toList());
     }
 

@@ -50,7 +50,7 @@ class WholePlanPropertyIT {
 
             run.awaitTask("Task_ApprovePlan");
             List<DrawnRow> plan = run.plan();
-            assertThat(run.sent()).noneMatch(asked -> asked.command().kind().isAct());
+            assertThat(run.sent()).noneMatch(asked -> asked.command().kind().isChange());
             assertThat(plan)
                     .filteredOn(row -> row.status() == RowStatus.RAN)
                     .extracting(DrawnRow::what)

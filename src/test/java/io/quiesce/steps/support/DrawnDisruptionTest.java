@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.runbooks.files.ScriptFiles;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.planning.PlanFixtures;
 import java.util.List;
@@ -16,24 +16,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DrawnDisruptionTest {
 
-    private static final DrawnAct STOP_AGAIN = act("Again", "stopAgain");
+    private static final DrawnAction STOP_AGAIN = act("Again", "stopAgain");
 
-    private static DrawnAct act(String name, String bean) {
+    private static DrawnAction act(String name, String bean) {
         return PlanFixtures.act(name, bean, Map.of());
     }
 
-    private static DrawnAct repeated(String name, String bean) {
+    private static DrawnAction repeated(String name, String bean) {
         return PlanFixtures.withProperties(act(name, bean), Map.of("repeatAfterPatch", "true"));
     }
 
-    private static DrawnAct at(Placement placement, String name, String bean) {
+    private static DrawnAction at(Placement placement, String name, String bean) {
         return PlanFixtures.act(name, bean, Map.of(), placement, ScriptFiles.NONE);
     }
 
     @Test
     void theLastMarkedChangeBeforeTheStepIsRepeated() {
-        DrawnAct drain = repeated("Drain", "actByCommand");
-        List<DrawnAct> acts = List.of(
+        DrawnAction drain = repeated("Drain", "actByCommand");
+        List<DrawnAction> acts = List.of(
                 repeated("Earlier", "actByCommand"),
                 drain,
                 act("Unmarked", "actByCommand"),
@@ -49,9 +49,9 @@ class DrawnDisruptionTest {
     void aChangeIsProvedByTheWaitsThatAlwaysComeBeforeTheNextOne() {
         Placement branch = new Placement(List.of("rack a"), List.of(), List.of(), false, false);
         Placement failure = new Placement(List.of(), List.of(), List.of(), true, true);
-        DrawnAct drain = act("Drain", "actByCommand");
-        DrawnAct drained = act("Drained", "sampleCommand");
-        List<DrawnAct> acts = List.of(
+        DrawnAction drain = act("Drain", "actByCommand");
+        DrawnAction drained = act("Drained", "sampleCommand");
+        List<DrawnAction> acts = List.of(
                 act("Earlier", "sampleCommand"),
                 drain,
                 at(failure, "Undo", "actByCommand"),
@@ -66,10 +66,10 @@ class DrawnDisruptionTest {
 
     @Test
     void aWaitLeadsToTheRebootOnlyIfThatAlwaysComesNext() {
-        DrawnAct wait = act("Drained", "sampleCommand");
-        DrawnAct patch = act("Patch", "patchHosts");
-        DrawnAct other = act("Wipe", "actByCommand");
-        DrawnAct sometimes =
+        DrawnAction wait = act("Drained", "sampleCommand");
+        DrawnAction patch = act("Patch", "patchHosts");
+        DrawnAction other = act("Wipe", "actByCommand");
+        DrawnAction sometimes =
                 at(new Placement(List.of("rack a"), List.of(), List.of(), false, false), "Patch", "patchHosts");
 
         assertThat(DrawnDisruption.leadsToReboot(wait.path(), List.of(other, wait, patch, STOP_AGAIN)))
@@ -90,8 +90,9 @@ class DrawnDisruptionTest {
         "runCheck, true, OTHER"
     })
     void thePurposeOfARunFollowsFromItsUsualPath(String beans, boolean hasNodes, RunPurpose purpose) {
-        DrawnAct afterFailure = at(new Placement(List.of(), List.of(), List.of(), true, true), "Undo", "switchOnHosts");
-        Stream<DrawnAct> usual = Stream.of(beans.split(" "))
+        DrawnAction afterFailure =
+                at(new Placement(List.of(), List.of(), List.of(), true, true), "Undo", "switchOnHosts");
+        Stream<DrawnAction> usual = Stream.of(beans.split(" "))
                 .map(bean -> PlanFixtures.withProperties(
                         act(bean, bean), bean.equals("actByCommand") ? Map.of("disrupts", "node") : Map.of()));
 

@@ -50,10 +50,11 @@ class LeaveOutTest {
     @Test
     void onlyANodeThatAnswersStaysWithAllThatRunsThere() {
         NotStarted closed = new NotStarted(Reason.REFUSED, "connection refused");
-        Finding up = LeaveOut.ofNode("n1", new Sighting(new Exited(0, Output.EMPTY, Output.EMPTY), Optional.empty()));
-        Finding off = LeaveOut.ofNode("n1", new Sighting(closed, Optional.of(new PowerState.Off())));
-        Finding withoutBmc = LeaveOut.ofNode("n1", new Sighting(closed, Optional.empty()));
-        Finding hanging = LeaveOut.ofNode("n1", new Sighting(closed, Optional.of(new PowerState.On())));
+        Finding up =
+                LeaveOut.nodeFinding("n1", new Sighting(new Exited(0, Output.EMPTY, Output.EMPTY), Optional.empty()));
+        Finding off = LeaveOut.nodeFinding("n1", new Sighting(closed, Optional.of(new PowerState.Off())));
+        Finding withoutBmc = LeaveOut.nodeFinding("n1", new Sighting(closed, Optional.empty()));
+        Finding hanging = LeaveOut.nodeFinding("n1", new Sighting(closed, Optional.of(new PowerState.On())));
 
         assertThat(List.of(up, off, withoutBmc, hanging))
                 .extracting(Finding::code)

@@ -6,13 +6,13 @@ import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.remote.hosts.IdentityCode;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.MachineLocks;
-import io.quiesce.run.lease.NodeBoots;
-import io.quiesce.run.lease.NodeBoots.KnownBoot;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.SeenMachine;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.MachineLocks;
+import io.quiesce.run.lock.NodeBoots;
+import io.quiesce.run.lock.NodeBoots.KnownBoot;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.ToldSteps;
@@ -53,7 +53,7 @@ class MachineLockIT {
     ScriptedCommandRunner nodes;
 
     @Autowired
-    Leases leases;
+    ClusterLocks clusterLocks;
 
     @Autowired
     MachineLocks locks;
@@ -77,7 +77,7 @@ class MachineLockIT {
         nodes.forgetIdentities();
         started.forEach(run -> {
             runtime.deleteProcessInstanceIfExists(run, "the test is over", false, true, false, false);
-            leases.release(run);
+            clusterLocks.release(run);
         });
     }
 
@@ -93,8 +93,8 @@ class MachineLockIT {
         String script = "locks " + cluster;
         Map<String, String> settings = Map.of("drainLimit", "PT1M", LeaveOut.SETTING, leaveOut);
         told.tellDelegate(script, execution -> {
-            leases.of(cluster).map(Lease::runId).ifPresent(leases::release);
-            leases.take(new Lease(
+            clusterLocks.findByCluster(cluster).map(ClusterLock::runId).ifPresent(clusterLocks::release);
+            clusterLocks.take(new ClusterLock(
                     cluster, execution.getProcessInstanceId(), "locks", "anna", "a test", settings, Instant.now()));
         });
         ServiceTaskBuilder task = Bpmn.createExecutableProcess("locks")
@@ -137,7 +137,7 @@ class MachineLockIT {
     }
 
     private List<Finding> blocking(String run) {
-        return plans.of(run).orElseThrow().document().findings().stream()
+        return plans.find(run).orElseThrow().document().findings().stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .toList();
     }
@@ -203,26 +203,26 @@ class MachineLockIT {
         String second = idle(OVS, "n1");
         List<SeenMachine> machine = List.of(seen("n1", "db-1", "id-1"));
         locks.take(first, machine);
-        boots.keepFirst(first, machine.get(0));
-        boots.keepFirst(first, seen("n1", "later", "id-1"));
+        boots.saveIfAbsent(first, machine.get(0));
+        boots.saveIfAbsent(first, seen("n1", "later", "id-1"));
 
-        leases.keepAsEffectUnknown(first);
+        clusterLocks.keepAsEffectUnknown(first);
         assertThat(locks.take(second, machine)).containsOnlyKeys("n1");
         boots.setRebootRequested(first, "n1", true);
-        assertThat(boots.of(first, "n1")).contains(new KnownBoot("boot-db-1", true));
-        assertThat(boots.nodes(first, false)).isEmpty();
-        assertThat(boots.nodes(first, true)).containsExactly("n1");
+        assertThat(boots.find(first, "n1")).contains(new KnownBoot("boot-db-1", true));
+        assertThat(boots.findNodes(first, false)).isEmpty();
+        assertThat(boots.findNodes(first, true)).containsExactly("n1");
 
-        leases.release(first);
+        clusterLocks.release(first);
         assertThat(locks.take(second, machine)).isEmpty();
-        assertThat(boots.of(first, "n1")).isEmpty();
+        assertThat(boots.find(first, "n1")).isEmpty();
     }
 
     @Test
     void aLeaseWhoseRunIsGoneHoldsNoMachine() {
         String run = idle(OVS, "n1");
-        leases.of(PLAIN).map(Lease::runId).ifPresent(leases::release);
-        leases.take(new Lease(PLAIN, "gone", "locks", "anna", "a test", Map.of(), Instant.now()));
+        clusterLocks.findByCluster(PLAIN).map(ClusterLock::runId).ifPresent(clusterLocks::release);
+        clusterLocks.take(new ClusterLock(PLAIN, "gone", "locks", "anna", "a test", Map.of(), Instant.now()));
         started.add("gone");
         locks.take("gone", List.of(seen("p1", "db-1", "id-1")));
 

@@ -2,9 +2,9 @@ package io.quiesce.steps.support;
 
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.RunMemosInMemory;
-import io.quiesce.run.lease.Leases;
-import io.quiesce.run.lease.PlansInMemory;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.PlansInMemory;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.stacks.openvstorage.steps.OpenVStorageSupport;
 import java.time.Clock;
 import java.util.List;
@@ -15,13 +15,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class ParticipantsFixture {
     private ParticipantsFixture() {}
 
-    public static Participants of(Leases leases, Decisions decisions) {
+    public static Participants of(ClusterLocks locks, Decisions decisions) {
         Clock clock = Clock.systemUTC();
         DataSource database = PlansInMemory.database();
         return new Participants(
-                leases,
+                locks,
                 decisions,
-                new RunValues(RunMemosInMemory.at(clock), leases),
+                new RunValues(RunMemosInMemory.at(clock), locks),
                 PlansInMemory.plans(database, clock),
                 new ReadOnlyRuns(JdbcClient.create(database), clock),
                 null,

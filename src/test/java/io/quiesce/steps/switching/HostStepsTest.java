@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.lease.MachinesInMemory;
-import io.quiesce.run.lease.NodeMachine;
-import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lock.MachinesInMemory;
+import io.quiesce.run.lock.NodeMachine;
+import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
@@ -79,8 +79,8 @@ class HostStepsTest {
                 machines,
                 run.records,
                 List.of(stacks),
-                run.controllers,
-                new GoOffRequest(
+                run.bmcs,
+                new HostShutdownRequest(
                         run.presenceProbe,
                         run.kept.transcript(),
                         run.decisions,
@@ -96,7 +96,7 @@ class HostStepsTest {
     }
 
     private void approved(NodeMachine... seen) {
-        machines.keep(ID, ApprovedRun.CLUSTER, List.of(seen));
+        machines.save(ID, ApprovedRun.CLUSTER, List.of(seen));
         machines.approve(ID);
     }
 
@@ -153,9 +153,9 @@ class HostStepsTest {
         SwitchOnHosts switchOn = new SwitchOnHosts(
                 run.plans,
                 run.nodes,
-                new SwitchOnRequest(run.presenceProbe, run.controllers, run.reboots),
+                new SwitchOnRequest(run.presenceProbe, run.bmcs, run.rebootDetector),
                 run.records);
-        run.records.wentOff(ID, "p2");
+        run.records.markOff(ID, "p2");
         run.hosts.when("p1", "true").prints("").when("p2", "true").isNotStarted(Reason.UNREACHABLE);
 
         run.skip(run.fails(switchOn).failure());

@@ -5,10 +5,10 @@ import static io.quiesce.steps.support.StepFailureReason.BMC_LOGIN_REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.run.step.Outcome;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The wait of every stack, reached through the step of Ceph and plain hosts. */
 class PowerWaitTest {
 
-    private static final PowerControl BMC = new PowerControl.Redfish(
+    private static final Bmc BMC = new Bmc.Redfish(
             URI.create("https://bmc.invalid"),
             "admin",
             new SecretSource.SecretVariable("BMC"),
@@ -47,7 +47,7 @@ class PowerWaitTest {
                 List.of())));
         PresenceProbe presenceProbe = new PresenceProbe(run.fanOut, withBmcs, (target, presence) -> {});
         PowerWait power =
-                new PowerWait(presenceProbe, run.controllers, run.reboots, run.settings, run.shutdowns, run.waits);
+                new PowerWait(presenceProbe, run.bmcs, run.rebootDetector, run.settings, run.shutdowns, run.waits);
         return new WaitUntilHostsAreOff(run.nodes, run.records, power)
                 .run(run.context(Instant.now().minus(waited)));
     }

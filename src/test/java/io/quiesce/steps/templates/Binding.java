@@ -31,7 +31,7 @@ enum Binding {
         return this == ATTRIBUTE || this == INPUT;
     }
 
-    ObjectNode of(String name) {
+    ObjectNode toJson(String name) {
         ObjectNode binding = JsonNodeFactory.instance.objectNode().put("type", type);
         if (!key.isEmpty()) {
             binding.put(key, name);

@@ -3,7 +3,7 @@ package io.quiesce.steps.templates;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
 import java.util.LinkedHashMap;
@@ -176,8 +176,8 @@ record PhaseTemplate(
             draft.fixed(Binding.TAKEN_BACK, "planDecision", "planDecision");
         }
         for (StepInput input : inputs()) {
-            if (input.name().equals(GivenByCall.KEEP_AS)) {
-                draft.field(Binding.TAKEN_BACK, GivenByCall.ANSWER, input);
+            if (input.name().equals(CallActivityInputs.KEEP_AS)) {
+                draft.field(Binding.TAKEN_BACK, CallActivityInputs.ANSWER, input);
             } else {
                 draft.field(Binding.HANDED_OVER, input.name(), input);
             }
@@ -249,8 +249,8 @@ record PhaseTemplate(
                 texts.getOrDefault(input.name(), input.text()),
                 input.kind(),
                 input.group(),
-                !GivenByCall.MAY_BE_EMPTY.contains(input.name())
-                        && !input.name().equals(GivenByCall.KEEP_AS),
+                !CallActivityInputs.MAY_BE_EMPTY.contains(input.name())
+                        && !input.name().equals(CallActivityInputs.KEEP_AS),
                 false,
                 input.pattern(),
                 input.message(),

@@ -128,11 +128,11 @@ class PublishedTemplatesTest {
                 .as("%s: update the template in the Modeler", element.getId())
                 .isEqualTo(template.path("version").asText());
         Map<JsonNode, String> values = new HashMap<>();
-        Setting.of(element).forEach(setting -> values.put(setting.binding().of(setting.name()), setting.value()));
+        Setting.of(element).forEach(setting -> values.put(setting.binding().toJson(setting.name()), setting.value()));
 
         // a task may name its stage beside its template
         if (!(element instanceof CallActivity)) {
-            values.remove(Binding.EXTENSION.of(PhaseTemplate.STAGE.name()));
+            values.remove(Binding.EXTENSION.toJson(PhaseTemplate.STAGE.name()));
         }
         assertThat(values.keySet()).as(element.getId()).hasSameElementsAs(template.findValues("binding"));
         for (JsonNode property : template.path("properties")) {

@@ -9,7 +9,7 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.CommandSpec;
@@ -50,7 +50,7 @@ class StepDescriptionsTest {
     /** The packages of the shared steps and of each stack's steps. */
     private static final String STEPS = "io.quiesce.**.steps";
 
-    private static final StepCatalogue CATALOGUE = StepCatalogue.in(STEPS);
+    private static final StepCatalogue CATALOGUE = StepCatalogue.scan(STEPS);
 
     private static final JavaClasses PRODUCT = ProductClasses.ALL;
 
@@ -61,17 +61,17 @@ class StepDescriptionsTest {
     /** A step that reaches one of these methods can fail. */
     private static final Set<String> FAILS = Set.of(
             "io.quiesce.run.step.Outcome#failed",
-            "io.quiesce.run.step.Outcome#disturbed",
-            "io.quiesce.run.step.StepRefused#<init>",
+            "io.quiesce.run.step.Outcome#transientFailure",
+            "io.quiesce.run.step.StepRefusedException#<init>",
             "org.camunda.bpm.engine.delegate.BpmnError#<init>");
 
     /** A step that reaches one of these methods acts on hosts. */
     private static final Set<String> ACTS = Set.of(
-            "io.quiesce.core.command.Command#act",
-            "io.quiesce.core.command.Command#lastAct",
-            "io.quiesce.core.command.Command#longAct",
+            "io.quiesce.core.command.Command#change",
+            "io.quiesce.core.command.Command#lastChange",
+            "io.quiesce.core.command.Command#longChange",
             "io.quiesce.core.command.CommandRunner#stop",
-            "io.quiesce.remote.power.Power#on",
+            "io.quiesce.remote.power.Power#switchOn",
             "io.quiesce.remote.power.Power#forceOff");
 
     static Stream<String> steps() {
@@ -182,7 +182,7 @@ class StepDescriptionsTest {
             set.addAll(startSettings());
         }
         if (bean.equals(SharedSteps.ACT_BY_COMMAND)) {
-            set.add(GivenByCall.ANSWER);
+            set.add(CallActivityInputs.ANSWER);
         }
         if (step(bean).raisesStepFailed() && isStep(bean)) {
             set.add("failure");
@@ -204,7 +204,7 @@ class StepDescriptionsTest {
         failing.retainAll(FAILS);
         if (!isStep(bean)) {
             // of a delegate's exceptions, only a BpmnError counts as an outcome
-            failing.remove("io.quiesce.run.step.StepRefused#<init>");
+            failing.remove("io.quiesce.run.step.StepRefusedException#<init>");
         }
 
         assertThat(step(bean).raisesStepFailed()).isEqualTo(!failing.isEmpty());
@@ -217,7 +217,7 @@ class StepDescriptionsTest {
             Set<String> failing = new HashSet<>(reached(bean));
             failing.retainAll(FAILS);
 
-            assertThat(failing).containsExactly("io.quiesce.run.step.StepRefused#<init>");
+            assertThat(failing).containsExactly("io.quiesce.run.step.StepRefusedException#<init>");
             assertThat(reached(bean)).anyMatch(method -> method.startsWith(PlanCheck.class.getName() + "#"));
         }
     }

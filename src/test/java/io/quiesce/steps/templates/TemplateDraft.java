@@ -69,7 +69,7 @@ final class TemplateDraft {
         ObjectNode hidden = properties.addObject();
         hidden.put("type", "Hidden");
         hidden.put("value", value);
-        hidden.set("binding", binding.of(name));
+        hidden.set("binding", binding.toJson(name));
         return this;
     }
 
@@ -84,7 +84,7 @@ final class TemplateDraft {
             field.put("value", input.defaultValue());
         }
         field.put("group", id(input.group()));
-        field.set("binding", binding.of(name));
+        field.set("binding", binding.toJson(name));
         if (input.kind() == InputKind.CHOICE) {
             field.set("choices", choices(input));
         }

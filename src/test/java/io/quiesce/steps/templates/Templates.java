@@ -14,7 +14,7 @@ final class Templates {
     private static final Map<String, Category> STACK_PACKAGES = Map.of(
             "io.quiesce.stacks.openvstorage", Category.OPEN_VSTORAGE, "io.quiesce.stacks.vxvm", Category.VERITAS);
 
-    static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
+    static final StepCatalogue STEPS = StepCatalogue.scan("io.quiesce.**.steps");
 
     static final List<Template> ALL = Stream.of(
                     steps(),
@@ -38,7 +38,7 @@ final class Templates {
     private static List<StepTemplate> steps() {
         Map<String, Category> ofStacks = new HashMap<>();
         STACK_PACKAGES.forEach(
-                (stack, category) -> StepCatalogue.in(stack).names().forEach(bean -> ofStacks.put(bean, category)));
+                (stack, category) -> StepCatalogue.scan(stack).names().forEach(bean -> ofStacks.put(bean, category)));
         return STEPS.all().stream()
                 .map(step -> new StepTemplate(step, ofStacks.getOrDefault(step.bean(), sharedOrInternal(step))))
                 .toList();

@@ -27,7 +27,7 @@ import io.quiesce.record.transcript.RefusedAttempts;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.runbooks.EngineRest;
-import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.release.RunbookVersions;
@@ -394,7 +394,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         String runs = "select count(*) from act_hi_procinst where proc_def_key_ = 'hosts-hourly'";
 
         time.pass(Duration.ofMinutes(61));
-        assertThat(beans.getBean(RefusedAttempts.class).ofTimers())
+        assertThat(beans.getBean(RefusedAttempts.class).findRecentTimerStarts())
                 .anyMatch(attempt -> attempt.text().contains(NOT_RELEASED));
         assertThat(jdbc.sql(runs).query(Long.class).single()).isZero();
 
@@ -414,7 +414,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
-    void aPowerFailureShutsDownWhoeverReportsItAndWhateverWaitsForItsRelease(@Autowired FurtherFields further)
+    void aPowerFailureShutsDownWhoeverReportsItAndWhateverWaitsForItsRelease(@Autowired CustomStartFields further)
             throws IOException {
         desk("solo").post("/in-advance/%d/approve".formatted(askInAdvance("operator", "hosts")), null);
         Map<String, String> files = new HashMap<>(WholeRunbook.of(SHUTDOWN, edited(SHUTDOWN, "with a ticket")));
@@ -424,7 +424,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
                         "\"components\": \\[",
                         "$0{\"type\": \"number\", \"id\": \"Field_Ticket\", \"key\": \"ticket\", \"label\": \"Ticket\"},"));
         deploy(SHUTDOWN, files);
-        assertThat(further.of(SHUTDOWN)).containsExactly("ticket");
+        assertThat(further.findNames(SHUTDOWN)).containsExactly("ticket");
 
         StoryRun run = reportedBy("solo", "hosts");
 

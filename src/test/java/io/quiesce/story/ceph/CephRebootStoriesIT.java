@@ -113,7 +113,7 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
 
         run.endsAt("End_StepsWereSkipped");
         assertThat(hosts.changes()).endsWith("patch ce-2", "run start-daemons", "run restore");
-        assertThat(openChanges.of(hosts.name())).isEmpty();
+        assertThat(openChanges.findByCluster(hosts.name())).isEmpty();
     }
 
     private StoryRun patchedWhileAMonitorDies() {
@@ -136,14 +136,14 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         StoryRun first = patchedWhileAMonitorDies();
         first.failsAt("Task_StopAgain").answer("abandon");
         first.endsAt("End_RebootAbandoned");
-        assertThat(openChanges.of(hosts.name()))
+        assertThat(openChanges.findByCluster(hosts.name()))
                 .extracting(OpenChange::phrase)
                 .containsExactlyInAnyOrder("noout is set", "Ceph daemons are stopped");
         hosts.fix("may-stop");
 
         reboot("ce-2").approve().endsAt("End_HostIsBack");
 
-        assertThat(openChanges.of(hosts.name())).isEmpty();
+        assertThat(openChanges.findByCluster(hosts.name())).isEmpty();
     }
 
     @Test

@@ -87,7 +87,7 @@ class CephStatusStoriesIT extends StatusStory<ScriptedCeph> {
     }
 
     private List<String> drawnChanges() {
-        return changes.of(hosts.name()).stream()
+        return changes.findByCluster(hosts.name()).stream()
                 .filter(change -> change.is(OpenChange.DRAWN))
                 .map(change -> change.node() + ": " + change.phrase())
                 .toList();

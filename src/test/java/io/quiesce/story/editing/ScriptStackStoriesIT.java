@@ -54,7 +54,7 @@ class ScriptStackStoriesIT extends Story<ScriptStackStoriesIT.Workers> {
 
         @Override
         public synchronized CommandResult run(Target target, Command command) {
-            if (command.kind().isAct() && command.line().contains("install-updates")) {
+            if (command.kind().isChange() && command.line().contains("install-updates")) {
                 startWorkload("job");
             }
             return super.run(target, command);

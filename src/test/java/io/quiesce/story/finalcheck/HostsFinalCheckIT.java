@@ -59,7 +59,7 @@ class HostsFinalCheckIT extends SeriesStory<ScriptedHosts> {
         run.endsWithWarningAt(BACK, "ledger on db-1");
 
         assertThat(run.compared(Verdict.lost)).containsExactly("application ledger db-1");
-        assertThat(notifications.of(run.id()).orElseThrow().ending()).contains("ledger on db-1");
+        assertThat(notifications.describeRun(run.id()).orElseThrow().ending()).contains("ledger on db-1");
         assertThat(run.page("record.json").at("/run/finalCheck/rows/0/name").asText())
                 .isEqualTo("ledger");
         assertThat(run.decisions()).containsExactly("operator approve");

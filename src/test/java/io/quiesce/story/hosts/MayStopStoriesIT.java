@@ -50,7 +50,7 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
         @Override
         public synchronized CommandResult run(Target target, Command command) {
             CommandResult result = super.run(target, command);
-            if (command.kind().isAct() && command.line().contains("install-updates")) {
+            if (command.kind().isChange() && command.line().contains("install-updates")) {
                 duringPatch.run();
             }
             return result;

@@ -77,7 +77,7 @@ class PeerHealthStoriesIT extends SeriesStory<PeerHealthStoriesIT.Grid> {
         public synchronized CommandResult run(Target target, Command command) {
             CommandResult result = super.run(target, command);
             during.forEach((words, event) -> {
-                if (command.kind().isAct() && command.line().contains(words)) {
+                if (command.kind().isChange() && command.line().contains(words)) {
                     event.run();
                 }
             });

@@ -13,8 +13,8 @@ import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
 import static io.quiesce.steps.support.StepFailureReason.UNITS_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.machines.PatchCode;
@@ -52,7 +52,7 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
     }
 
     private NodeReboot recordOf(StoryRun run) {
-        return reboots.of(List.of(run.id())).get(0);
+        return reboots.findByRuns(List.of(run.id())).get(0);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.quiesce.story.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.access.directory.DirectoryAccounts;
-import io.quiesce.access.directory.NotAdmitted;
+import io.quiesce.access.directory.NotAdmittedException;
 import io.quiesce.access.directory.Persons;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
@@ -88,7 +88,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
-    void anApprovalHoldsWhileTheDirectoryIsOffButNotOnceItsPersonHasLeft() throws NotAdmitted {
+    void anApprovalHoldsWhileTheDirectoryIsOffButNotOnceItsPersonHasLeft() throws NotAdmittedException {
         DirectoryAccounts accounts = beans.getBean(DirectoryAccounts.class);
         accounts.admit(Persons.of("ldap", "1", "dora", "", "approver"));
         approveInAdvance();

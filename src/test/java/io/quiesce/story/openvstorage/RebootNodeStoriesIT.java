@@ -8,8 +8,8 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.stacks.openvstorage.shutdown.NodeStopCode;
 import io.quiesce.stacks.openvstorage.shutdown.RebootCode;
-import io.quiesce.stacks.openvstorage.shutdown.ServerCode;
 import io.quiesce.steps.openchanges.OpenChangeCode;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Story;
@@ -203,7 +203,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.fault("ovs-m2", Fault.ARAKOON_DOWN);
         StoryRun run = reboot("ovs-m1");
 
-        run.findings().assertBlocks(ServerCode.QUORUM_AT_RISK);
+        run.findings().assertBlocks(NodeStopCode.QUORUM_AT_RISK);
         run.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
 
         run.endsAt("End_PlanWasRejected");
@@ -244,7 +244,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.useVolumeOf("build01", "ovs-e1");
         hosts.startWorkload("build01");
         StoryRun blocked = reboot("ovs-e1");
-        blocked.findings().assertHas(ServerCode.GUEST_USES_VOLUMES, "build01", "ovs-m3", "ovs-e1", "build01.raw");
+        blocked.findings().assertHas(NodeStopCode.GUEST_USES_VOLUMES, "build01", "ovs-m3", "ovs-e1", "build01.raw");
         blocked.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
         blocked.endsAt("End_PlanWasRejected");
 
@@ -276,7 +276,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.setMetadataMaster("ovs-m1", "ovs-e2");
         hosts.fault("ovs-e2", Fault.FROZEN_FLUSH);
         StoryRun run = reboot("ovs-e2");
-        run.findings().assertHas(ServerCode.METADATA_FAILS_OVER, "db01.raw of db01", "ovs-m1", "ovs-e2");
+        run.findings().assertHas(NodeStopCode.METADATA_FAILS_OVER, "db01.raw of db01", "ovs-m1", "ovs-e2");
         run.approve().asks("Task_DecideLongFlush");
         hosts.setMetadataMaster("ovs-m2", "ovs-e2");
         hosts.fix("ovs-e2", Fault.FROZEN_FLUSH);

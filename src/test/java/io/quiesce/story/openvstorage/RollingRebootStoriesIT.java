@@ -3,7 +3,7 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lock.ChildRun;
 import io.quiesce.stacks.openvstorage.shutdown.RebootCode;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;

@@ -45,7 +45,7 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
 
         run.force("Task_DecideLongFlush", "proceed");
         run.endsAt("End_EnvironmentIsOff");
-        assertThat(cautions.of(run.id()))
+        assertThat(cautions.findByRun(run.id()))
                 .extracting(Caution::node)
                 .contains("ovs-e2")
                 .doesNotContain("");
@@ -82,7 +82,7 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
                 start("open-vstorage-shutdown", Map.of("drainLimit", "PT10S")).approve();
         down.force("Task_DecideLongFlush", "proceed");
         down.endsAt("End_EnvironmentIsOff");
-        assertThat(cautions.of(down.id()))
+        assertThat(cautions.findByRun(down.id()))
                 .filteredOn(Caution::stillHolds)
                 .extracting(Caution::node)
                 .contains("ovs-m1");
@@ -92,7 +92,7 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
         run.findings().assertHas(RestartCode.UNFLUSHED, "ovs-m1", "up to " + ANY);
         StoryRun.Question review = run.approve().asks("Task_ReviewDifferences");
         assertThat(review.shows("differences").toString()).contains("ovs-m1", "unflushed data");
-        assertThat(cautions.of(run.id()))
+        assertThat(cautions.findByRun(run.id()))
                 .filteredOn(Caution::stillHolds)
                 .extracting(Caution::node)
                 .containsExactly("ovs-m1");
@@ -101,8 +101,8 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
         review.answer("retry");
 
         run.endsAt("End_EnvironmentIsBack");
-        assertThat(cautions.of(run.id())).extracting(Caution::kind).containsOnly(Caution.Kind.ALL_CLEAR);
-        assertThat(cautions.of(down.id())).noneMatch(Caution::stillHolds);
+        assertThat(cautions.findByRun(run.id())).extracting(Caution::kind).containsOnly(Caution.Kind.ALL_CLEAR);
+        assertThat(cautions.findByRun(down.id())).noneMatch(Caution::stillHolds);
         assertThat(hosts.snapshotsLeft()).isEmpty();
         assertThat(run.loggedResults())
                 .containsExactly(

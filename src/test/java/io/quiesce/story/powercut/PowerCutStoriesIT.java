@@ -160,7 +160,7 @@ class PowerCutStoriesIT extends Story<ScriptedOpenVStorage> {
         @Override
         public synchronized CommandResult run(Target target, Command command) {
             CommandResult result = hosts.run(target, command);
-            if (command.kind().isAct()) {
+            if (command.kind().isChange()) {
                 cuts.add(new Cut(command.id(), hosts.changes("vm-shutdown"), DISK.cut(random)));
             }
             return result;

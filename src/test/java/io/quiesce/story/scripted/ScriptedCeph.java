@@ -73,7 +73,7 @@ public class ScriptedCeph extends ScriptedCluster {
     public synchronized CommandResult run(Target target, Command command) {
         command.script().ifPresent(call -> environment = call.environment());
         CommandResult result = super.run(target, command);
-        if (command.kind().isAct() && command.line().contains("install-updates")) {
+        if (command.kind().isChange() && command.line().contains("install-updates")) {
             duringPatch.run();
         }
         return result;

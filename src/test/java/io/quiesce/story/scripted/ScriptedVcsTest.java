@@ -23,7 +23,7 @@ class ScriptedVcsTest {
     private final ScriptedVcs hosts = new ScriptedVcs(clock, "vb-1", "vb-2", "vb-3");
 
     private boolean accepts(String line) {
-        Command command = Command.read("request", "PATH=/opt/VRTS/bin\n" + line, HOUR);
+        Command command = Command.readOnly("request", "PATH=/opt/VRTS/bin\n" + line, HOUR);
         return hosts.run(new Target("vx", "vb-2"), command) instanceof Exited exited && exited.code() == 0;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.bench.Growth;
@@ -145,8 +145,9 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         Growth growth = new Growth(figures.get(1), figures.get(2));
         System.out.println(growth);
         assertThat(growth.usual().keySet())
-                .allSatisfy(figure -> assertThat(growth.of(figure)).as(figure).isLessThan(MAX_GROWTH));
-        assertThat(growth.of(OF_TURN)).isLessThanOrEqualTo(1);
+                .allSatisfy(
+                        figure -> assertThat(growth.ratio(figure)).as(figure).isLessThan(MAX_GROWTH));
+        assertThat(growth.ratio(OF_TURN)).isLessThanOrEqualTo(1);
         assertThat(growth.larger().get(BETWEEN)).isStrictlyBetween(0.0, MAX_BETWEEN_MILLIS);
     }
 

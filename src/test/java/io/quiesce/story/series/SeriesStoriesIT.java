@@ -13,8 +13,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.facts.CheckCode;
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
@@ -50,7 +50,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
     private SeriesStore store;
 
     @Autowired
-    private Leases leases;
+    private ClusterLocks locks;
 
     @Autowired
     private MovableClock clock;
@@ -293,7 +293,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
     void aChildThatCannotStartStopsTheSeries() {
         StoryRun run = start(RUNBOOK, CANARY).approve();
         StoryRun.Question paused = run.asks(RESUME);
-        leases.stopLending(run.id());
+        locks.stopLending(run.id());
         paused.answer("resume");
 
         run.failsAt(RUN_SERIES, "db-2").because(CHILD_NOT_STARTED).answer("abandon");
@@ -423,7 +423,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
         Duration twoThirds = Duration.ofMinutes(20);
         hosts.on("slow-check", (node, line) -> {
             clock.putForward(twoThirds);
-            readOnlyEnds.endWhatHangs();
+            readOnlyEnds.endStuckRuns();
             return ScriptedCluster.prints("OK");
         });
         String runbook = rolling(childWithCheck("slow-check").deploy(engine()), "standby");

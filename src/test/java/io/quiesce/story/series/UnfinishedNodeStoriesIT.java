@@ -7,7 +7,7 @@ import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Desk;
 import io.quiesce.steps.children.SeriesCode;

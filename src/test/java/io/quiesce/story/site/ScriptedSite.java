@@ -35,7 +35,7 @@ final class ScriptedSite extends ScriptedCluster {
 
     @Override
     public synchronized CommandResult run(Target target, Command command) {
-        ScriptedCluster cluster = of(target);
+        ScriptedCluster cluster = clusterOf(target);
         int before = cluster.changes().size();
         CommandResult result = cluster.run(target, command);
         if (cluster.changes().size() > before) {
@@ -46,16 +46,16 @@ final class ScriptedSite extends ScriptedCluster {
 
     @Override
     public void forget(Target target, String id) {
-        of(target).forget(target, id);
+        clusterOf(target).forget(target, id);
     }
 
     @Override
     public synchronized CommandResult stop(Target target, String idPrefix) {
-        return of(target).stop(target, idPrefix);
+        return clusterOf(target).stop(target, idPrefix);
     }
 
     /** No node of VxVM answers, since no run of the site has any business there. */
-    private ScriptedCluster of(Target target) {
+    private ScriptedCluster clusterOf(Target target) {
         return Stream.of(ceph, ovs)
                 .filter(cluster -> cluster.name().equals(target.cluster()))
                 .findFirst()

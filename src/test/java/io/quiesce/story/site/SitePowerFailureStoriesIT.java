@@ -185,7 +185,7 @@ class SitePowerFailureStoriesIT extends BatteryStory {
     @Test
     void readinessWarnsOnceAShutdownHasOutlastedTheBattery() {
         assertThat(checkReadiness().answer()).isEqualTo(Readiness.Answer.READY);
-        assertThat(readinesses.all())
+        assertThat(readinesses.findAll())
                 .singleElement()
                 .extracting(Readiness::lastRunSeconds)
                 .isNull();
@@ -213,7 +213,7 @@ class SitePowerFailureStoriesIT extends BatteryStory {
 
         planAsScheduled();
 
-        assertThat(readinesses.all()).isEmpty();
+        assertThat(readinesses.findAll()).isEmpty();
     }
 
     private void planAsScheduled() {
@@ -223,6 +223,6 @@ class SitePowerFailureStoriesIT extends BatteryStory {
 
     private Readiness checkReadiness() {
         planAsScheduled();
-        return readinesses.of("campus").get(0);
+        return readinesses.findByCluster("campus").get(0);
     }
 }

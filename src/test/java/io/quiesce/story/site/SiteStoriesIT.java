@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.api.Routes;
 import io.quiesce.core.api.StartRequest;
 import io.quiesce.core.facts.CheckCode;
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;

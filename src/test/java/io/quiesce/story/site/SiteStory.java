@@ -2,7 +2,7 @@ package io.quiesce.story.site;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.run.lease.ChildRun;
+import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
@@ -64,7 +64,7 @@ abstract class SiteStory extends SeriesStory<ScriptedSite> {
 
     /** The codes of the warnings in the run's plan. */
     List<String> warnings(StoryRun run) {
-        return plans.of(run.id()).orElseThrow().findings().stream()
+        return plans.find(run.id()).orElseThrow().findings().stream()
                 .filter(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
                 .map(Finding::code)
                 .toList();

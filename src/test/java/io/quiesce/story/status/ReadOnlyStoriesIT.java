@@ -19,11 +19,11 @@ import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.remote.power.Power;
 import io.quiesce.run.gate.CommandGate;
 import io.quiesce.run.gate.GateRefusal;
-import io.quiesce.run.lease.ReadOnlyRun;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ReadOnlyRun;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.run.step.StepServices;
 import io.quiesce.runbooks.Sketch;
 import io.quiesce.runbooks.folder.RunbookFiles;
@@ -150,12 +150,12 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
 
         StoryRun plan = start("hosts-restart", PLAN_ONLY);
         plan.endsAt("PlanReady");
-        beans.getBean(RunValues.class).keep(plan.id(), "answer", List.of("42"));
+        beans.getBean(RunValues.class).save(plan.id(), "answer", List.of("42"));
 
         assertThat(beans.getBean(ClusterHistory.class).endedRuns("hosts", 5).get("hosts"))
                 .startsWith(shutdown.id())
                 .doesNotContain(plan.id());
-        assertThat(beans.getBean(RunMemos.class).latest(MemoKind.DRAWN, "hosts", 1))
+        assertThat(beans.getBean(RunMemos.class).findLatest(MemoKind.DRAWN, "hosts", 1))
                 .extracting(RunMemos.DatedMemo::runId)
                 .containsExactly(shutdown.id());
     }
@@ -167,7 +167,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         assertThat(tryToStart(SHUTDOWN, Map.of("planOnly", "maybe")).message())
                 .contains("Plan only (planOnly) is 'maybe', expected true or false");
         assertThat(tryToStart("hosts-look", PLAN_ONLY).message()).contains("'hosts-look' has no plan");
-        assertThat(readOnly.active()).isEmpty();
+        assertThat(readOnly.findActive()).isEmpty();
     }
 
     @Test
@@ -188,7 +188,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         StoryRun run = start("hosts-status");
         assertThat(run.isLocked()).isFalse();
 
-        run.until("its end", () -> readOnly.active().isEmpty());
+        run.until("its end", () -> readOnly.findActive().isEmpty());
 
         assertThat(hosts.changes()).isEmpty();
         assertThat(why(run)).contains("Task_Work would change a host");
@@ -212,9 +212,9 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         Target node = new Target("hosts", "db-1");
 
         for (ThrowingCallable change : List.<ThrowingCallable>of(
-                () -> guarded.run(node, Command.act("stop", "ledger stop", Duration.ofSeconds(5))),
-                () -> new Power(guarded).on(node))) {
-            assertThatThrownBy(change).isInstanceOfSatisfying(StepRefused.class, refused -> assertThat(
+                () -> guarded.run(node, Command.change("stop", "ledger stop", Duration.ofSeconds(5))),
+                () -> new Power(guarded).switchOn(node))) {
+            assertThatThrownBy(change).isInstanceOfSatisfying(StepRefusedException.class, refused -> assertThat(
                             refused.failure().code())
                     .isEqualTo(GateRefusal.READ_ONLY_RUN.code()));
         }
@@ -226,8 +226,9 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
     @Test
     void aQuestionBeforeTheApprovalEndsTheRunAsUnknown() {
         deployCopy("hosts-shutdown-asking", sketch -> {
-            Element survey = sketch.byId("Task_SurveyHosts");
-            sketch.insertBefore(survey, sketch.step(survey, "notifyPeople", "groups", "operator", "text", "We begin."));
+            Element preflight = sketch.byId("Task_SurveyHosts");
+            sketch.insertBefore(
+                    preflight, sketch.step(preflight, "notifyPeople", "groups", "operator", "text", "We begin."));
             Element question = sketch.add(sketch.byId("Task_SurveyHosts"), "userTask", "Task_Call");
             question.setAttribute("name", "Call the customer");
             question.setAttributeNS(Sketch.CAMUNDA, "camunda:candidateGroups", "operator");
@@ -248,9 +249,10 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
     @Test
     void aFailureBeforeTheApprovalEndsTheRunWithItsText() {
         deployCopy("hosts-shutdown-failing", sketch -> {
-            Element survey = sketch.byId("Task_SurveyHosts");
-            Element read = sketch.step(survey, "runCommand", "nodes", "db-2", "command", "ledger status", "acts", "no");
-            sketch.insertBefore(survey, read);
+            Element preflight = sketch.byId("Task_SurveyHosts");
+            Element read =
+                    sketch.step(preflight, "runCommand", "nodes", "db-2", "command", "ledger status", "acts", "no");
+            sketch.insertBefore(preflight, read);
             Element failed = sketch.add(read, "boundaryEvent", "Failed");
             failed.setAttribute("attachedToRef", Sketch.id(read));
             sketch.error(failed);
@@ -272,7 +274,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         jobs.setJobRetries(
                 jobs.createJobQuery().processInstanceId(run.id()).singleResult().getId(), 0);
 
-        beans.getBean(ReadOnlyEnds.class).endWhatHangs();
+        beans.getBean(ReadOnlyEnds.class).endStuckRuns();
 
         run.endsAt("PlanUnknown");
         assertThat(why(run)).contains("Task_SurveyHosts is stuck");
@@ -288,7 +290,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         StoryRun run = start("hosts-shutdown-waiting", PLAN_ONLY);
 
         time.pass(Duration.ofMinutes(31));
-        beans.getBean(ReadOnlyEnds.class).endWhatHangs();
+        beans.getBean(ReadOnlyEnds.class).endStuckRuns();
 
         run.endsAt("PlanUnknown");
         assertThat(why(run)).contains("timed out");
@@ -302,7 +304,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
 
         run.endsAt("Aborted");
         assertThat(run.column("select bean from work where root_id = ?")).isEmpty();
-        assertThat(readOnly.active()).isEmpty();
+        assertThat(readOnly.findActive()).isEmpty();
     }
 
     @Test
@@ -333,20 +335,20 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
     @Test
     void theScheduleStartsOneRunHoweverManyEnginesLookAndTimesHavePassed() {
         IntStream.range(0, 4).parallel().forEach(engine -> scheduler.startWhatIsDue());
-        assertThat(readOnly.active()).hasSize(1);
+        assertThat(readOnly.findActive()).hasSize(1);
 
         jdbc.sql("update schedule set last_at = ? where cluster = 'hosts'")
                 .param(OffsetDateTime.parse("2020-01-01T00:00Z"))
                 .update();
         scheduler.startWhatIsDue();
-        assertThat(readOnly.active()).as("while the first is active").hasSize(1);
+        assertThat(readOnly.findActive()).as("while the first is active").hasSize(1);
 
         time.runWhatIsDue();
         scheduler.startWhatIsDue();
-        assertThat(readOnly.active()).as("catching up").hasSize(1);
+        assertThat(readOnly.findActive()).as("catching up").hasSize(1);
         time.runWhatIsDue();
         scheduler.startWhatIsDue();
-        assertThat(readOnly.active()).isEmpty();
+        assertThat(readOnly.findActive()).isEmpty();
     }
 
     @Test
@@ -360,8 +362,8 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         time.pass(INTERVAL);
         scheduler.startWhatIsDue();
 
-        assertThat(readOnly.active()).isEmpty();
-        assertThat(readinesses.of("hosts")).contains(ready);
+        assertThat(readOnly.findActive()).isEmpty();
+        assertThat(readinesses.findByCluster("hosts")).contains(ready);
     }
 
     @Test
@@ -386,7 +388,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         time.pass(Duration.ofMinutes(61));
         time.pass(Duration.ofMinutes(61));
 
-        assertThat(beans.getBean(RefusedAttempts.class).ofTimers())
+        assertThat(beans.getBean(RefusedAttempts.class).findRecentTimerStarts())
                 .singleElement()
                 .satisfies(attempt -> assertThat(attempt.text()).startsWith("Linux hosts: shut down, hosts: "));
         assertThat(jobs.createJobQuery()
@@ -410,7 +412,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
 
         time.pass(Duration.ofMinutes(61));
 
-        assertThat(readinesses.of("hosts"))
+        assertThat(readinesses.findByCluster("hosts"))
                 .extracting(Readiness::runbook, Readiness::answer)
                 .containsExactly(tuple("hosts-shutdown-hourly", Answer.READY));
     }
@@ -427,7 +429,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         time.pass(INTERVAL);
         scheduler.startWhatIsDue();
         time.runWhatIsDue();
-        return readinesses.of("hosts").stream()
+        return readinesses.findByCluster("hosts").stream()
                 .filter(each -> each.runbook().equals(SHUTDOWN))
                 .findFirst()
                 .orElseThrow();
@@ -457,7 +459,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
     }
 
     private String why(StoryRun run) {
-        return readOnly.of(run.id()).map(ReadOnlyRun::why).orElseThrow();
+        return readOnly.find(run.id()).map(ReadOnlyRun::why).orElseThrow();
     }
 
     private JsonNode get(String path) {

@@ -13,6 +13,7 @@ import io.quiesce.automation.schedule.Scheduler;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.automation.status.StatusRuns;
 import io.quiesce.core.command.NodePresence;
+import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.ClusterState;
@@ -23,7 +24,7 @@ import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.Timing;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lease.ReadOnlyRuns;
+import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.StatusStory;
@@ -92,8 +93,8 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
         assertThat(off.service()).isEqualTo(SERVES_NO_DATA);
         assertThat(off.remedy()).contains(RESTART);
         assertThat(after(restart).service()).isEqualTo(SERVES_DATA);
-        assertThat(status.after(shutdown.id())).contains(off);
-        assertThat(status.latest("hosts")).isEqualTo(status.after(restart.id()));
+        assertThat(status.findAfterRun(shutdown.id())).contains(off);
+        assertThat(status.findLatest("hosts")).isEqualTo(status.findAfterRun(restart.id()));
     }
 
     @Test
@@ -103,7 +104,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
         long before = statusRunsSoFar();
         status.request("hosts", "operator");
         statusRuns.startWhatIsDue();
-        String early = readOnlyRuns.active().get(0).id();
+        String early = readOnlyRuns.findActive().get(0).id();
 
         plan.answer("reject");
 
@@ -142,7 +143,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
 
         assertThat(silent.service()).isEqualTo(UNKNOWN);
         assertThat(silent.lastAnswerAt()).isEqualTo(answered.checkedAt());
-        assertThat(seen.all())
+        assertThat(seen.findAll())
                 .extracting(node -> node.target().node(), SeenNodes.LastSighting::presence)
                 .containsExactly(tuple("db-1", NodePresence.DOWN), tuple("db-2", NodePresence.UNKNOWN));
     }
@@ -151,11 +152,11 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
     void aStatusRunThatIsCutShortGivesUnknown() {
         status.request("hosts", "operator");
         statusRuns.startWhatIsDue();
-        String id = readOnlyRuns.active().get(0).id();
+        String id = readOnlyRuns.findActive().get(0).id();
 
         runtime.deleteProcessInstance(id, "by mistake");
 
-        ClusterState state = status.latest("hosts").orElseThrow();
+        ClusterState state = status.findLatest("hosts").orElseThrow();
         assertThat(state.service()).isEqualTo(UNKNOWN);
         assertThat(state.problems().get(0).sentence()).contains("deleted");
     }
@@ -163,9 +164,9 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
     @Test
     void whatAKilledEngineWasStartingIsStartedOnceByTheOthers() {
         StoryRun run = start(SHUTDOWN);
-        StatusRuns killed = ofAnotherEngine(StatusRuns.class);
+        StatusRuns killed = beanOfAnotherEngine(StatusRuns.class);
         ReflectionTestUtils.setField(
-                killed, "starts", killedAt(ReadOnlyStarts.class, "identity", ObjectProvider.class));
+                killed, "starts", killedAt(ReadOnlyStarts.class, "identity", fatal(ObjectProvider.class)));
         long before = statusRunsSoFar();
 
         // keeps this engine's own timer out
@@ -173,14 +174,14 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
             run.asks("Task_ApprovePlan").answer("reject");
             run.endsAt("End_PlanWasRejected");
             status.request("hosts", "operator");
-            assertThatThrownBy(killed::startWhatIsDue).isInstanceOf(Killed.class);
+            assertThatThrownBy(killed::startWhatIsDue).isInstanceOf(KilledError.class);
             assertThat(statusRunsSoFar()).isEqualTo(before);
 
-            Stream.generate(() -> ofAnotherEngine(StatusRuns.class)).limit(2).toList().parallelStream()
+            Stream.generate(() -> beanOfAnotherEngine(StatusRuns.class)).limit(2).toList().parallelStream()
                     .forEach(StatusRuns::startWhatIsDue);
         }
 
-        assertThat(readOnlyRuns.of(after(run).runId()).orElseThrow().lease().person())
+        assertThat(readOnlyRuns.find(after(run).runId()).orElseThrow().lock().person())
                 .isEqualTo("operator");
         assertThat(statusRunsSoFar()).isEqualTo(before + 1);
     }
@@ -188,10 +189,11 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
     @Test
     void aScheduledStateThatAKilledEngineHasClaimedIsTakenOnceByTheOthers() {
         Scheduler killed = withDailyState();
-        ReflectionTestUtils.setField(killed, "status", killedAt(ClusterStatus.class, "jdbc", JdbcClient.class));
+        ReflectionTestUtils.setField(
+                killed, "status", killedAt(ClusterStatus.class, "database", new SqlClient(fatal(JdbcClient.class))));
         long before = statusRunsSoFar();
         try {
-            assertThatThrownBy(killed::startWhatIsDue).isInstanceOf(Killed.class);
+            assertThatThrownBy(killed::startWhatIsDue).isInstanceOf(KilledError.class);
 
             List.of(withDailyState(), withDailyState()).parallelStream().forEach(Scheduler::startWhatIsDue);
             settle();
@@ -216,30 +218,32 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
                 its.facts(),
                 daily,
                 its.battery());
-        Scheduler scheduler = ofAnotherEngine(Scheduler.class);
+        Scheduler scheduler = beanOfAnotherEngine(Scheduler.class);
         ReflectionTestUtils.setField(scheduler, "inventory", new Inventory(List.of(scheduled)));
         return scheduler;
     }
 
     /** Returns a second instance of a bean. It has the same database, and no timer. */
-    private <T> T ofAnotherEngine(Class<T> bean) {
+    private <T> T beanOfAnotherEngine(Class<T> bean) {
         return bean.cast(beans.autowire(bean, AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR, false));
     }
 
     /** Returns a second instance of a bean, which dies when it uses this field. */
-    private <T> T killedAt(Class<T> bean, String field, Class<?> type) {
-        T instance = ofAnotherEngine(bean);
-        ReflectionTestUtils.setField(
-                instance,
-                field,
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
-                    throw new Killed();
-                }));
+    private <T> T killedAt(Class<T> bean, String field, Object fatal) {
+        T instance = beanOfAnotherEngine(bean);
+        ReflectionTestUtils.setField(instance, field, fatal);
         return instance;
     }
 
+    private static <T> T fatal(Class<T> type) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
+                    throw new KilledError();
+                }));
+    }
+
     /** The product catches no error, so only what was committed before it remains. */
-    private static final class Killed extends Error {
+    private static final class KilledError extends Error {
         private static final long serialVersionUID = 1L;
     }
 
@@ -257,7 +261,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
         time.pass(Duration.ofSeconds(1));
         runtime.startProcessInstanceByKey(Stack.GENERIC_STATUS, Map.of("cluster", "hosts", "reason", "a test"));
         settle();
-        return status.latest("hosts").orElseThrow();
+        return status.findLatest("hosts").orElseThrow();
     }
 
     @Test

@@ -34,7 +34,7 @@ class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
     }
 
     private List<String> open() {
-        return changes.of("vx").stream()
+        return changes.findByCluster("vx").stream()
                 .map(change -> (change.kind() + " " + change.name()).strip())
                 .toList();
     }

@@ -154,6 +154,6 @@ class UnexpectedOutputStoriesIT extends Story<ScriptedVcs> {
 
         plan(REJOIN).approve().failsAt("Task_MountFileSystems");
 
-        assertThat(warnings.of(leave.id())).singleElement().matches(caution -> !caution.stillHolds());
+        assertThat(warnings.findByRun(leave.id())).singleElement().matches(caution -> !caution.stillHolds());
     }
 }

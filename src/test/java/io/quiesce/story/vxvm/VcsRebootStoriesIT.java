@@ -3,7 +3,7 @@ package io.quiesce.story.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.plan.JoinCode;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
@@ -176,12 +176,12 @@ class VcsRebootStoriesIT extends SeriesStory<ScriptedVcs> {
         StoryRun run = reboot().approve();
 
         StoryRun.Question question = run.failsAt("Task_CloseGabPorts");
-        assertThat(cautions.runsWithOpen("vx", BeforeReboot.TOPIC)).contains(run.id());
+        assertThat(cautions.findRunsWithWarning("vx", GabPortCheck.TOPIC)).contains(run.id());
 
         hosts.fix("vb-2", Fault.CFS_DOES_NOT_STOP);
         question.answer("retry");
         run.until("the reboot", () -> !hosts.changes("reboot").isEmpty());
-        assertThat(cautions.runsWithOpen("vx", BeforeReboot.TOPIC)).isEmpty();
+        assertThat(cautions.findRunsWithWarning("vx", GabPortCheck.TOPIC)).isEmpty();
         run.endsAt(BACK);
     }
 

@@ -37,11 +37,11 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
         assertThat(cells(state))
                 .containsExactly("vb-2: left the cluster", "vb-2: GAB ports open", "vb-2: batch stopped");
         assertThat(state.remedy()).contains(new Remedy("vxvm-rejoin", "vb-2"));
-        assertThat(cautions.open()).extracting(Caution::node).containsExactly("vb-2");
+        assertThat(cautions.findOpen()).extracting(Caution::node).containsExactly("vb-2");
 
         hosts.fix("vb-2", Fault.GAB_PORTS_OPEN);
         assertThat(cells(checkNow())).containsExactly("vb-2: left the cluster", "vb-2: batch stopped");
-        assertThat(cautions.of(leave.id())).singleElement().matches(caution -> !caution.stillHolds());
+        assertThat(cautions.findByRun(leave.id())).singleElement().matches(caution -> !caution.stillHolds());
 
         StoryRun rejoin = start("vxvm-rejoin", Map.of("node", "vb-2")).approve();
         rejoin.endsAt("End_NodeIsBack");

@@ -137,10 +137,10 @@ public final class Wire implements AutoCloseable {
     }
 
     /** Lets new connections work normally. Connections that were cut or lose data stay broken. */
-    public void mend() {
+    public void fix() {
         whenNextIsSent = Trouble.NONE;
         troubles.clear();
-        links.forEach(Link::mend);
+        links.forEach(Link::fix);
     }
 
     private void accept() {
@@ -313,7 +313,7 @@ public final class Wire implements AutoCloseable {
             notifyAll();
         }
 
-        void mend() {
+        void fix() {
             if (trouble().canBeMended()) {
                 become(Trouble.NONE);
             }

@@ -143,7 +143,7 @@ class WireTest {
                     })
                     .isInstanceOf(SocketException.class);
         }
-        wire.mend();
+        wire.fix();
         try (Socket opened = connect()) {
             thereAndBack(opened, 2);
         }
@@ -154,14 +154,14 @@ class WireTest {
         try (Socket socket = connectThenApply(Trouble.SILENT)) {
             socket.getOutputStream().write(2);
             assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
-            wire.mend();
+            wire.fix();
             socket.setSoTimeout(10_000);
             assertThat(socket.getInputStream().read()).isEqualTo(2);
         }
         try (Socket socket = connectThenApply(Trouble.BLACK_HOLE)) {
             socket.getOutputStream().write(3);
             assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
-            wire.mend();
+            wire.fix();
             assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
         }
     }
@@ -172,7 +172,7 @@ class WireTest {
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
             socket.getOutputStream().write(2);
         }
-        wire.mend();
+        wire.fix();
         try (Socket socket = connectThenApply(Trouble.ENDED_FOR_FAR)) {
             // the echo server closes when its input ends
             socket.setSoTimeout(10_000);
@@ -186,7 +186,7 @@ class WireTest {
             socket.setSoTimeout(10_000);
             assertThat(thereAndBack(socket, 2)).isGreaterThanOrEqualTo(Wire.DELAY.multipliedBy(2));
         }
-        wire.mend();
+        wire.fix();
         try (Socket socket = connectThenApply(Trouble.SLOW)) {
             socket.setSoTimeout(10_000);
             byte[] sent = new byte[Wire.SLOW_BYTES_PER_SECOND / 2];

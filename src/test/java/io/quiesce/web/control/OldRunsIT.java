@@ -12,8 +12,8 @@ import io.quiesce.record.seal.Seals;
 import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.RunMemos;
-import io.quiesce.run.lease.Lease;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.support.InEngine;
 import io.quiesce.web.TidyUpRuns;
 import io.quiesce.web.WithPages;
@@ -50,7 +50,7 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
     RunMemos records;
 
     @Autowired
-    Leases leases;
+    ClusterLocks locks;
 
     @BeforeEach
     void deploy() {
@@ -85,7 +85,7 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
                         new ScriptedCommandRunner().when("df").prints("/mnt/brick_a 87%\n"),
                         new Origin(run, "work-of-" + run, "Task_Ask", "olga"),
                         () -> true)
-                .run(new Target(cluster, "n1"), Command.read("df", "df", Duration.ofSeconds(5)));
+                .run(new Target(cluster, "n1"), Command.readOnly("df", "df", Duration.ofSeconds(5)));
         transcript().note(run, "olga", "Swept with a broom.");
         transcript().recordDecision(run, "t", "Task_Ask", "olga", "go", "", "{}");
         return finish(run);
@@ -159,7 +159,8 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
                         () -> true)
                 .run(
                         new Target("scripts", "n1"),
-                        Command.read(word, name, Duration.ofSeconds(5)).withScript(new ScriptCall(script, Map.of())));
+                        Command.readOnly(word, name, Duration.ofSeconds(5))
+                                .withScript(new ScriptCall(script, Map.of())));
         return script;
     }
 
@@ -236,15 +237,15 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
         endedDaysAgo(40, holding);
         endedDaysAgo(20, young);
         endedDaysAgo(10, last);
-        leases.take(new Lease("staying", holding, "tidy-up", "olga", "because", Map.of(), Instant.EPOCH));
-        leases.keepAsEffectUnknown(holding);
+        locks.take(new ClusterLock("staying", holding, "tidy-up", "olga", "because", Map.of(), Instant.EPOCH));
+        locks.keepAsEffectUnknown(holding);
         try {
             removeOlderThan(30);
 
             assertThat(List.of(on, holding, young, last))
                     .allSatisfy(run -> assertThat(tablesWith(run)).contains("act_hi_procinst"));
         } finally {
-            leases.release(holding);
+            locks.release(holding);
         }
     }
 

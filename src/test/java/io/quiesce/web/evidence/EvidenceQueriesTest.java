@@ -47,7 +47,7 @@ class EvidenceQueriesTest extends StoreFixture {
                 .containsExactly(new CommandTally("node", "step", "Stop", 1, 0, 0, 0));
         assertThat(evidence.output("run", 1, "out")).contains("done: Stopped.");
         assertThat(evidence.input("run", 1)).contains("input");
-        assertThat(evidence.inputs("run")).containsExactly(new ExportedInput(Sha256.of("input"), "input"));
+        assertThat(evidence.inputs("run")).containsExactly(new ExportedInput(Sha256.hex("input"), "input"));
         assertThat(evidence.changesOfChildren("parent", step -> "Stop"))
                 .containsExactly(new ChildChange("run", NOW, "node", "Stopped."));
         var scope = new StepCommands.StepScope("run", Set.of("step"), Set.of());

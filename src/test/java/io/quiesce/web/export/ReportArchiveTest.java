@@ -23,7 +23,7 @@ class ReportArchiveTest {
 
     @Test
     void holdsTheReportAndItsLogsWithTheTimeOfTheReport() throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(ReportArchive.of(REPORT, MADE)))) {
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(ReportArchive.pack(REPORT, MADE)))) {
             holds(zip, "report.md", "# m1 is ill\n");
             holds(zip, "logs/m1/a.log", "é\n");
             holds(zip, "logs/m1/b.log", "b");
@@ -45,7 +45,7 @@ class ReportArchiveTest {
         try {
             TimeZone.setDefault(TimeZone.getTimeZone("Europe/Prague"));
 
-            assertThat(Sha256.of(ReportArchive.of(REPORT, MADE)))
+            assertThat(Sha256.hex(ReportArchive.pack(REPORT, MADE)))
                     .isEqualTo("dc7bd9f71c4821eba364154458a8a549550a449039f40ac7e8efb52077341d4e");
         } finally {
             TimeZone.setDefault(here);

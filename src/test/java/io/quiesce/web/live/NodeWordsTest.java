@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lease.NodeReboot;
+import io.quiesce.run.lock.NodeReboot;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

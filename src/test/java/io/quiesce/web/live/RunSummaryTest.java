@@ -7,8 +7,8 @@ import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.ClusterState;
-import io.quiesce.core.facts.Debt;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingItem;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.run.row.RunState;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.web.control.StartButton;
@@ -43,7 +43,7 @@ class RunSummaryTest {
 
     private static final RunFacts RUNNING = run(RunState.running, null, "", List.of());
 
-    private static RunFacts run(RunState state, @Nullable String outcome, String ending, List<Debt> owed) {
+    private static RunFacts run(RunState state, @Nullable String outcome, String ending, List<OutstandingItem> owed) {
         return new RunFacts(
                 "4711",
                 new RunbookVersion("x-down:1:1", "x-down", "Shut down", 1),
@@ -59,7 +59,7 @@ class RunSummaryTest {
                 state);
     }
 
-    private static RunSummary over(RunState state, @Nullable String outcome, List<Debt> owed) {
+    private static RunSummary over(RunState state, @Nullable String outcome, List<OutstandingItem> owed) {
         return RunSummary.of(run(state, outcome, "It is off", owed), List.of(), false, null, List.of(), ENDS, THEN);
     }
 
@@ -106,14 +106,14 @@ class RunSummaryTest {
 
     @Test
     void saysThatAStepWaitsForItsTurnUnlessAPersonIsNeeded() {
-        List<TimelineSpan> survey = List.of(phase("Survey", 0, null));
+        List<TimelineSpan> preflight = List.of(phase("Survey", 0, null));
 
-        assertThat(RunSummary.of(RUNNING, List.of(), false, null, survey, ENDS, THEN)
-                        .waitingForTurn()
+        assertThat(RunSummary.of(RUNNING, List.of(), false, null, preflight, ENDS, THEN)
+                        .waitingForWorker()
                         .sentence())
                 .isEqualTo("ovs: Survey. A step is queued, because all workers are busy.");
-        RunSummary broken = RunSummary.of(RUNNING, List.of(), true, null, survey, ENDS, THEN);
-        assertThat(broken.waitingForTurn()).isEqualTo(broken);
+        RunSummary broken = RunSummary.of(RUNNING, List.of(), true, null, preflight, ENDS, THEN);
+        assertThat(broken.waitingForWorker()).isEqualTo(broken);
     }
 
     @Test
@@ -162,7 +162,8 @@ class RunSummaryTest {
 
     private static RunSummary after(ClusterView cluster, boolean leavesWork) {
         return over(RunState.ended, "End_Off", List.of())
-                .after(run(RunState.ended, "End_Off", "It is off", List.of()), cluster, Optional.empty(), leavesWork);
+                .withClusterState(
+                        run(RunState.ended, "End_Off", "It is off", List.of()), cluster, Optional.empty(), leavesWork);
     }
 
     private static ClusterView left(CheckStatus status, Caution... cautions) {
@@ -207,11 +208,11 @@ class RunSummaryTest {
 
     @Test
     void unflushedDataNeedsNoActionOnceItsWarningIsOver() {
-        List<Debt> owed = List.of(new Debt(DebtKind.UNFLUSHED, 1, List.of("db01.raw")));
+        List<OutstandingItem> owed = List.of(new OutstandingItem(OutstandingKind.UNFLUSHED, 1, List.of("db01.raw")));
         Caution over = new Caution("ovs", "e1", "unflushed", Caution.Kind.WARNING, "Keep its disks.", THEN);
 
         RunSummary answer = over(RunState.ended, "End_Off", owed)
-                .after(
+                .withClusterState(
                         run(RunState.ended, "End_Off", "It is off", owed),
                         left(CheckStatus.OK, over),
                         Optional.empty(),
@@ -222,15 +223,18 @@ class RunSummaryTest {
 
     @Test
     void aBlockedPlanNamesWhatCannotBeDoneAndTheNodeThatIsOff() {
-        assertThat(PlanAnswer.blockedHeadline(Optional.of("Stop ce-2"), "", "ce-1"))
+        assertThat(PlanVerdict.blockedHeadline(Optional.of("Stop ce-2"), "", "ce-1"))
                 .isEqualTo("Cannot stop ce-2 while ce-1 is off.");
-        assertThat(PlanAnswer.blockedHeadline(Optional.empty(), "Patch on db/db-1", null))
+        assertThat(PlanVerdict.blockedHeadline(Optional.empty(), "Patch on db/db-1", null))
                 .isEqualTo("Patch on db/db-1 is blocked.");
     }
 
     @Test
     void aGoodEndThatOwesSomethingHasRemarks() {
-        assertThat(over(RunState.ended, "End_Off", List.of(new Debt(DebtKind.UNFLUSHED, 3, List.of())))
+        assertThat(over(
+                                RunState.ended,
+                                "End_Off",
+                                List.of(new OutstandingItem(OutstandingKind.UNFLUSHED, 3, List.of())))
                         .tone())
                 .isEqualTo(Tone.remarks);
     }

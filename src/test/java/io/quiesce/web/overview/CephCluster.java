@@ -7,9 +7,9 @@ import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Readiness;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.row.RunState;
-import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.control.RetainedLockReason;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
@@ -43,7 +43,7 @@ final class CephCluster {
     private final List<Readiness> readiness = new ArrayList<>();
     private Instant at = NOW.minusSeconds(60);
     private @Nullable ClusterState state;
-    private @Nullable ClusterUse use;
+    private @Nullable ClusterLockHolder use;
     private @Nullable RunFacts last;
     private boolean checking;
 
@@ -101,8 +101,9 @@ final class CephCluster {
         return this;
     }
 
-    CephCluster heldBy(String runbook, boolean asks, @Nullable KeptReason kept) {
-        use = new ClusterUse(new Lease(name, "run", runbook, "olga", "why", Map.of(), later()), null, asks, kept);
+    CephCluster heldBy(String runbook, boolean asks, @Nullable RetainedLockReason kept) {
+        use = new ClusterLockHolder(
+                new ClusterLock(name, "run", runbook, "olga", "why", Map.of(), later()), null, asks, kept);
         return this;
     }
 
@@ -124,6 +125,6 @@ final class CephCluster {
                 readiness,
                 use,
                 last,
-                Optional.ofNullable(last).flatMap(new RunbookEnds(RUNBOOKS)::of));
+                Optional.ofNullable(last).flatMap(new RunbookEnds(RUNBOOKS)::findReachedBy));
     }
 }

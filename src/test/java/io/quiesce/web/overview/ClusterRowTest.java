@@ -24,25 +24,25 @@ class ClusterRowTest {
         return Activity.of(cluster.now(), CephCluster.RUNBOOKS, CephCluster.TIME);
     }
 
-    private void assertState(Sign sign, String label, String reason) {
+    private void assertState(StatusIcon statusIcon, String label, String reason) {
         assertThat(cluster.now().state())
                 .extracting(StateNow::sign, StateNow::label, StateNow::reason)
-                .containsExactly(sign, label, reason);
+                .containsExactly(statusIcon, label, reason);
     }
 
     @Test
     void theStateSaysHowItRelatesToTheRuns() {
-        assertState(Sign.over, "Not checked yet", "");
+        assertState(StatusIcon.over, "Not checked yet", "");
         cluster.checked(OK);
-        assertState(Sign.ok, "Healthy", "");
+        assertState(StatusIcon.ok, "Healthy", "");
         cluster.running("ceph-shutdown");
-        assertState(Sign.over, "Before this run: healthy", "");
+        assertState(StatusIcon.over, "Before this run: healthy", "");
         cluster.checked(WARNING);
-        assertState(Sign.expected, "Degraded during the run", "2 OSDs are down.");
+        assertState(StatusIcon.expected, "Degraded during the run", "2 OSDs are down.");
         cluster.checked(CRITICAL);
-        assertState(Sign.bad, "Down", "2 OSDs are down.");
+        assertState(StatusIcon.bad, "Down", "2 OSDs are down.");
         cluster.ran("ceph-restart", "", "Done");
-        assertState(Sign.over, "Not checked since the last run", "");
+        assertState(StatusIcon.over, "Not checked since the last run", "");
     }
 
     @Test
@@ -66,7 +66,7 @@ class ClusterRowTest {
                 .planned("ceph-shutdown", Answer.BLOCKED, "No BMC.");
         assertThat(activity())
                 .isEqualTo(new Activity(
-                        Sign.warning,
+                        StatusIcon.warning,
                         "A shutdown would be blocked",
                         "checked 03:00 · No BMC.",
                         "plan-of-ceph-shutdown"));

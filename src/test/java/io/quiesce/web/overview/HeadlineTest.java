@@ -6,7 +6,7 @@ import static io.quiesce.core.facts.CheckStatus.UNKNOWN;
 import static io.quiesce.core.facts.CheckStatus.WARNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.web.control.KeptReason;
+import io.quiesce.web.control.RetainedLockReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ class HeadlineTest {
 
         assertThat(headline)
                 .isEqualTo(new Headline(
-                        Sign.bad,
+                        StatusIcon.bad,
                         "d is down. c is degraded. The state of b is unknown.",
                         "a: “Shutdown” is running. 2 open questions, the oldest asked 23 min ago."));
     }
@@ -43,7 +43,8 @@ class HeadlineTest {
     @Test
     void isNotGreenWhileANodeMayStillGoDown() {
         assertThat(headline(0, 0, cluster("a").checked(OK)).withNodesAtRisk(List.of("m3")))
-                .isEqualTo(new Headline(Sign.warning, "m3 may still go down.", "a is healthy. No open questions."));
+                .isEqualTo(
+                        new Headline(StatusIcon.warning, "m3 may still go down.", "a is healthy. No open questions."));
     }
 
     @Test
@@ -53,31 +54,31 @@ class HeadlineTest {
         assertThat(calm.withWarningsFor(List.of())).isEqualTo(calm);
         assertThat(calm.withWarningsFor(List.of("a")))
                 .isEqualTo(new Headline(
-                        Sign.warning, "a is healthy.", "Read the warnings for a below. No open questions."));
+                        StatusIcon.warning, "a is healthy.", "Read the warnings for a below. No open questions."));
     }
 
     @Test
     void isNotGreenDuringAShutdown() {
         assertThat(headline(0, 0, cluster("a").checked(OK).running("Shutdown")))
-                .isEqualTo(new Headline(Sign.work, "a: “Shutdown” is running.", "No open questions."));
+                .isEqualTo(new Headline(StatusIcon.work, "a: “Shutdown” is running.", "No open questions."));
     }
 
     @Test
     void isNotGreenAfterARunUntilTheClusterIsCheckedAgain() {
         assertThat(headline(0, 0, cluster("a").checked(OK).ran("ceph-scrub", "", "Done"))
                         .sign())
-                .isEqualTo(Sign.over);
+                .isEqualTo(StatusIcon.over);
         assertThat(headline(0, 0, cluster("a").ran("ceph-scrub", "", "Done").checked(OK))
                         .sign())
-                .isEqualTo(Sign.good);
+                .isEqualTo(StatusIcon.good);
     }
 
     @Test
     void isCalmButNotGreenWhileAClusterIsUnchecked() {
-        assertThat(headline(0, 0, cluster("a")).sign()).isEqualTo(Sign.over);
+        assertThat(headline(0, 0, cluster("a")).sign()).isEqualTo(StatusIcon.over);
         assertThat(headline(0, 0, cluster("a"), cluster("b").checked(OK)))
                 .isEqualTo(new Headline(
-                        Sign.over,
+                        StatusIcon.over,
                         "1 of 2 clusters is healthy. The rest have no current check.",
                         "No open questions."));
     }
@@ -94,7 +95,7 @@ class HeadlineTest {
     @Test
     void aQuestionIsTheHeadlineIfAllIsWell() {
         assertThat(headline(1, 0, cluster("a").checked(OK).heldBy("Shutdown", true, null)))
-                .isEqualTo(new Headline(Sign.waits, "1 open question, asked 23 min ago.", ""));
+                .isEqualTo(new Headline(StatusIcon.waits, "1 open question, asked 23 min ago.", ""));
     }
 
     @Test
@@ -103,15 +104,15 @@ class HeadlineTest {
 
         assertThat(headline(0, 0, aborted))
                 .extracting(Headline::sign, Headline::sentence)
-                .containsExactly(Sign.bad, "a/ce-2: Aborted.");
+                .containsExactly(StatusIcon.bad, "a/ce-2: Aborted.");
         assertThat(headline(0, 0, aborted.checked(OK)).sentence()).isEqualTo("a is healthy.");
     }
 
     @Test
     void aKeptLockAndAStuckStepAreTrouble() {
-        assertThat(headline(0, 1, cluster("a").checked(OK).heldBy("Shutdown", false, KeptReason.unknown)))
+        assertThat(headline(0, 1, cluster("a").checked(OK).heldBy("Shutdown", false, RetainedLockReason.unknown)))
                 .extracting(Headline::sign, Headline::sentence)
-                .containsExactly(Sign.bad, "a: Effect unknown. 1 step is stuck.");
+                .containsExactly(StatusIcon.bad, "a: Effect unknown. 1 step is stuck.");
     }
 
     @Test

@@ -6,8 +6,8 @@ import static io.quiesce.run.series.TurnState.SKIPPED;
 import static io.quiesce.run.series.TurnState.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.lease.ChildRun;
-import io.quiesce.run.lease.PlannedChild;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.series.Pace;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.Turn;

@@ -29,10 +29,10 @@ public final class AbortCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Server server = options.open(console);
-        Receipt receipt = server.abort(server.fullId(runId), reason);
+        QuiesceClient quiesceClient = options.open(console);
+        Receipt receipt = quiesceClient.abort(quiesceClient.fullId(runId), reason);
         console.line(receipt.text());
-        console.line("To see what is still in effect: ", server.command("follow " + receipt.run()));
+        console.line("To see what is still in effect: ", quiesceClient.command("follow " + receipt.run()));
         console.document(receipt);
         return Exit.OK;
     }

@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.client;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.core.api.AnswerRequest;
@@ -57,23 +57,23 @@ public final class AnswerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Server server = options.open(console);
-        List<Question> open = server.questions(server.fullId(runId)).stream()
+        QuiesceClient quiesceClient = options.open(console);
+        List<Question> open = quiesceClient.questions(quiesceClient.fullId(runId)).stream()
                 .filter(question -> task == null || question.task().equals(task))
                 .toList();
         if (open.isEmpty()) {
-            throw CommandFailure.fault(
+            throw CliException.fault(
                     "The run %s has no open question%s.".formatted(runId, task == null ? "" : " " + task));
         }
         boolean answerIsGiven = decision != null || comment != null || !fields.isEmpty();
         if (answerIsGiven) {
             Question question = only(open);
-            return send(server, question, given(server, question));
+            return send(quiesceClient, question, given(quiesceClient, question));
         }
         for (Question question : open) {
-            Dialogue dialogue = Dialogue.print(console, server, question);
+            Dialogue dialogue = Dialogue.print(console, quiesceClient, question);
             if (dialogue.canAsk()) {
-                return send(server, question, dialogue.ask().orElseThrow(AnswerCommand::nothingSent));
+                return send(quiesceClient, question, dialogue.ask().orElseThrow(AnswerCommand::nothingSent));
             }
             console.line("To answer: ", dialogue.command());
         }
@@ -83,7 +83,7 @@ public final class AnswerCommand implements Callable<Integer> {
 
     private static Question only(List<Question> open) {
         if (open.size() > 1) {
-            throw CommandFailure.usage("Several questions are open. Choose one:"
+            throw CliException.usage("Several questions are open. Choose one:"
                     + open.stream()
                             .map(each -> "\n  --task %s  %s %s".formatted(each.task(), each.title(), each.node()))
                             .collect(Collectors.joining()));
@@ -91,20 +91,20 @@ public final class AnswerCommand implements Callable<Integer> {
         return open.get(0);
     }
 
-    private AnswerRequest given(Server server, Question question) {
+    private AnswerRequest given(QuiesceClient quiesceClient, Question question) {
         boolean hasChoices = !question.choices().isEmpty();
         List<String> choices = hasChoices
                 ? question.choices().stream().map(Question.Choice::value).toList()
                 : List.of(Dialogue.DONE);
         if (decision == null || !choices.contains(decision)) {
-            throw CommandFailure.usage("The question '%s' takes one of these decisions: %s."
+            throw CliException.usage("The question '%s' takes one of these decisions: %s."
                     .formatted(question.title(), String.join(", ", choices)));
         }
         return new AnswerRequest(
-                hasChoices ? decision : null, comment, hashOfReadPlan(server, question), Map.copyOf(fields));
+                hasChoices ? decision : null, comment, hashOfReadPlan(quiesceClient, question), Map.copyOf(fields));
     }
 
-    private @Nullable String hashOfReadPlan(Server server, Question question) {
+    private @Nullable String hashOfReadPlan(QuiesceClient quiesceClient, Question question) {
         if (planHash != null || question.planHash() == null) {
             return planHash;
         }
@@ -112,10 +112,10 @@ public final class AnswerCommand implements Callable<Integer> {
             return question.planHash();
         }
         if (!console.interactive()) {
-            throw CommandFailure.usage("An approval needs --plan HASH. Read the plan and its hash with: "
-                    + server.command("plan --run " + question.run()));
+            throw CliException.usage("An approval needs --plan HASH. Read the plan and its hash with: "
+                    + quiesceClient.command("plan --run " + question.run()));
         }
-        String printed = Dialogue.print(console, server, question).printedPlan();
+        String printed = Dialogue.print(console, quiesceClient, question).printedPlan();
         if (console.askWhile("Send '" + decision + "' for this plan? [yes/no]", () -> true)
                 .filter("yes"::equals)
                 .isEmpty()) {
@@ -124,14 +124,14 @@ public final class AnswerCommand implements Callable<Integer> {
         return printed;
     }
 
-    private int send(Server server, Question question, AnswerRequest answer) {
-        Receipt receipt = server.answer(question, answer);
+    private int send(QuiesceClient quiesceClient, Question question, AnswerRequest answer) {
+        Receipt receipt = quiesceClient.answer(question, answer);
         console.line(receipt.text());
         console.document(receipt);
         return Exit.OK;
     }
 
-    private static CommandFailure nothingSent() {
-        return CommandFailure.fault("No answer was sent.");
+    private static CliException nothingSent() {
+        return CliException.fault("No answer was sent.");
     }
 }

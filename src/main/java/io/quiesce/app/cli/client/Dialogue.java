@@ -22,25 +22,25 @@ final class Dialogue {
     static final String DONE = "done";
 
     private final Console console;
-    private final Server server;
+    private final QuiesceClient quiesceClient;
     private final Question question;
     private final @Nullable String printedPlan;
 
-    private Dialogue(Console console, Server server, Question question, @Nullable String printedPlan) {
+    private Dialogue(Console console, QuiesceClient quiesceClient, Question question, @Nullable String printedPlan) {
         this.console = console;
-        this.server = server;
+        this.quiesceClient = quiesceClient;
         this.question = question;
         this.printedPlan = printedPlan;
     }
 
     /** Prints the question with its plan and its choices. */
-    static Dialogue print(Console console, Server server, Question question) {
-        Plan plan = question.planHash() == null ? null : server.plan(question.run());
+    static Dialogue print(Console console, QuiesceClient quiesceClient, Question question) {
+        Plan plan = question.planHash() == null ? null : quiesceClient.plan(question.run());
         if (plan != null) {
             new PlanText(console).print(plan);
             if (!plan.scripts().isEmpty()) {
-                console.line(
-                        Text.faint("To read its scripts: " + server.command("plan --scripts --run " + question.run())));
+                console.line(Text.faint(
+                        "To read its scripts: " + quiesceClient.command("plan --scripts --run " + question.run())));
             }
         }
         console.line();
@@ -64,7 +64,7 @@ final class Dialogue {
         if (!question.mayAnswer()) {
             console.line(Text.warning("You may not answer. " + question.whyNot()));
         }
-        return new Dialogue(console, server, question, plan == null ? null : plan.hash());
+        return new Dialogue(console, quiesceClient, question, plan == null ? null : plan.hash());
     }
 
     /** A server of an earlier release does not say when the plan starts. */
@@ -108,7 +108,7 @@ final class Dialogue {
 
     /** Returns the command that answers without a dialogue. */
     String command() {
-        return server.command("answer %s %s --task %s%s"
+        return quiesceClient.command("answer %s %s --task %s%s"
                 .formatted(
                         question.run(),
                         question.choices().isEmpty() ? DONE : "DECISION",
@@ -179,8 +179,10 @@ final class Dialogue {
 
     private boolean isStillOpen() {
         try {
-            return server.questions(question.run()).stream().map(Dialogue::key).anyMatch(key(question)::equals);
-        } catch (RequestFailed e) {
+            return quiesceClient.questions(question.run()).stream()
+                    .map(Dialogue::key)
+                    .anyMatch(key(question)::equals);
+        } catch (RequestFailedException e) {
             // a question outlasts a restart of the server
             return e.isTemporary();
         }

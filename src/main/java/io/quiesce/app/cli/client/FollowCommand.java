@@ -31,10 +31,10 @@ public final class FollowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Server server = options.open(console);
+        QuiesceClient quiesceClient = options.open(console);
         // no retry here, so that a wrong address or id is reported at once
-        RunEntry run = server.run(runId).run();
+        RunEntry run = quiesceClient.run(runId).run();
         console.line(Text.bold(run.runbookName() + ", " + run.cluster()));
-        return new Follower(console, server, run.id()).follow(noWait);
+        return new Follower(console, quiesceClient, run.id()).follow(noWait);
     }
 }

@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.client;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Text;
@@ -8,7 +8,7 @@ import io.quiesce.core.api.AnswerRequest;
 import io.quiesce.core.api.Question;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunStatus;
-import io.quiesce.core.basics.FurtherLines;
+import io.quiesce.core.basics.ContinuationLines;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +21,15 @@ final class Follower {
     record Result(RunDetail detail, List<Question> questions) {}
 
     private final Console console;
-    private final Server server;
+    private final QuiesceClient quiesceClient;
     private final String runId;
     private final Polling polling;
     private final RunLog log;
     private final Map<String, Dialogue> printed = new HashMap<>();
 
-    Follower(Console console, Server server, String runId) {
+    Follower(Console console, QuiesceClient quiesceClient, String runId) {
         this.console = console;
-        this.server = server;
+        this.quiesceClient = quiesceClient;
         this.runId = runId;
         this.polling = new Polling(console);
         this.log = new RunLog(console);
@@ -47,8 +47,8 @@ final class Follower {
             Result result = untilEnd(noWait);
             console.document(result);
             return result.detail().settled() ? exitCode(result.detail().run().status()) : Exit.FAULT;
-        } catch (RequestFailed e) {
-            throw CommandFailure.fault(e.getMessage() + "\nThe run was not aborted." + howToGoOn());
+        } catch (RequestFailedException e) {
+            throw CliException.fault(e.getMessage() + "\nThe run was not aborted." + howToGoOn());
         } finally {
             remove(onCtrlC);
         }
@@ -67,13 +67,13 @@ final class Follower {
     }
 
     private String howToGoOn() {
-        return "\n  Follow it: " + server.command("follow " + runId) + "\n  Abort it:  "
-                + server.command("abort " + runId + " --reason TEXT");
+        return "\n  Follow it: " + quiesceClient.command("follow " + runId) + "\n  Abort it:  "
+                + quiesceClient.command("abort " + runId + " --reason TEXT");
     }
 
     private Result untilEnd(boolean noWait) {
         while (true) {
-            RunDetail detail = polling.read(() -> server.run(runId));
+            RunDetail detail = polling.read(() -> quiesceClient.run(runId));
             log.update(detail);
             if (detail.settled()) {
                 log.printEnd(detail);
@@ -81,7 +81,7 @@ final class Follower {
             }
             RunStatus status = detail.run().status();
             List<Question> questions = status == RunStatus.waiting || status == RunStatus.stuck
-                    ? polling.read(() -> server.questions(runId))
+                    ? polling.read(() -> quiesceClient.questions(runId))
                     : List.of();
             boolean asked = putToPerson(questions);
             boolean stuck = status == RunStatus.stuck || !detail.incidents().isEmpty();
@@ -102,11 +102,11 @@ final class Follower {
         for (Question question : questions) {
             Dialogue dialogue = printed.get(Dialogue.key(question));
             if (dialogue == null) {
-                dialogue = polling.read(() -> Dialogue.print(console, server, question));
+                dialogue = polling.read(() -> Dialogue.print(console, quiesceClient, question));
                 printed.put(Dialogue.key(question), dialogue);
                 if (!dialogue.canAsk()) {
                     console.note("Waiting for an answer to '%s', in the browser or with:\n  %s"
-                            .formatted(FurtherLines.marked(question.title()), dialogue.command()));
+                            .formatted(ContinuationLines.marked(question.title()), dialogue.command()));
                 }
             }
             if (dialogue.canAsk()) {
@@ -130,9 +130,9 @@ final class Follower {
             return;
         }
         try {
-            server.answer(question, answer.get());
+            quiesceClient.answer(question, answer.get());
             console.line();
-        } catch (RequestFailed e) {
+        } catch (RequestFailedException e) {
             // the next round shows whether the question is still open
             String.valueOf(e.getMessage()).lines().map(Text::bad).forEach(console::line);
         }

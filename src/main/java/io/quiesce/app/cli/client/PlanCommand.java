@@ -1,12 +1,12 @@
 package io.quiesce.app.cli.client;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.core.api.Plan;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunStatus;
-import io.quiesce.core.basics.FurtherLines;
+import io.quiesce.core.basics.ContinuationLines;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -46,26 +46,27 @@ public final class PlanCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (runId != null && runbook == null && variables.isEmpty()) {
-            Server server = options.open(console);
-            return print(server.plan(server.fullId(runId)));
+            QuiesceClient quiesceClient = options.open(console);
+            return print(quiesceClient.plan(quiesceClient.fullId(runId)));
         }
         if (runId != null || runbook == null || cluster == null) {
-            throw CommandFailure.usage("Give either RUNBOOK and CLUSTER, or --run RUN.\nSee 'quiesce plan --help'.");
+            throw CliException.usage("Give either RUNBOOK and CLUSTER, or --run RUN.\nSee 'quiesce plan --help'.");
         }
-        Server server = options.open(console);
-        RunDetail ended =
-                awaitEnd(server, variables.start(server, runbook, cluster, true).id());
-        int exitCode = print(planOf(server, ended));
+        QuiesceClient quiesceClient = options.open(console);
+        RunDetail ended = awaitEnd(
+                quiesceClient,
+                variables.start(quiesceClient, runbook, cluster, true).id());
+        int exitCode = print(planOf(quiesceClient, ended));
         if (exitCode == Exit.OK && ended.run().status() != RunStatus.done) {
-            console.note(FurtherLines.marked(ended.headline()));
+            console.note(ContinuationLines.marked(ended.headline()));
         }
         return Math.max(exitCode, Follower.exitCode(ended.run().status()));
     }
 
-    private RunDetail awaitEnd(Server server, String id) {
+    private RunDetail awaitEnd(QuiesceClient quiesceClient, String id) {
         Polling polling = new Polling(console);
         while (true) {
-            RunDetail detail = polling.read(() -> server.run(id));
+            RunDetail detail = polling.read(() -> quiesceClient.run(id));
             if (!detail.run().status().isActive()) {
                 return detail;
             }
@@ -74,12 +75,12 @@ public final class PlanCommand implements Callable<Integer> {
         }
     }
 
-    private static Plan planOf(Server server, RunDetail ended) {
+    private static Plan planOf(QuiesceClient quiesceClient, RunDetail ended) {
         try {
-            return server.plan(ended.run().id());
-        } catch (RequestFailed e) {
+            return quiesceClient.plan(ended.run().id());
+        } catch (RequestFailedException e) {
             throw e.status() == 404
-                    ? CommandFailure.fault("No plan was made. " + FurtherLines.marked(ended.sentence()))
+                    ? CliException.fault("No plan was made. " + ContinuationLines.marked(ended.sentence()))
                     : e;
         }
     }

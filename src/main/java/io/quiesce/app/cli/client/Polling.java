@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.client;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.core.basics.Durations;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class Polling {
             Thread.sleep(pauseMillis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw CommandFailure.fault("The command was interrupted.");
+            throw CliException.fault("The command was interrupted.");
         }
         pauseMillis = Math.min(2 * pauseMillis, LONGEST_MILLIS);
     }
@@ -52,7 +52,7 @@ final class Polling {
                     console.note("The server is back.");
                 }
                 return answer;
-            } catch (RequestFailed e) {
+            } catch (RequestFailedException e) {
                 if (!e.isTemporary() || System.nanoTime() - begunNanos > limit.toNanos()) {
                     throw e;
                 }

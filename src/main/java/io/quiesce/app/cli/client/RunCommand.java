@@ -39,9 +39,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Server server = options.open(console);
-        RunEntry run = variables.start(server, runbook, cluster, false);
+        QuiesceClient quiesceClient = options.open(console);
+        RunEntry run = variables.start(quiesceClient, runbook, cluster, false);
         console.note("Started run " + run.id() + ": " + run.runbookName() + ", " + run.cluster());
-        return new Follower(console, server, run.id()).follow(noWait);
+        return new Follower(console, quiesceClient, run.id()).follow(noWait);
     }
 }

@@ -74,10 +74,10 @@ final class RunLog {
 
     private void print(Event event) {
         console.line(
-                Text.faint(Words.time(event.at())),
+                Text.faint(TerminalLabels.time(event.at())),
                 "  " + event.name(),
                 event.state().isEmpty() ? "" : " ",
-                Words.state(event.state()),
+                TerminalLabels.state(event.state()),
                 Text.faint(event.detail().isEmpty() ? "" : "  " + event.detail()));
     }
 
@@ -108,8 +108,10 @@ final class RunLog {
         turns(detail)
                 .filter(turn -> turn.started() == null)
                 .forEach(turn -> console.line(
-                        turn.name(), " ", Words.state(turn.state().equals("waiting") ? "not_reached" : turn.state())));
-        console.line(Words.label(detail.run()), ": ", Text.bold(detail.headline()));
+                        turn.name(),
+                        " ",
+                        TerminalLabels.state(turn.state().equals("waiting") ? "not_reached" : turn.state())));
+        console.line(TerminalLabels.label(detail.run()), ": ", Text.bold(detail.headline()));
         if (!detail.sentence().equals(detail.headline())) {
             console.line(detail.sentence());
         }

@@ -50,8 +50,8 @@ public final class RunsCommand implements Callable<Integer> {
         for (RunEntry run : found.runs()) {
             table.row(
                     run.id(),
-                    Words.dayAndTime(run.started()),
-                    Words.label(run),
+                    TerminalLabels.dayAndTime(run.started()),
+                    TerminalLabels.label(run),
                     run.runbook(),
                     run.cluster() + (run.node().isEmpty() ? "" : "/" + run.node()),
                     run.startedBy(),

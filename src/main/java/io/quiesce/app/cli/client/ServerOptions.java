@@ -2,7 +2,7 @@ package io.quiesce.app.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.ShellWord;
 import io.quiesce.core.basics.CaFile;
@@ -51,20 +51,20 @@ final class ServerOptions {
     private @Nullable String caFile;
 
     /** Creates the API client, without sending a request. */
-    Server open(Console console) {
+    QuiesceClient open(Console console) {
         URI address = address(console);
         if (address.getScheme().equals("http") && !address.getHost().matches("localhost|127(\\.\\d+){3}|\\[::1]")) {
             console.note("Warning: " + address + " has no TLS, so your credentials are sent in clear text.");
         }
         HttpClient.Builder client = HttpClient.newBuilder();
         given(caFile, console, "QUIESCE_CA_FILE").ifPresent(file -> client.sslContext(trusting(file)));
-        return new Server(client, address, authorization(console), repeated());
+        return new QuiesceClient(client, address, authorization(console), repeated());
     }
 
     URI address(Console console) {
         String text = given(server, console, "QUIESCE_SERVER").orElse("http://localhost:8080");
         if (text.contains("@")) {
-            throw CommandFailure.usage("The server's address must not contain a login. Use --token-file or --user.");
+            throw CliException.usage("The server's address must not contain a login. Use --token-file or --user.");
         }
         try {
             URI address = new URI(text.replaceFirst("/+$", ""));
@@ -74,13 +74,13 @@ final class ServerOptions {
         } catch (URISyntaxException malformed) {
             // refused below
         }
-        throw CommandFailure.usage(
+        throw CliException.usage(
                 "The server's address is '%s', expected one such as https://quiesce.example.org.".formatted(text));
     }
 
     private String authorization(Console console) {
         if (tokenFile != null && user != null) {
-            throw CommandFailure.usage("Give either --token-file or --user.");
+            throw CliException.usage("Give either --token-file or --user.");
         }
         if (tokenFile != null) {
             return bearer(readToken(tokenFile), tokenFile);
@@ -90,11 +90,11 @@ final class ServerOptions {
             return bearer(token.get(), "QUIESCE_TOKEN");
         }
         String name = given(user, console, "QUIESCE_USER")
-                .orElseThrow(() -> CommandFailure.usage(
+                .orElseThrow(() -> CliException.usage(
                         "No login is given. Set QUIESCE_TOKEN, or use --token-file FILE or --user NAME."));
         String password = console.variable("QUIESCE_PASSWORD")
                 .or(() -> console.askSecret("Password of " + name + ":"))
-                .orElseThrow(() -> CommandFailure.usage(
+                .orElseThrow(() -> CliException.usage(
                         "The password of " + name + " is missing. Without a terminal, set QUIESCE_PASSWORD."));
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
     }
@@ -103,7 +103,7 @@ final class ServerOptions {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             return new String(in.readNBytes(MAX_TOKEN_BYTES), UTF_8).replace("\uFEFF", "");
         } catch (IOException e) {
-            throw CommandFailure.usage(
+            throw CliException.usage(
                     file.startsWith(TOKEN_PREFIX)
                             ? "--token-file takes the name of a file. Put the token itself in QUIESCE_TOKEN."
                             : "The token file " + file + " is missing or cannot be read.");
@@ -113,7 +113,7 @@ final class ServerOptions {
     /** Checks the prefix, so that another secret is not sent by mistake. */
     private static String bearer(String token, String source) {
         if (!token.strip().matches(TOKEN_PREFIX + "\\w+")) {
-            throw CommandFailure.usage(
+            throw CliException.usage(
                     source + " holds no token: expected one word that begins with " + TOKEN_PREFIX + ".");
         }
         return "Bearer " + token.strip();
@@ -123,9 +123,9 @@ final class ServerOptions {
         try {
             return CaFile.context(Path.of(file));
         } catch (IOException e) {
-            throw CommandFailure.usage("The CA file " + file + " is missing or cannot be read.");
+            throw CliException.usage("The CA file " + file + " is missing or cannot be read.");
         } catch (GeneralSecurityException e) {
-            throw CommandFailure.usage("The CA file " + file + " holds no PEM certificate: " + e.getMessage());
+            throw CliException.usage("The CA file " + file + " holds no PEM certificate: " + e.getMessage());
         }
     }
 

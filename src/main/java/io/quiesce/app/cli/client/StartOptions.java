@@ -23,7 +23,7 @@ final class StartOptions {
         return reason == null && node == null && variables.isEmpty();
     }
 
-    RunEntry start(Server server, String runbook, String cluster, boolean planOnly) {
+    RunEntry start(QuiesceClient quiesceClient, String runbook, String cluster, boolean planOnly) {
         Map<String, Object> values = new LinkedHashMap<>(variables);
         if (reason != null) {
             values.put("reason", reason);
@@ -31,6 +31,6 @@ final class StartOptions {
         if (node != null) {
             values.put("node", node);
         }
-        return server.start(new StartRequest(runbook, cluster, values, planOnly));
+        return quiesceClient.start(new StartRequest(runbook, cluster, values, planOnly));
     }
 }

@@ -46,12 +46,16 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Server server = options.open(console);
-        List<ClusterEntry> clusters = refresh ? refreshed(server) : read(server);
+        QuiesceClient quiesceClient = options.open(console);
+        List<ClusterEntry> clusters = refresh ? refreshed(quiesceClient) : read(quiesceClient);
 
         Table table = new Table("Cluster", "Stack", "State", "Checked", "Reason");
         clusters.forEach(each -> table.row(
-                each.cluster(), each.stack(), Words.label(each), Words.dayAndTime(each.checkedAt()), each.reason()));
+                each.cluster(),
+                each.stack(),
+                TerminalLabels.label(each),
+                TerminalLabels.dayAndTime(each.checkedAt()),
+                each.reason()));
         console.table(table);
         for (ClusterEntry each : clusters) {
             each.warnings()
@@ -72,21 +76,21 @@ public final class StatusCommand implements Callable<Integer> {
         }
         if (name != null && !console.json()) {
             printChecks(clusters.get(0).checks());
-            printRunbooks(server.runbooks(name));
+            printRunbooks(quiesceClient.runbooks(name));
         }
         console.document(clusters);
         return clusters.stream().allMatch(each -> each.state().equals("serves-data")) ? Exit.OK : Exit.FAULT;
     }
 
-    private List<ClusterEntry> read(Server server) {
-        return name == null ? server.clusters() : List.of(server.cluster(name));
+    private List<ClusterEntry> read(QuiesceClient quiesceClient) {
+        return name == null ? quiesceClient.clusters() : List.of(quiesceClient.cluster(name));
     }
 
-    private List<ClusterEntry> refreshed(Server server) {
-        read(server).forEach(each -> server.check(each.cluster()));
+    private List<ClusterEntry> refreshed(QuiesceClient quiesceClient) {
+        read(quiesceClient).forEach(each -> quiesceClient.check(each.cluster()));
         Polling polling = new Polling(console);
         while (true) {
-            List<ClusterEntry> clusters = polling.read(() -> read(server));
+            List<ClusterEntry> clusters = polling.read(() -> read(quiesceClient));
             String checking = clusters.stream()
                     .filter(ClusterEntry::checking)
                     .map(ClusterEntry::cluster)
@@ -104,8 +108,8 @@ public final class StatusCommand implements Callable<Integer> {
             return;
         }
         Table table = new Table("Check", "Subject", "Status", "Result");
-        checks.forEach(
-                check -> table.row(check.name(), check.subject(), Words.state(check.status()), check.sentence()));
+        checks.forEach(check ->
+                table.row(check.name(), check.subject(), TerminalLabels.state(check.status()), check.sentence()));
         console.line();
         console.table(table);
         checks.stream().filter(check -> !check.status().equals("ok")).forEach(new PlanText(console)::printDetails);

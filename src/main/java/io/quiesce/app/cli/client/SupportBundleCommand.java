@@ -1,7 +1,7 @@
 package io.quiesce.app.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.core.api.SupportBundle;
@@ -45,16 +45,16 @@ public final class SupportBundleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Server server = options.open(console);
-        String id = server.fullId(runId);
+        QuiesceClient quiesceClient = options.open(console);
+        String id = quiesceClient.fullId(runId);
         Path file = output == null ? Path.of(SupportBundle.fileName(id)) : output;
-        JsonNode bundle = server.supportBundle(id, ownCommands);
+        JsonNode bundle = quiesceClient.supportBundle(id, ownCommands);
         try {
             Files.writeString(file, Json.write(bundle), StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
-            throw CommandFailure.usage(file + " exists already. Name a new file with --output.");
+            throw CliException.usage(file + " exists already. Name a new file with --output.");
         } catch (IOException e) {
-            throw CommandFailure.fault(
+            throw CliException.fault(
                     file + " cannot be written. Its folder must exist, be writable and have free space.");
         }
         console.line("Saved " + file

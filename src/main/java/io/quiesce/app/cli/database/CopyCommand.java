@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.database;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Text;
@@ -62,11 +62,11 @@ final class CopyCommand implements Callable<Integer> {
     public Integer call() {
         if (!to.matches("jdbc:postgresql:[^@?]*(\\?.*)?")) {
             // the value is not repeated, since it may hold a password
-            throw CommandFailure.usage(
+            throw CliException.usage(
                     "--to must be a URL such as jdbc:postgresql://db/quiesce. Name the user with --user.");
         }
         if (!Files.isRegularFile(from) || !Files.isReadable(from)) {
-            throw CommandFailure.usage(
+            throw CliException.usage(
                     "There is no readable file %s. Name the .mv.db file with --from, and run the command as the server's user."
                             .formatted(from));
         }
@@ -78,7 +78,7 @@ final class CopyCommand implements Callable<Integer> {
         } catch (IOException | SQLException | DataAccessException | FlywayException e) {
             Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
             String why = cause instanceof IOException ? cause.toString() : String.valueOf(cause.getMessage());
-            throw CommandFailure.fault("Nothing was copied from %s to %s: %s"
+            throw CliException.fault("Nothing was copied from %s to %s: %s"
                     .formatted(from, to, why)
                     .replace(to, targetName()));
         }
@@ -123,7 +123,7 @@ final class CopyCommand implements Callable<Integer> {
     static Report verify(Tables original, Tables copy, Map<String, Long> rows) throws IOException {
         copy.countRows(rows.keySet()).forEach((table, count) -> {
             if (!count.equals(rows.get(table))) {
-                throw CommandFailure.fault("Nothing was copied: the table %s got %d rows, expected %d."
+                throw CliException.fault("Nothing was copied: the table %s got %d rows, expected %d."
                         .formatted(table, count, rows.get(table)));
             }
         });
@@ -132,7 +132,7 @@ final class CopyCommand implements Callable<Integer> {
         if (!faults.isEmpty()
                 && !Set.copyOf(seals.faults())
                         .equals(Set.copyOf(ChainContents.verify(original.jdbc()).faults()))) {
-            throw CommandFailure.fault("Nothing was copied, because the copy would break the seal. " + faults.get(0));
+            throw CliException.fault("Nothing was copied, because the copy would break the seal. " + faults.get(0));
         }
         Stamp head = seals.head();
         return new Report(rows, head == null ? 0 : head.number(), faults);

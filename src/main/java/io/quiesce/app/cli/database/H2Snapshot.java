@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.database;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -34,7 +34,7 @@ final class H2Snapshot implements AutoCloseable {
         locked = FileChannel.open(original, StandardOpenOption.READ);
         if (locked.tryLock(0, Long.MAX_VALUE, true) == null) {
             locked.close();
-            throw CommandFailure.fault(original + " is in use. Stop the server first.");
+            throw CliException.fault(original + " is in use. Stop the server first.");
         }
     }
 
@@ -46,11 +46,11 @@ final class H2Snapshot implements AutoCloseable {
         try {
             session = database.getConnection();
         } catch (SQLException e) {
-            throw CommandFailure.fault("%s cannot be opened as an H2 database: %s".formatted(original, e.getMessage()));
+            throw CliException.fault("%s cannot be opened as an H2 database: %s".formatted(original, e.getMessage()));
         }
         Tables tables = new Tables(session);
         if (!tables.names().containsAll(List.of("command", "lease"))) {
-            throw CommandFailure.fault(original + " is not a Quiesce database: its tables are missing.");
+            throw CliException.fault(original + " is not a Quiesce database: its tables are missing.");
         }
         migrations.applyTo(database);
         tables.jdbc().sql("set lazy_query_execution true").update();
@@ -60,7 +60,7 @@ final class H2Snapshot implements AutoCloseable {
     /** Reads through the locked channel: closing any other one would release the lock. */
     private Path copyFile() throws IOException {
         if (Files.getFileStore(temporary).getUsableSpace() < locked.size()) {
-            throw CommandFailure.fault("%s has no room for a copy of %d MiB. Name another folder in TMPDIR."
+            throw CliException.fault("%s has no room for a copy of %d MiB. Name another folder in TMPDIR."
                     .formatted(temporary, locked.size() >> 20));
         }
         folder = Files.createTempDirectory(temporary, "quiesce-copy").toAbsolutePath();

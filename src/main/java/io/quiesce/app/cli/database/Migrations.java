@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.database;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.execution.time.EngineTime;
 import java.time.ZoneId;
@@ -40,7 +40,7 @@ final class Migrations {
                 .load();
         MigrationInfo newest = flyway.info().current();
         if (newest != null && !newest.getState().isResolved()) {
-            throw CommandFailure.fault(
+            throw CliException.fault(
                     "The database has migration %s, which this release does not know. Copy it with the release that last used it."
                             .formatted(newest.getVersion()));
         }

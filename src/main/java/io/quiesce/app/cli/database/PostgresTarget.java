@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.database;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -58,7 +58,7 @@ final class PostgresTarget implements AutoCloseable {
     void requireEmpty(String name) {
         List<String> existing = tables.allNames();
         if (!existing.isEmpty()) {
-            throw CommandFailure.fault("%s already has the table %s, expected an empty database. Nothing was copied."
+            throw CliException.fault("%s already has the table %s, expected an empty database. Nothing was copied."
                     .formatted(name, existing.get(0)));
         }
     }
@@ -124,7 +124,7 @@ final class PostgresTarget implements AutoCloseable {
         try {
             connection.commit();
         } catch (SQLException e) {
-            throw CommandFailure.fault(
+            throw CliException.fault(
                     "PostgreSQL did not confirm the copy, so it has either all of it or no tables: " + e.getMessage());
         }
     }

@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.database;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -44,7 +44,7 @@ final class RowCopy {
             try {
                 copyTable(table);
             } catch (SQLException e) {
-                throw CommandFailure.fault("Nothing was copied, because the table %s failed: %s"
+                throw CliException.fault("Nothing was copied, because the table %s failed: %s"
                         .formatted(
                                 table,
                                 Objects.requireNonNullElse(e.getNextException(), e)

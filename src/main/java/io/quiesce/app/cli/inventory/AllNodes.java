@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.inventory;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Spelling;
 import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.command.FanOut;
@@ -32,11 +32,11 @@ final class AllNodes {
         List<String> names = inventory.clusters().stream().map(Cluster::name).toList();
         return new Inventory(List.of(inventory
                 .cluster(cluster)
-                .orElseThrow(() -> CommandFailure.usage("The inventory has no cluster '%s'.%s It has: %s."
+                .orElseThrow(() -> CliException.usage("The inventory has no cluster '%s'.%s It has: %s."
                         .formatted(cluster, Spelling.hint(cluster, names), String.join(", ", names))))));
     }
 
-    static Map<Target, Node> of(Inventory inventory) {
+    static Map<Target, Node> byTarget(Inventory inventory) {
         Map<Target, Node> nodes = new LinkedHashMap<>();
         for (Cluster cluster : inventory.clusters()) {
             cluster.nodes().forEach(node -> nodes.put(new Target(cluster.name(), node.name()), node));
@@ -45,11 +45,11 @@ final class AllNodes {
     }
 
     /** Returns the results in the order of the nodes. */
-    static <R> Map<Target, R> each(Map<Target, Node> nodes, BiFunction<Target, Node, R> work) {
+    static <R> Map<Target, R> mapInParallel(Map<Target, Node> nodes, BiFunction<Target, Node, R> work) {
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("node"));
         try {
             return new FanOut(threads, AT_ONCE)
-                    .over(nodes.keySet(), target -> work.apply(target, Objects.requireNonNull(nodes.get(target))));
+                    .runOnEach(nodes.keySet(), target -> work.apply(target, Objects.requireNonNull(nodes.get(target))));
         } finally {
             threads.shutdownNow();
         }

@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.inventory;
 
-import io.quiesce.app.cli.inventory.HostVariables.NotPortable;
+import io.quiesce.app.cli.inventory.HostVariables.NotPortableException;
 import io.quiesce.app.cli.inventory.ImportedInventory.ImportedCluster;
 import io.quiesce.app.cli.inventory.ImportedInventory.ImportedNode;
 import io.quiesce.app.cli.inventory.Omission.Kind;
@@ -62,7 +62,7 @@ final class AnsibleImport {
         this.choices = choices;
     }
 
-    static ImportedInventory of(AnsibleList list, Choices choices) {
+    static ImportedInventory convert(AnsibleList list, Choices choices) {
         return new AnsibleImport(list, choices).inventory();
     }
 
@@ -93,19 +93,19 @@ final class AnsibleImport {
         String earlier = clusterOfHost.putIfAbsent(host, group);
         try {
             if (earlier != null) {
-                throw new NotPortable(
+                throw new NotPortableException(
                         "it is in both %s and %s, and was assigned to the first".formatted(earlier, group));
             }
             String connection = shortName(variables.text("ansible_connection").orElse("ssh"));
             if (connection.equals("local") && !ANSIBLE_ITSELF.contains(host)) {
-                throw new NotPortable("Ansible runs on it, and needs no SSH to reach it");
+                throw new NotPortableException("Ansible runs on it, and needs no SSH to reach it");
             }
             if (!OVER_SSH.contains(connection)) {
                 omit(host, Kind.OTHER_HOST, "ansible_connection is not SSH");
                 return Optional.empty();
             }
             return Optional.of(node(host, variables, roles(host, group, stack)));
-        } catch (NotPortable uncertain) {
+        } catch (NotPortableException uncertain) {
             omit(host, Kind.MISSING_HOST, String.valueOf(uncertain.getMessage()));
             return Optional.empty();
         }
@@ -114,12 +114,12 @@ final class AnsibleImport {
     private ImportedNode node(String host, HostVariables variables, List<String> roles) {
         String address = variables.text("ansible_ssh_host", "ansible_host").orElse(host);
         if (Address.canonical(address).isEmpty()) {
-            throw new NotPortable("its address is neither a host name nor an IP address");
+            throw new NotPortableException("its address is neither a host name nor an IP address");
         }
         // a host may be named by its IPv6 address
         String name = host.replace(':', '-').replaceFirst("^-", "0-");
         if (!Names.isName(name)) {
-            throw new NotPortable("its name is not " + Names.EXPECTED);
+            throw new NotPortableException("its name is not " + Names.EXPECTED);
         }
         Map<String, Object> ssh = ssh(host, variables);
         Map<String, Object> facts = new LinkedHashMap<>();
@@ -135,7 +135,7 @@ final class AnsibleImport {
     private Map<String, Object> ssh(String host, HostVariables variables) {
         if (!variables.text("ansible_ssh_executable").orElse("ssh").matches("(.*/)?ssh")
                 || variables.text("ansible_paramiko_proxy_command").isPresent()) {
-            throw new NotPortable("Ansible reaches it through a custom SSH program");
+            throw new NotPortableException("Ansible reaches it through a custom SSH program");
         }
         SshArguments arguments = new SshArguments(
                 Stream.of("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
@@ -175,7 +175,7 @@ final class AnsibleImport {
         String method = variables.text("ansible_become_method").orElse("sudo");
         String user = variables.text("ansible_become_user").orElse("root");
         if (become.orElse(false) && !(shortName(method).equals("sudo") && user.equals("root"))) {
-            throw new NotPortable("ansible_become is not sudo to root");
+            throw new NotPortableException("ansible_become is not sudo to root");
         }
         return become;
     }
@@ -224,7 +224,7 @@ final class AnsibleImport {
     private <T> Optional<T> optional(String host, Supplier<Optional<T>> setting) {
         try {
             return setting.get();
-        } catch (NotPortable unusable) {
+        } catch (NotPortableException unusable) {
             omit(host, Kind.SETTING, String.valueOf(unusable.getMessage()));
             return Optional.empty();
         }

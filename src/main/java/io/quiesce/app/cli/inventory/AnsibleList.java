@@ -1,7 +1,7 @@
 package io.quiesce.app.cli.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.core.basics.Json;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,26 +29,26 @@ final class AnsibleList {
         members.remove(META);
     }
 
-    /** @throws CommandFailure if the text is something else, or has no host */
+    /** @throws CliException if the text is something else, or has no host */
     static AnsibleList parse(String text) {
         if (text.isBlank()) {
-            throw CommandFailure.fault("The input is empty, expected the JSON of 'ansible-inventory --list'.");
+            throw CliException.fault("The input is empty, expected the JSON of 'ansible-inventory --list'.");
         }
         Json.malformation(text).ifPresent(where -> {
-            throw CommandFailure.fault(
+            throw CliException.fault(
                     "The input is not the JSON of 'ansible-inventory --list': it is broken at %s.".formatted(where));
         });
         JsonNode root = Json.parse(text)
                 .filter(json -> json.path(META).path("hostvars").isObject() && json.has(ALL))
-                .orElseThrow(() -> CommandFailure.fault(
+                .orElseThrow(() -> CliException.fault(
                         "The input is not the JSON of 'ansible-inventory --list': expected _meta.hostvars and all."));
         AnsibleList list = new AnsibleList(root);
         if (list.hosts(ALL).isEmpty()) {
-            throw CommandFailure.fault(
+            throw CliException.fault(
                     "The input has no host. Ansible prints this also when it cannot find or parse its inventory.");
         }
         if (list.groups().stream().anyMatch(group -> root.path(group).has("vars"))) {
-            throw CommandFailure.fault("The input lists group variables separately. Run Ansible without --export.");
+            throw CliException.fault("The input lists group variables separately. Run Ansible without --export.");
         }
         return list;
     }

@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.inventory;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Table;
@@ -9,8 +9,8 @@ import io.quiesce.app.cli.inventory.NodeHealth.Probe;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.StacksWithoutRunbook;
-import io.quiesce.inventory.yaml.FaultInInventory;
-import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
+import io.quiesce.inventory.yaml.InventoryFault;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class CheckCommand implements Callable<Integer> {
     private @Nullable String cluster;
 
     /** @param nodes empty without {@code --connect} */
-    record Report(boolean ok, List<FaultInInventory> faults, List<String> warnings, List<NodeHealth> nodes) {}
+    record Report(boolean ok, List<InventoryFault> faults, List<String> warnings, List<NodeHealth> nodes) {}
 
     CheckCommand(Console console) {
         this.console = console;
@@ -46,12 +46,12 @@ public final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (cluster != null && !connect) {
-            throw CommandFailure.usage("--cluster needs --connect. The file is always checked as a whole.");
+            throw CliException.usage("--cluster needs --connect. The file is always checked as a whole.");
         }
         Inventory inventory;
         try {
             inventory = InventoryFile.read(file, BuiltInStacks.stacks());
-        } catch (InventoryFaults faulty) {
+        } catch (InvalidInventoryException faulty) {
             console.lines(String.valueOf(faulty.getMessage()));
             console.document(new Report(false, faulty.faults(), List.of(), List.of()));
             return Exit.FAULT;
@@ -61,7 +61,7 @@ public final class CheckCommand implements Callable<Integer> {
                 "The inventory ",
                 file,
                 " is valid: ",
-                size(inventory.clusters().size(), AllNodes.of(inventory).size()),
+                size(inventory.clusters().size(), AllNodes.byTarget(inventory).size()),
                 ".");
         List<String> warnings = new ArrayList<>(stacksWithoutRunbook(inventory));
         List<NodeHealth> nodes = List.of();

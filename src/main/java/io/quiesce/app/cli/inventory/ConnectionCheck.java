@@ -5,7 +5,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.remote.power.PowerControls;
+import io.quiesce.remote.power.PowerDrivers;
 import io.quiesce.remote.power.PoweredRunner;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.remote.secrets.SecretProblem;
@@ -27,17 +27,17 @@ record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
     static ConnectionCheck of(Inventory inventory) {
         List<String> warnings = new ArrayList<>();
         new Keyring().faults(inventory).forEach(fault -> warnings.add(fault.sentences()));
-        SecretProblem.of(inventory, new SecretFetcher(System.getenv()), true)
+        SecretProblem.findAll(inventory, new SecretFetcher(System.getenv()), true)
                 .forEach(problem -> warnings.add(text(problem)));
-        Map<Target, Node> nodes = AllNodes.of(inventory);
+        Map<Target, Node> nodes = AllNodes.byTarget(inventory);
         try (SshCommandRunner plain = new SshCommandRunner(
                         target -> Optional.ofNullable(nodes.get(target)).map(ConnectionCheck::withoutSudo),
                         SshSettings.DEFAULTS);
                 SshCommandRunner shells = new SshCommandRunner(inventory, SshSettings.DEFAULTS)) {
-            PowerControls neverSwitching = new PowerControls(System.getenv(), shells::runOn, () -> false);
+            PowerDrivers neverSwitching = new PowerDrivers(System.getenv(), shells::runOn, () -> false);
             NodeProber prober =
                     new NodeProber(plain, new PoweredRunner(shells, inventory, neverSwitching), shells::runOn);
-            Map<Target, NodeHealth> health = AllNodes.each(
+            Map<Target, NodeHealth> health = AllNodes.mapInParallel(
                     nodes,
                     (target, node) -> prober.probe(
                             target, node, inventory.require(target.cluster()).stack()));

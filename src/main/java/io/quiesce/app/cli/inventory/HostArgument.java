@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.inventory;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.inventory.Address;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.util.List;
@@ -27,7 +27,7 @@ record HostArgument(String name, String address, List<String> roles) {
     private static HostArgument parse(String argument) {
         String[] parts = argument.split("=", 2);
         String host = InventoryFile.findHost(parts[0])
-                .orElseThrow(() -> CommandFailure.usage(("The host is '%s', expected a name or address such as node1,"
+                .orElseThrow(() -> CliException.usage(("The host is '%s', expected a name or address such as node1,"
                                 + " 10.0.0.11:2222 or node1=mon,osd. Separate hosts with spaces, and name the user with --user.")
                         .formatted(argument)));
         String name = Address.isIpv4(host) || host.contains(":") ? toName(host) : host.replaceFirst("\\..*", "");

@@ -41,11 +41,11 @@ final class HostVariables {
     }
 
     /** A setting that Quiesce cannot take over. The message names it and the reason, but no value. */
-    static final class NotPortable extends RuntimeException {
+    static final class NotPortableException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        NotPortable(String what) {
+        NotPortableException(String what) {
             super(what);
         }
     }
@@ -57,7 +57,7 @@ final class HostVariables {
     /**
      * Returns the text of the first of these variables that is set.
      *
-     * @throws NotPortable if it has no plain value
+     * @throws NotPortableException if it has no plain value
      */
     Optional<String> text(String... names) {
         Stream.of(names).forEach(unread::remove);
@@ -72,7 +72,7 @@ final class HostVariables {
         return text(names).map(text -> switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on", "1", "y", "t" -> true;
             case "false", "no", "off", "0", "n", "f" -> false;
-            default -> throw new NotPortable(names[0] + " is neither true nor false");
+            default -> throw new NotPortableException(names[0] + " is neither true nor false");
         });
     }
 
@@ -94,15 +94,16 @@ final class HostVariables {
             return name.endsWith("short") ? host.split("\\.", -1)[0] : host;
         }
         if (isSecret(name)) {
-            throw new NotPortable(asked + " is encrypted or may hold a secret");
+            throw new NotPortableException(asked + " is encrypted or may hold a secret");
         }
         if (value.has(UNSAFE)) {
             return literal(value);
         }
         if (value.isContainerNode()) {
-            throw new NotPortable(asked + " is a list or a map");
+            throw new NotPortableException(asked + " is a list or a map");
         }
-        NotPortable template = new NotPortable(asked + " is a template that only Ansible can fill in");
+        NotPortableException template =
+                new NotPortableException(asked + " is a template that only Ansible can fill in");
         if (!values.hasNonNull(name)
                 || references[0]-- == 0
                 || TEMPLATE.matcher(REFERENCE.matcher(value.asText()).replaceAll(""))
@@ -113,7 +114,7 @@ final class HostVariables {
                 .matcher(value.asText())
                 .replaceAll(reference -> Matcher.quoteReplacement(filled(asked, reference.group(1), references)));
         if (text.length() > MAX_LENGTH) {
-            throw new NotPortable("%s is longer than %d characters".formatted(asked, MAX_LENGTH));
+            throw new NotPortableException("%s is longer than %d characters".formatted(asked, MAX_LENGTH));
         }
         unread.remove(name);
         return text;

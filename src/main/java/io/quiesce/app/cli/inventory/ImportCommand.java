@@ -2,7 +2,7 @@ package io.quiesce.app.cli.inventory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Spelling;
@@ -10,8 +10,8 @@ import io.quiesce.app.cli.Text;
 import io.quiesce.inventory.FactSyntax;
 import io.quiesce.inventory.Names;
 import io.quiesce.inventory.Stack;
-import io.quiesce.inventory.yaml.FaultInInventory;
-import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
+import io.quiesce.inventory.yaml.InventoryFault;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +65,7 @@ final class ImportCommand implements Callable<Integer> {
     private boolean force;
 
     /** @param faults what {@code check} finds in the written file */
-    record Report(String file, int clusters, int nodes, List<Omission> omissions, List<FaultInInventory> faults) {}
+    record Report(String file, int clusters, int nodes, List<Omission> omissions, List<InventoryFault> faults) {}
 
     ImportCommand(Console console) {
         this.console = console;
@@ -74,9 +74,9 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         AnsibleList list = AnsibleList.parse(read());
-        ImportedInventory imported = AnsibleImport.of(list, choices(list));
+        ImportedInventory imported = AnsibleImport.convert(list, choices(list));
         if (imported.clusters().isEmpty()) {
-            throw CommandFailure.fault(imported.omissions().stream()
+            throw CliException.fault(imported.omissions().stream()
                     .map(Omission::sentence)
                     .collect(Collectors.joining("\n", "No host can be imported.\n", "")));
         }
@@ -107,17 +107,16 @@ final class ImportCommand implements Callable<Integer> {
     private String read() {
         Path file = input == null || input.toString().equals("-") ? null : input;
         if (file == null && console.interactive()) {
-            throw CommandFailure.usage(
-                    "Name a file, or use a pipe: ansible-inventory --list | quiesce inventory import");
+            throw CliException.usage("Name a file, or use a pipe: ansible-inventory --list | quiesce inventory import");
         }
         try (InputStream in = file == null ? console.input() : Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw CommandFailure.fault("The input is larger than %d MiB.".formatted(MAX_BYTES >> 20));
+                throw CliException.fault("The input is larger than %d MiB.".formatted(MAX_BYTES >> 20));
             }
             return new String(bytes, UTF_8);
         } catch (IOException unreadable) {
-            throw CommandFailure.fault("The input cannot be read: " + unreadable);
+            throw CliException.fault("The input cannot be read: " + unreadable);
         }
     }
 
@@ -139,7 +138,7 @@ final class ImportCommand implements Callable<Integer> {
             require(FactSyntax.isName(fact), "The fact", fact, FactSyntax.EXPECTED_NAME);
             Set<String> variables = list.variableNames();
             if (!variables.contains(fact)) {
-                throw CommandFailure.usage(
+                throw CliException.usage(
                         "No host has a variable '%s'.%s".formatted(fact, Spelling.hint(fact, variables)));
             }
         }
@@ -153,13 +152,13 @@ final class ImportCommand implements Callable<Integer> {
 
     private static void require(boolean valid, String what, String value, String expected) {
         if (!valid) {
-            throw CommandFailure.usage("%s is '%s', expected %s.".formatted(what, value, expected));
+            throw CliException.usage("%s is '%s', expected %s.".formatted(what, value, expected));
         }
     }
 
     private static void requireGroup(AnsibleList list, String group) {
         if (list.hosts(group).isEmpty()) {
-            throw CommandFailure.usage("Ansible has no host in a group '%s'.%s Its groups are: %s."
+            throw CliException.usage("Ansible has no host in a group '%s'.%s Its groups are: %s."
                     .formatted(group, Spelling.hint(group, list.groups()), String.join(", ", list.groups())));
         }
     }
@@ -177,27 +176,27 @@ final class ImportCommand implements Callable<Integer> {
                     .relativize(Path.of(path).toAbsolutePath().normalize())
                     .toString();
         } catch (InvalidPathException noPath) {
-            throw new HostVariables.NotPortable("the name of one of its files is no valid path");
+            throw new HostVariables.NotPortableException("the name of one of its files is no valid path");
         }
     }
 
     private void write(String yaml) {
         if (Files.exists(output, LinkOption.NOFOLLOW_LINKS) && !force && !console.confirm("Replace " + output + "?")) {
-            throw CommandFailure.fault(output
+            throw CliException.fault(output
                     + " already exists, and was not changed. Choose another file with --output, or add --force.");
         }
         try {
             Files.writeString(output, yaml);
         } catch (IOException unwritable) {
-            throw CommandFailure.fault("%s cannot be written: %s".formatted(output, unwritable));
+            throw CliException.fault("%s cannot be written: %s".formatted(output, unwritable));
         }
     }
 
-    private List<FaultInInventory> faults() {
+    private List<InventoryFault> faults() {
         try {
             InventoryFile.read(output, BuiltInStacks.stacks());
             return List.of();
-        } catch (InventoryFaults faulty) {
+        } catch (InvalidInventoryException faulty) {
             return faulty.faults();
         }
     }

@@ -1,13 +1,13 @@
 package io.quiesce.app.cli.inventory;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.ShellWord;
 import io.quiesce.app.cli.Spelling;
 import io.quiesce.app.cli.Text;
 import io.quiesce.inventory.Stack;
-import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -101,7 +101,7 @@ public final class InitCommand implements Callable<Integer> {
         List<String> shipped = BuiltInStacks.shippedIds();
         String listed = String.join(", ", shipped);
         if (!Stack.isWord(stack)) {
-            throw CommandFailure.usage(
+            throw CliException.usage(
                     "The stack is '%s', expected one of %s, or %s.".formatted(stack, listed, Stack.EXPECTED));
         }
         return shipped.contains(stack)
@@ -113,8 +113,8 @@ public final class InitCommand implements Callable<Integer> {
     private void requireValid(String yaml) {
         try {
             InventoryFile.parse(yaml, output, BuiltInStacks.stacks());
-        } catch (InventoryFaults invalid) {
-            throw CommandFailure.usage(invalid.faults().stream()
+        } catch (InvalidInventoryException invalid) {
+            throw CliException.usage(invalid.faults().stream()
                     .map(fault -> "\n  %s: %s; expected %s".formatted(fault.path(), fault.value(), fault.expected()))
                     .collect(Collectors.joining(
                             "", "Nothing was written, because the inventory would be invalid:", "")));
@@ -123,14 +123,14 @@ public final class InitCommand implements Callable<Integer> {
 
     private void write(String yaml) {
         if (Files.isDirectory(output)) {
-            throw CommandFailure.usage("--output is the folder '%s', expected a new file.".formatted(output));
+            throw CliException.usage("--output is the folder '%s', expected a new file.".formatted(output));
         }
         try {
             Files.writeString(output, yaml, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
-            throw CommandFailure.fault(output + " already exists, and was not changed. Name a new file with --output.");
+            throw CliException.fault(output + " already exists, and was not changed. Name a new file with --output.");
         } catch (IOException e) {
-            throw CommandFailure.fault(
+            throw CliException.fault(
                     output + " cannot be written. Its folder must exist, be writable and have free space.");
         }
     }

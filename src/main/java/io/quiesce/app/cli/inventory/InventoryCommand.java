@@ -1,8 +1,8 @@
 package io.quiesce.app.cli.inventory;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.inventory.yaml.InventoryFile;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -18,8 +18,8 @@ public final class InventoryCommand {
     public static Inventory require(Path file) {
         try {
             return InventoryFile.read(file, BuiltInStacks.stacks());
-        } catch (InventoryFaults faults) {
-            throw CommandFailure.fault(String.valueOf(faults.getMessage()));
+        } catch (InvalidInventoryException faults) {
+            throw CliException.fault(String.valueOf(faults.getMessage()));
         }
     }
 }

@@ -1,15 +1,15 @@
 package io.quiesce.app.cli.inventory;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Table;
 import io.quiesce.app.cli.Text;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.remote.ssh.SshCommandRunner;
 import io.quiesce.remote.ssh.SshSettings;
 import io.quiesce.remote.ssh.auth.HostKeyScan;
@@ -66,7 +66,7 @@ final class KeyscanCommand implements Callable<Integer> {
     public Integer call() {
         for (String fingerprint : accepted) {
             if (!fingerprint.matches("SHA256:[A-Za-z0-9+/]{43}")) {
-                throw CommandFailure.usage(
+                throw CliException.usage(
                         "--accept is '%s', expected SHA256: and 43 characters, as 'ssh-keygen -l' prints them."
                                 .formatted(fingerprint));
             }
@@ -74,7 +74,7 @@ final class KeyscanCommand implements Callable<Integer> {
         Inventory inventory = AllNodes.narrowed(InventoryCommand.require(file), cluster);
         Report report;
         try (SshCommandRunner runner = new SshCommandRunner(inventory, SshSettings.DEFAULTS)) {
-            report = collect(AllNodes.of(inventory), runner);
+            report = collect(AllNodes.byTarget(inventory), runner);
         }
         report.failures()
                 .forEach(failure ->
@@ -97,10 +97,11 @@ final class KeyscanCommand implements Callable<Integer> {
         Map<Target, Node> open = new LinkedHashMap<>(nodes);
         while (!open.isEmpty()) {
             console.progress("Scanning host keys…");
-            Map<Target, List<HostKeyScan>> scans = AllNodes.each(open, (target, node) -> scan(runner, target, node));
+            Map<Target, List<HostKeyScan>> scans =
+                    AllNodes.mapInParallel(open, (target, node) -> scan(runner, target, node));
             List<HostKeyScan.Unknown> fresh = scans.values().stream()
                     .flatMap(found -> unknown(found).stream())
-                    .filter(key -> offered.add(place(key)))
+                    .filter(key -> offered.add(entryKey(key)))
                     .toList();
             List<HostKeyScan.Unknown> added = offer(fresh);
             fresh.forEach(key -> keys.add(shown(key, added.contains(key))));
@@ -120,14 +121,14 @@ final class KeyscanCommand implements Callable<Integer> {
      */
     private static boolean needsAnotherScan(HostKeyScan.Unknown key, List<HostKeyScan.Unknown> added) {
         return added.stream()
-                .filter(other -> place(other).equals(place(key)))
+                .filter(other -> entryKey(other).equals(entryKey(key)))
                 .anyMatch(other -> key.isJumpHost() || !other.line().equals(key.line()));
     }
 
     /** Scans the node, and the host on which its ipmitool runs. */
     private static List<HostKeyScan> scan(SshCommandRunner runner, Target target, Node node) {
         List<HostKeyScan> scans = new ArrayList<>(List.of(runner.scan(target)));
-        if (node.power().orElse(null) instanceof PowerControl.Ipmi ipmi) {
+        if (node.power().orElse(null) instanceof Bmc.Ipmi ipmi) {
             ipmi.through().ifPresent(host -> scans.add(runner.scan(host, node.ssh())));
         }
         return scans;
@@ -137,7 +138,7 @@ final class KeyscanCommand implements Callable<Integer> {
      * Identifies a known_hosts entry. Only one key is added per file and name, even if different hosts answer to that
      * name.
      */
-    private static List<Object> place(HostKeyScan.Unknown key) {
+    private static List<Object> entryKey(HostKeyScan.Unknown key) {
         return List.of(key.file(), key.name());
     }
 
@@ -186,8 +187,7 @@ final class KeyscanCommand implements Callable<Integer> {
 
     private static void append(Path knownHosts, String line) {
         if (Files.exists(knownHosts) && !Files.isRegularFile(knownHosts)) {
-            throw CommandFailure.fault(
-                    knownHosts + " is not a regular file. Name one as known-hosts in the inventory.");
+            throw CliException.fault(knownHosts + " is not a regular file. Name one as known-hosts in the inventory.");
         }
         try {
             Files.createDirectories(knownHosts.toAbsolutePath().resolveSibling(""));
@@ -196,7 +196,7 @@ final class KeyscanCommand implements Callable<Integer> {
             Files.writeString(
                     knownHosts, gap + line.strip() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException unwritable) {
-            throw CommandFailure.fault("%s cannot be written: %s".formatted(knownHosts, unwritable));
+            throw CliException.fault("%s cannot be written: %s".formatted(knownHosts, unwritable));
         }
     }
 }

@@ -13,8 +13,8 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.Stack;
 import io.quiesce.remote.power.ManagementHosts;
 import io.quiesce.remote.power.Power;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class NodeProber {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final Command USER_ID = Command.read("user-id", "id -u", DEADLINE);
+    private static final Command USER_ID = Command.readOnly("user-id", "id -u", DEADLINE);
 
     private final CommandRunner withoutSudo;
     private final CommandRunner asConfigured;
@@ -105,7 +105,7 @@ final class NodeProber {
             return Probe.NONE;
         }
         String besides = "its certificate. If that is self-signed, name a copy under 'certificate'";
-        if (node.power().orElse(null) instanceof PowerControl.Ipmi ipmi) {
+        if (node.power().orElse(null) instanceof Bmc.Ipmi ipmi) {
             Probe login = ipmi.through()
                     .map(host -> login(managementHosts.run(host, node.ssh(), USER_ID)))
                     .orElse(Probe.OK);
@@ -124,7 +124,7 @@ final class NodeProber {
         }
         return answers && state instanceof PowerState.Off
                 ? failed(
-                        "the node answers, but the BMC at %s reports off".formatted(node.controller()),
+                        "the node answers, but the BMC at %s reports off".formatted(node.bmcAddress()),
                         "Correct the BMC's address: it belongs to another machine.")
                 : Probe.OK;
     }

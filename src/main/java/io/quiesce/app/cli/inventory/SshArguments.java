@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.inventory;
 
-import io.quiesce.app.cli.inventory.HostVariables.NotPortable;
+import io.quiesce.app.cli.inventory.HostVariables.NotPortableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,7 +37,7 @@ final class SshArguments {
 
     /**
      * @param paths rewrites a path for the inventory's folder
-     * @throws NotPortable if the arguments lead to the host in a way that Quiesce cannot follow
+     * @throws NotPortableException if the arguments lead to the host in a way that Quiesce cannot follow
      */
     SshArguments(String arguments, UnaryOperator<String> paths) {
         this.paths = paths;
@@ -64,7 +64,7 @@ final class SshArguments {
 
     private static Deque<String> words(String line) {
         if (!WORD.matcher(line).replaceAll("").isBlank() || line.contains("\\")) {
-            throw new NotPortable("its SSH arguments have an open quote or a backslash");
+            throw new NotPortableException("its SSH arguments have an open quote or a backslash");
         }
         Deque<String> words = new ArrayDeque<>();
         WORD.matcher(line)
@@ -79,7 +79,7 @@ final class SshArguments {
             if (WITH_VALUE.indexOf(letter) >= 0) {
                 boolean attached = i + 1 < word.length();
                 if (!attached && rest.isEmpty()) {
-                    throw new NotPortable("the SSH option -" + letter + " has no value");
+                    throw new NotPortableException("the SSH option -" + letter + " has no value");
                 }
                 read(letter, attached ? word.substring(i + 1) : rest.remove());
                 return;
@@ -109,7 +109,7 @@ final class SshArguments {
             case "connecttimeout" -> settings.putIfAbsent("connect-timeout", value + "s");
             case "proxyjump" -> settings.putIfAbsent("jump", value);
             case "proxycommand" -> settings.computeIfAbsent("jump", key -> jump(value));
-            case "hostname" -> throw new NotPortable("its SSH arguments set HostName");
+            case "hostname" -> throw new NotPortableException("its SSH arguments set HostName");
             case "userknownhostsfile" -> {
                 if (isNoFile(value) || value.contains(" ")) {
                     drop(keyword);
@@ -136,7 +136,8 @@ final class SshArguments {
         if (command.equals("none")) {
             return command;
         }
-        NotPortable other = new NotPortable("its ProxyCommand is not of the form 'ssh -W %h:%p HOST'");
+        NotPortableException other =
+                new NotPortableException("its ProxyCommand is not of the form 'ssh -W %h:%p HOST'");
         if (!command.startsWith("ssh ")) {
             throw other;
         }
@@ -147,7 +148,7 @@ final class SshArguments {
         dropped.addAll(hop.dropped);
         Object config = hop.settings.remove("config");
         if (config != null && !config.equals(settings.computeIfAbsent("config", key -> config))) {
-            throw new NotPortable("its ProxyCommand has an ssh_config of its own");
+            throw new NotPortableException("its ProxyCommand has an ssh_config of its own");
         }
         hop.settings.remove("connect-timeout");
         String destination = hop.operands.get(0);

@@ -66,9 +66,9 @@ record StackPrograms(Stack stack, List<String> names, Status ifMissing) {
         if (names.isEmpty()) {
             return Probe.OK;
         }
-        String script = HostTools.MISSING + CommandLine.of("missing", names);
-        String line = stack.equals(Vxvm.STACK) ? VeritasPath.with(script) : script;
-        CommandResult result = runner.run(target, Command.read("stack-programs", line, DEADLINE));
+        String script = HostTools.MISSING + CommandLine.build("missing", names);
+        String line = stack.equals(Vxvm.STACK) ? VeritasPath.prependTo(script) : script;
+        CommandResult result = runner.run(target, Command.readOnly("stack-programs", line, DEADLINE));
         if (!(result instanceof Exited exited && exited.ok())) {
             return Probe.failed(SecretMask.KNOWN.hide(Reading.endingText(result)), NodeHealth.remedy(Reason.BROKEN));
         }

@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.lint;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.inventory.Names;
@@ -43,14 +43,14 @@ public final class DiagramCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!Files.isDirectory(folder)) {
-            throw CommandFailure.usage(
+            throw CliException.usage(
                     "%s is not a folder. Name the folder that contains your runbooks.".formatted(folder));
         }
         String name = runbook + ".bpmn";
         try {
-            FolderFiles files = FolderFiles.in(folder);
+            FolderFiles files = FolderFiles.readAll(folder);
             if (files.contents().containsKey(name) || files.contents().containsKey("processes/" + name)) {
-                throw CommandFailure.fault("%s already contains %s. It was not replaced.".formatted(folder, name));
+                throw CliException.fault("%s already contains %s. It was not replaced.".formatted(folder, name));
             }
             Path file = Files.writeString(folder.resolve(name), diagram(name, files), StandardOpenOption.CREATE_NEW);
             console.line("Saved ", file, ". Once it is deployed, it replaces the diagram with the same id.");
@@ -58,7 +58,7 @@ public final class DiagramCommand implements Callable<Integer> {
             console.document(new Saved(file.toString()));
             return Exit.OK;
         } catch (IOException failed) {
-            throw CommandFailure.fault("The diagram cannot be saved in %s: %s".formatted(folder, failed));
+            throw CliException.fault("The diagram cannot be saved in %s: %s".formatted(folder, failed));
         }
     }
 
@@ -96,7 +96,7 @@ public final class DiagramCommand implements Callable<Integer> {
                     }
                 }));
         return Optional.ofNullable(diagrams.get(name))
-                .orElseThrow(() -> CommandFailure.fault("There is no runbook '%s'.%s"
+                .orElseThrow(() -> CliException.fault("There is no runbook '%s'.%s"
                         .formatted(
                                 runbook,
                                 Names.nearest(name, diagrams.keySet())

@@ -57,7 +57,7 @@ record FolderLint(List<String> runbooks, List<Violation> violations, List<Folder
         CompletableFuture<StepCatalogue> steps = CompletableFuture.supplyAsync(StepCatalogue::ofProduct, threads);
         ShippedFiles shipped = ShippedFiles.inJar();
         steps.thenAcceptAsync(catalogue -> warmUp(catalogue, shipped), threads);
-        FolderFiles files = FolderFiles.in(folder);
+        FolderFiles files = FolderFiles.readAll(folder);
         FolderRunbooks found = shipped.completing(files);
         List<Runbook> runbooks = found.runbooks().stream()
                 .filter(one -> !one.isMadeFromScripts()
@@ -100,7 +100,7 @@ record FolderLint(List<String> runbooks, List<Violation> violations, List<Folder
         List<Site> sites = new ArrayList<>();
         for (String id : runbooks) {
             String word = id.split("-", -1)[0];
-            if (Site.STACK.isOf(id)) {
+            if (Site.STACK.ownsRunbook(id)) {
                 sites.add(new Site("any", List.of(), Schedule.NONE, Optional.empty()));
             } else if (Stack.isWord(word) && BuiltInStacks.stacks().stream().noneMatch(Stack.called(word)::overlaps)) {
                 clusters.add(new Cluster("any", Stack.called(word), List.of(), List.of()));

@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.lint;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Text;
@@ -41,10 +41,10 @@ public final class LintCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         FolderLint lint = lint();
-        List<DeploymentFault> faults = DeploymentFault.behind(lint.violations());
+        List<DeploymentFault> faults = DeploymentFault.groupByCause(lint.violations());
         int count = faults.size() + lint.refusals().size();
         if (count == 0 && lint.runbooks().isEmpty()) {
-            throw CommandFailure.fault(
+            throw CliException.fault(
                     "There is no runbook (*.bpmn) in %s, nor in processes below it, and no scripts/NAME/stack.yml."
                             .formatted(folder));
         }
@@ -70,13 +70,12 @@ public final class LintCommand implements Callable<Integer> {
 
     private FolderLint lint() {
         if (!Files.isDirectory(folder)) {
-            throw CommandFailure.usage(
-                    "%s is not a folder. Name the folder that holds the diagrams.".formatted(folder));
+            throw CliException.usage("%s is not a folder. Name the folder that holds the diagrams.".formatted(folder));
         }
         try {
             return FolderLint.of(folder, Optional.ofNullable(inventory).map(InventoryCommand::require));
         } catch (IOException unreadable) {
-            throw CommandFailure.fault("The folder %s cannot be read: %s".formatted(folder, unreadable));
+            throw CliException.fault("The folder %s cannot be read: %s".formatted(folder, unreadable));
         }
     }
 }

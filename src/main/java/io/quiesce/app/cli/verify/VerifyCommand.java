@@ -1,6 +1,6 @@
 package io.quiesce.app.cli.verify;
 
-import io.quiesce.app.cli.CommandFailure;
+import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Text;
@@ -63,17 +63,17 @@ public final class VerifyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (head != null && !Seal.isHash(head)) {
-            throw CommandFailure.usage("--head is '%s', expected 64 characters of 0-9 and a-f.".formatted(head));
+            throw CliException.usage("--head is '%s', expected 64 characters of 0-9 and a-f.".formatted(head));
         }
         if (!Files.exists(path)) {
-            throw CommandFailure.usage("There is no %s. Name the export, or its folder.".formatted(path));
+            throw CliException.usage("There is no %s. Name the export, or its folder.".formatted(path));
         }
         try (AuditExport export = new AuditExport(path)) {
             Verification result = export.verify(trusted(export), Optional.ofNullable(head));
             print(result);
             return result.faults().isEmpty() ? Exit.OK : Exit.FAULT;
         } catch (IOException | UncheckedIOException | IllegalArgumentException damaged) {
-            throw CommandFailure.fault("The export %s cannot be read: %s".formatted(path, damaged));
+            throw CliException.fault("The export %s cannot be read: %s".formatted(path, damaged));
         }
     }
 
@@ -81,7 +81,7 @@ public final class VerifyCommand implements Callable<Integer> {
         Path file = signers;
         try (Stream<String> names = export.names()) {
             if (file == null && names.noneMatch(SealedFiles.SIGNERS::equals)) {
-                throw CommandFailure.usage("%s has no allowed_signers. Is it an audit export?".formatted(path));
+                throw CliException.usage("%s has no allowed_signers. Is it an audit export?".formatted(path));
             }
         }
         try (InputStream in = file == null ? export.open(SealedFiles.SIGNERS) : Files.newInputStream(file)) {
@@ -89,8 +89,8 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (IOException | IllegalArgumentException e) {
             String why = e instanceof IOException ? e.toString() : e.getMessage();
             throw file == null
-                    ? CommandFailure.fault("The export's allowed_signers cannot be used: " + why)
-                    : CommandFailure.usage("%s cannot be used: %s".formatted(file, why));
+                    ? CliException.fault("The export's allowed_signers cannot be used: " + why)
+                    : CliException.usage("%s cannot be used: %s".formatted(file, why));
         }
     }
 

@@ -17,7 +17,7 @@ public final class HomeAddress {
         this.address = address.strip().replaceFirst("/+$", "");
         if (!this.address.isEmpty()
                 && webAddress(this.address).filter(HomeAddress::isBare).isEmpty()) {
-            throw new NoticeFaults(
+            throw new NotificationSettingsException(
                     List.of("quiesce.address is '%s', expected an address such as https://quiesce.example.org"
                             .formatted(address)));
         }
@@ -28,22 +28,22 @@ public final class HomeAddress {
     }
 
     /** Returns the link to the question and its answer buttons; empty if no address is set. */
-    public String ofQuestion(String run, String task) {
-        return isSet() ? ofRun(run) + "#question-" + task : "";
+    public String questionUrl(String run, String task) {
+        return isSet() ? runUrl(run) + "#question-" + task : "";
     }
 
     /** Returns the link to the run's page; empty if no address is set. */
-    public String ofRun(String run) {
-        return ofPage("runs/" + run);
+    public String runUrl(String run) {
+        return pageUrl("runs/" + run);
     }
 
     /** Returns the link to the front page; empty if no address is set. */
-    public String ofFrontPage() {
-        return ofPage("");
+    public String frontPageUrl() {
+        return pageUrl("");
     }
 
     /** Returns the link to a page such as {@code runs}; empty if no address is set. */
-    public String ofPage(String page) {
+    public String pageUrl(String page) {
         return isSet() ? address + "/" + page : "";
     }
 

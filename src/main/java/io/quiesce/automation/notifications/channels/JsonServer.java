@@ -1,6 +1,6 @@
 package io.quiesce.automation.notifications.channels;
 
-import io.quiesce.automation.notifications.message.Wording;
+import io.quiesce.automation.notifications.message.NotificationText;
 import java.io.ByteArrayOutputStream;
 import java.net.ConnectException;
 import java.net.URI;
@@ -45,7 +45,7 @@ public record JsonServer(WebhookAddress address, Optional<WebhookProxy> proxy) {
     }
 
     /** Returns empty unless the text is an HTTP or HTTPS address. It may contain a login. */
-    public static Optional<JsonServer> at(String url) {
+    public static Optional<JsonServer> fromUrl(String url) {
         return HomeAddress.webAddress(url.strip().replaceFirst("/+$", ""))
                 .map(uri -> new JsonServer(new WebhookAddress(uri), Optional.empty()));
     }
@@ -56,30 +56,30 @@ public record JsonServer(WebhookAddress address, Optional<WebhookProxy> proxy) {
      * @param path is appended to the address
      * @param json empty for a request without a body
      * @return the beginning of the response
-     * @throws NotDelivered if the server does not answer with success
+     * @throws DeliveryFailedException if the server does not answer with success
      */
-    public String send(String method, String path, String json, Instant now, Duration answerWithin)
-            throws NotDelivered {
+    public String send(String method, String path, String json, Instant now, Duration timeout)
+            throws DeliveryFailedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.withoutLogin() + path))
                 .header("Content-Type", "application/json")
                 .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
         address.authorization().ifPresent(login -> request.header("Authorization", login));
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        CompletableFuture<HttpResponse<Void>> answer = client(answerWithin)
+        CompletableFuture<HttpResponse<Void>> answer = client(timeout)
                 .sendAsync(request.build(), BodyHandlers.ofByteArrayConsumer(part -> keepStart(part, body)));
         try {
-            HttpResponse<Void> response = answer.get(answerWithin.toMillis(), TimeUnit.MILLISECONDS);
+            HttpResponse<Void> response = answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() / 100 != 2) {
                 throw refusal(response, body.toString(StandardCharsets.UTF_8), now);
             }
             return body.toString(StandardCharsets.UTF_8);
         } catch (TimeoutException e) {
-            throw new NotDelivered("no answer within %d ms".formatted(answerWithin.toMillis()));
+            throw new DeliveryFailedException("no answer within %d ms".formatted(timeout.toMillis()));
         } catch (ExecutionException e) {
-            throw new NotDelivered(reasonOf(e.getCause()));
+            throw new DeliveryFailedException(reasonOf(e.getCause()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NotDelivered("Quiesce stopped before the response arrived");
+            throw new DeliveryFailedException("Quiesce stopped before the response arrived");
         } finally {
             answer.cancel(true);
         }
@@ -90,9 +90,9 @@ public record JsonServer(WebhookAddress address, Optional<WebhookProxy> proxy) {
     }
 
     /** Slack and Alertmanager give their reason only in the body. */
-    private NotDelivered refusal(HttpResponse<Void> response, String body, Instant now) {
-        String reason = Wording.cut(Wording.oneLine(address.maskIn(body)), MAX_REASON_LENGTH);
-        return new NotDelivered(
+    private DeliveryFailedException refusal(HttpResponse<Void> response, String body, Instant now) {
+        String reason = NotificationText.cut(NotificationText.oneLine(address.maskIn(body)), MAX_REASON_LENGTH);
+        return new DeliveryFailedException(
                 "the server answered " + response.statusCode() + (reason.isEmpty() ? "" : ": " + reason),
                 RetryAfter.parse(response.headers().firstValue("Retry-After").orElse(""), now),
                 response.statusCode());

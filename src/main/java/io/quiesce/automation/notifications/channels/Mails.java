@@ -1,7 +1,7 @@
 package io.quiesce.automation.notifications.channels;
 
-import io.quiesce.automation.notifications.message.Notice;
-import io.quiesce.automation.notifications.message.Wording;
+import io.quiesce.automation.notifications.message.Notification;
+import io.quiesce.automation.notifications.message.NotificationText;
 import jakarta.mail.Address;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
@@ -28,9 +28,9 @@ public final class Mails {
     private static final int MAX_MESSAGE = 300;
 
     private final ObjectProvider<JavaMailSender> server;
-    private final NoticeSettings settings;
+    private final NotificationSettings settings;
 
-    public Mails(ObjectProvider<JavaMailSender> server, NoticeSettings settings) {
+    public Mails(ObjectProvider<JavaMailSender> server, NotificationSettings settings) {
         this.server = server;
         this.settings = settings;
         server.ifAvailable(sender -> {
@@ -53,41 +53,48 @@ public final class Mails {
      * Sends one mail to all of these addresses.
      *
      * @param id stays the same when the mail is sent again, so that a mailbox can drop the duplicate
-     * @throws NotDelivered if the server accepted the mail for none of the addresses
+     * @throws DeliveryFailedException if the server accepted the mail for none of the addresses
      */
-    Receipt send(Notice notice, List<String> to, String id) throws NotDelivered {
+    Receipt send(Notification notification, List<String> to, String id) throws DeliveryFailedException {
         JavaMailSender sender = server.getIfAvailable();
         if (sender == null || to.isEmpty()) {
-            throw new NotDelivered("no mail server or no address is set");
+            throw new DeliveryFailedException("no mail server or no address is set");
         }
         try {
-            sender.send(mail(notice, to, id, sender.createMimeMessage()));
+            sender.send(mail(notification, to, id, sender.createMimeMessage()));
             return new Receipt(to, List.of(), List.of());
         } catch (MailSendException e) {
             return partialReceipt(e);
         } catch (MailException | MessagingException e) {
-            throw new NotDelivered(rootMessage(e));
+            throw new DeliveryFailedException(rootMessage(e));
         }
     }
 
-    private MimeMessage mail(Notice notice, List<String> to, String id, MimeMessage mail) throws MessagingException {
+    private MimeMessage mail(Notification notification, List<String> to, String id, MimeMessage mail)
+            throws MessagingException {
         MimeMessageHelper helper = new MimeMessageHelper(mail, StandardCharsets.UTF_8.name());
         helper.setFrom(settings.from());
         helper.setTo(to.toArray(String[]::new));
-        helper.setSubject(Wording.title(notice));
-        helper.setText(text(notice));
+        helper.setSubject(NotificationText.title(notification));
+        helper.setText(text(notification));
         // suppresses out-of-office replies (RFC 3834)
         mail.setHeader("Auto-Submitted", "auto-generated");
         mail.setHeader("Message-ID", "<" + id + "@quiesce>");
         return mail;
     }
 
-    public static String text(Notice notice) {
-        String link = notice.link().isEmpty() ? "" : "\n\n%s:\n%s".formatted(Wording.invitation(notice), notice.link());
-        return "%s\n\n%s%s\n".formatted(Wording.withFullStop(Wording.sentence(notice)), Wording.lines(notice), link);
+    public static String text(Notification notification) {
+        String link = notification.link().isEmpty()
+                ? ""
+                : "\n\n%s:\n%s".formatted(NotificationText.linkLabel(notification), notification.link());
+        return "%s\n\n%s%s\n"
+                .formatted(
+                        NotificationText.withFullStop(NotificationText.sentence(notification)),
+                        NotificationText.lines(notification),
+                        link);
     }
 
-    private static Receipt partialReceipt(MailSendException problem) throws NotDelivered {
+    private static Receipt partialReceipt(MailSendException problem) throws DeliveryFailedException {
         for (Exception each : problem.getMessageExceptions()) {
             if (each instanceof SendFailedException partly
                     && !texts(partly.getValidSentAddresses()).isEmpty()) {
@@ -98,7 +105,7 @@ public final class Mails {
                         texts(partly.getValidUnsentAddresses()));
             }
         }
-        throw new NotDelivered(rootMessage(problem));
+        throw new DeliveryFailedException(rootMessage(problem));
     }
 
     private static List<String> texts(Address @Nullable [] addresses) {
@@ -116,8 +123,8 @@ public final class Mails {
         for (int depth = 0; last.getCause() != null && depth < 20; depth++) {
             last = last.getCause();
         }
-        String message =
-                Wording.oneLine(last.getMessage() == null ? last.getClass().getSimpleName() : last.getMessage());
+        String message = NotificationText.oneLine(
+                last.getMessage() == null ? last.getClass().getSimpleName() : last.getMessage());
         return message.codePoints()
                 .limit(MAX_MESSAGE)
                 .mapToObj(Character::toString)

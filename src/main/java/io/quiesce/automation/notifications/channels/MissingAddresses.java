@@ -30,7 +30,7 @@ public final class MissingAddresses {
     private static final Set<String> ALWAYS = Set.of("operator", "approver");
 
     private final Receivers receivers;
-    private final NoticeSettings settings;
+    private final NotificationSettings settings;
     private final HomeAddress home;
     private final RepositoryService repository;
     private final IdentityService identity;
@@ -40,7 +40,7 @@ public final class MissingAddresses {
 
     MissingAddresses(
             Receivers receivers,
-            NoticeSettings settings,
+            NotificationSettings settings,
             HomeAddress home,
             RepositoryService repository,
             IdentityService identity) {

@@ -1,8 +1,8 @@
 package io.quiesce.automation.notifications.channels;
 
-import io.quiesce.automation.notifications.message.Notice;
-import io.quiesce.automation.notifications.message.NoticeChannel;
-import io.quiesce.automation.notifications.message.NoticeRoute;
+import io.quiesce.automation.notifications.message.Notification;
+import io.quiesce.automation.notifications.message.NotificationChannel;
+import io.quiesce.automation.notifications.message.NotificationRoute;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -14,10 +14,10 @@ public final class NotificationSender {
 
     private final Receivers receivers;
     private final Mails mails;
-    private final NoticeSettings settings;
+    private final NotificationSettings settings;
     private final Clock clock;
 
-    public NotificationSender(Receivers receivers, Mails mails, NoticeSettings settings, Clock clock) {
+    public NotificationSender(Receivers receivers, Mails mails, NotificationSettings settings, Clock clock) {
         this.receivers = receivers;
         this.mails = mails;
         this.settings = settings;
@@ -29,14 +29,15 @@ public final class NotificationSender {
      *
      * @param onlyTo limits a mail to these addresses; empty for all addresses of the route
      */
-    public Receipt send(NoticeRoute route, Notice notice, String id, List<String> onlyTo) throws NotDelivered {
-        if (route.channel() == NoticeChannel.MAIL) {
-            return mails.send(notice, onlyTo.isEmpty() ? receivers.mail(route.groups()) : onlyTo, id);
+    public Receipt send(NotificationRoute route, Notification notification, String id, List<String> onlyTo)
+            throws DeliveryFailedException {
+        if (route.channel() == NotificationChannel.MAIL) {
+            return mails.send(notification, onlyTo.isEmpty() ? receivers.mail(route.groups()) : onlyTo, id);
         }
         receivers
                 .webhook(route)
-                .orElseThrow(() -> new NotDelivered("the webhook is no longer configured"))
-                .post(notice, Instant.now(clock), settings.answerWithin());
+                .orElseThrow(() -> new DeliveryFailedException("the webhook is no longer configured"))
+                .post(notification, Instant.now(clock), settings.answerWithin());
         return Receipt.OF_WEBHOOK;
     }
 }

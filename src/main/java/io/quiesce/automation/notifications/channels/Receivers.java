@@ -1,8 +1,8 @@
 package io.quiesce.automation.notifications.channels;
 
-import io.quiesce.automation.notifications.channels.NoticeSettings.GroupAddresses;
-import io.quiesce.automation.notifications.message.NoticeChannel;
-import io.quiesce.automation.notifications.message.NoticeRoute;
+import io.quiesce.automation.notifications.channels.NotificationSettings.GroupAddresses;
+import io.quiesce.automation.notifications.message.NotificationChannel;
+import io.quiesce.automation.notifications.message.NotificationRoute;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.net.URI;
@@ -31,8 +31,8 @@ public final class Receivers {
     private final Map<String, GroupAddresses> groups;
     private final Optional<WebhookProxy> proxy;
 
-    /** @throws NoticeFaults if the settings are invalid; the message lists every fault */
-    Receivers(NoticeSettings settings, @Value("${spring.mail.host:}") String mailServer) {
+    /** @throws NotificationSettingsException if the settings are invalid; the message lists every fault */
+    Receivers(NotificationSettings settings, @Value("${spring.mail.host:}") String mailServer) {
         this.groups = settings.groups();
         this.proxy = WebhookProxy.parse(settings.proxy(), settings.noProxy());
         List<String> faults = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class Receivers {
         }
         new TreeMap<>(groups).forEach((name, group) -> checkGroup(faults, name, group));
         if (!faults.isEmpty()) {
-            throw new NoticeFaults(faults);
+            throw new NotificationSettingsException(faults);
         }
     }
 
@@ -104,11 +104,11 @@ public final class Receivers {
     }
 
     /** Returns the routes to these groups: one mail to all of them, and one call to each distinct webhook. */
-    public List<NoticeRoute> routes(Collection<String> names) {
-        List<NoticeRoute> routes = new ArrayList<>();
+    public List<NotificationRoute> routes(Collection<String> names) {
+        List<NotificationRoute> routes = new ArrayList<>();
         List<String> byMail = names.stream().filter(this::hasMail).toList();
         if (!byMail.isEmpty()) {
-            routes.add(NoticeRoute.of(NoticeChannel.MAIL, byMail));
+            routes.add(NotificationRoute.of(NotificationChannel.MAIL, byMail));
         }
         Map<String, Set<String>> byAddress = new LinkedHashMap<>();
         for (String name : new TreeSet<>(names)) {
@@ -118,7 +118,7 @@ public final class Receivers {
                 byAddress.computeIfAbsent(address, any -> new TreeSet<>()).add(name);
             }
         }
-        byAddress.values().forEach(sharing -> routes.add(NoticeRoute.of(NoticeChannel.WEBHOOK, sharing)));
+        byAddress.values().forEach(sharing -> routes.add(NotificationRoute.of(NotificationChannel.WEBHOOK, sharing)));
         return routes;
     }
 
@@ -154,8 +154,8 @@ public final class Receivers {
     }
 
     /** Returns the groups' shared webhook; empty for a mail, or if the webhook was removed from the settings. */
-    public Optional<Webhook> webhook(NoticeRoute route) {
-        if (route.channel() == NoticeChannel.MAIL) {
+    public Optional<Webhook> webhook(NotificationRoute route) {
+        if (route.channel() == NotificationChannel.MAIL) {
             return Optional.empty();
         }
         return settingsOf(route.groups())

@@ -1,6 +1,6 @@
 package io.quiesce.automation.notifications.channels;
 
-import io.quiesce.automation.notifications.message.Notice;
+import io.quiesce.automation.notifications.message.Notification;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,8 +12,9 @@ import java.util.Optional;
  */
 public record Webhook(WebhookAddress address, WebhookForm form, Optional<WebhookProxy> proxy) {
 
-    /** @throws NotDelivered if the server does not answer with success */
-    void post(Notice notice, Instant now, Duration answerWithin) throws NotDelivered {
-        new JsonServer(address, proxy).send("POST", "", form.body(notice, now).toString(), now, answerWithin);
+    /** @throws DeliveryFailedException if the server does not answer with success */
+    void post(Notification notification, Instant now, Duration timeout) throws DeliveryFailedException {
+        new JsonServer(address, proxy)
+                .send("POST", "", form.body(notification, now).toString(), now, timeout);
     }
 }

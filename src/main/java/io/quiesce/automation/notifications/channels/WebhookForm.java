@@ -3,10 +3,10 @@ package io.quiesce.automation.notifications.channels;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.automation.notifications.message.Notice;
-import io.quiesce.automation.notifications.message.NoticeKind;
-import io.quiesce.automation.notifications.message.NoticeStage;
-import io.quiesce.automation.notifications.message.Wording;
+import io.quiesce.automation.notifications.message.Notification;
+import io.quiesce.automation.notifications.message.NotificationKind;
+import io.quiesce.automation.notifications.message.NotificationStage;
+import io.quiesce.automation.notifications.message.NotificationText;
 import io.quiesce.core.basics.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,27 +20,27 @@ public enum WebhookForm {
     /** Our own, with each fact as a field. */
     PLAIN {
         @Override
-        JsonNode body(Notice notice, Instant sentAt) {
+        JsonNode body(Notification notification, Instant sentAt) {
             ObjectNode body = Json.object();
-            body.put("kind", lower(notice.kind()));
-            body.put("stage", lower(notice.stage()));
-            body.put("title", Wording.title(notice));
-            body.put("text", Wording.lines(notice));
-            body.put("cluster", notice.cluster());
-            body.put("node", notice.node());
-            body.put("runbook", notice.runbook());
-            body.put("run", notice.run());
-            body.put("subject", notice.subject());
-            body.put("what", notice.what());
-            body.put("question", notice.question());
-            body.put("detail", notice.detail());
-            notice.mayAnswer().forEach(body.putArray("mayAnswer")::add);
-            body.put("takenBy", notice.takenBy());
-            body.put("startedBy", notice.startedBy());
-            body.put("reason", notice.reason());
-            body.put("since", notice.since().toString());
-            body.put("at", notice.at().toString());
-            body.put("link", notice.link());
+            body.put("kind", lower(notification.kind()));
+            body.put("stage", lower(notification.stage()));
+            body.put("title", NotificationText.title(notification));
+            body.put("text", NotificationText.lines(notification));
+            body.put("cluster", notification.cluster());
+            body.put("node", notification.node());
+            body.put("runbook", notification.runbook());
+            body.put("run", notification.run());
+            body.put("subject", notification.subject());
+            body.put("what", notification.what());
+            body.put("question", notification.question());
+            body.put("detail", notification.detail());
+            notification.mayAnswer().forEach(body.putArray("mayAnswer")::add);
+            body.put("takenBy", notification.takenBy());
+            body.put("startedBy", notification.startedBy());
+            body.put("reason", notification.reason());
+            body.put("since", notification.since().toString());
+            body.put("at", notification.at().toString());
+            body.put("link", notification.link());
             return body;
         }
     },
@@ -51,14 +51,20 @@ public enum WebhookForm {
      */
     SLACK {
         @Override
-        JsonNode body(Notice notice, Instant sentAt) {
+        JsonNode body(Notification notification, Instant sentAt) {
             ObjectNode body = Json.object();
-            body.put("text", escaped(Wording.title(notice)));
+            body.put("text", escaped(NotificationText.title(notification)));
             ArrayNode blocks = body.putArray("blocks");
-            section(blocks, "plain_text", escaped(Wording.title(notice) + "\n" + Wording.lines(notice)))
+            section(
+                            blocks,
+                            "plain_text",
+                            escaped(NotificationText.title(notification) + "\n" + NotificationText.lines(notification)))
                     .put("emoji", false);
-            if (!notice.link().isEmpty()) {
-                section(blocks, "mrkdwn", "<%s|%s>".formatted(escaped(notice.link()), Wording.invitation(notice)));
+            if (!notification.link().isEmpty()) {
+                section(
+                        blocks,
+                        "mrkdwn",
+                        "<%s|%s>".formatted(escaped(notification.link()), NotificationText.linkLabel(notification)));
             }
             return body;
         }
@@ -66,7 +72,7 @@ public enum WebhookForm {
         private static ObjectNode section(ArrayNode blocks, String type, String text) {
             ObjectNode section = blocks.addObject().put("type", "section");
             // Slack refuses a longer text
-            return section.putObject("text").put("type", type).put("text", Wording.cut(text, 3000));
+            return section.putObject("text").put("type", type).put("text", NotificationText.cut(text, 3000));
         }
 
         private static String escaped(String text) {
@@ -81,20 +87,20 @@ public enum WebhookForm {
      */
     TEAMS {
         @Override
-        JsonNode body(Notice notice, Instant sentAt) {
+        JsonNode body(Notification notification, Instant sentAt) {
             ObjectNode card = Json.object();
             card.put("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
             card.put("type", "AdaptiveCard");
             card.put("version", "1.2");
             ArrayNode blocks = card.putArray("body");
-            text(blocks, Wording.title(notice)).put("weight", "Bolder");
-            Wording.facts(notice).forEach((label, fact) -> text(blocks, label + ": " + fact));
-            if (!notice.link().isEmpty()) {
+            text(blocks, NotificationText.title(notification)).put("weight", "Bolder");
+            NotificationText.facts(notification).forEach((label, fact) -> text(blocks, label + ": " + fact));
+            if (!notification.link().isEmpty()) {
                 card.putArray("actions")
                         .addObject()
                         .put("type", "Action.OpenUrl")
-                        .put("title", Wording.invitation(notice))
-                        .put("url", notice.link());
+                        .put("title", NotificationText.linkLabel(notification))
+                        .put("url", notification.link());
             }
             ObjectNode body = Json.object().put("type", "message");
             body.putArray("attachments")
@@ -117,27 +123,27 @@ public enum WebhookForm {
      */
     ALERTMANAGER {
         @Override
-        JsonNode body(Notice notice, Instant sentAt) {
+        JsonNode body(Notification notification, Instant sentAt) {
             ArrayNode alerts = Json.array();
             ObjectNode alert = alerts.addObject();
             ObjectNode labels = alert.putObject("labels");
-            labels.put("alertname", name(notice.kind()));
-            labels.put("severity", severity(notice.kind()));
+            labels.put("alertname", name(notification.kind()));
+            labels.put("severity", severity(notification.kind()));
             labels.put("service", "quiesce");
-            labels.put("cluster", notice.cluster());
-            labels.put("subject", notice.subject());
+            labels.put("cluster", notification.cluster());
+            labels.put("subject", notification.subject());
             ObjectNode annotations = alert.putObject("annotations");
-            annotations.put("summary", Wording.title(notice));
-            annotations.put("description", Wording.lines(notice));
-            alert.put("startsAt", notice.since().toString());
-            alert.put("endsAt", end(notice, sentAt).toString());
-            if (!notice.link().isEmpty()) {
-                alert.put("generatorURL", notice.link());
+            annotations.put("summary", NotificationText.title(notification));
+            annotations.put("description", NotificationText.lines(notification));
+            alert.put("startsAt", notification.since().toString());
+            alert.put("endsAt", end(notification, sentAt).toString());
+            if (!notification.link().isEmpty()) {
+                alert.put("generatorURL", notification.link());
             }
             return alerts;
         }
 
-        private static String severity(NoticeKind kind) {
+        private static String severity(NotificationKind kind) {
             return switch (kind) {
                 case ALARM -> "critical";
                 case QUESTION, STUCK -> "warning";
@@ -145,7 +151,7 @@ public enum WebhookForm {
             };
         }
 
-        private static String name(NoticeKind kind) {
+        private static String name(NotificationKind kind) {
             return switch (kind) {
                 case QUESTION -> "QuiesceQuestion";
                 case STUCK -> "QuiesceStuck";
@@ -157,12 +163,12 @@ public enum WebhookForm {
         }
 
         /** A lifetime counts from the sending, because retries may delay a notification by more than its lifetime. */
-        private static Instant end(Notice notice, Instant sentAt) {
-            if (notice.stage() == NoticeStage.OVER) {
-                return notice.at();
+        private static Instant end(Notification notification, Instant sentAt) {
+            if (notification.stage() == NotificationStage.OVER) {
+                return notification.at();
             }
             Duration lifetime =
-                    switch (notice.kind()) {
+                    switch (notification.kind()) {
                         case QUESTION, STUCK -> OPEN;
                         case ALARM -> ALARM_LIFETIME;
                         case END, MESSAGE, TEST -> NEWS;
@@ -183,7 +189,7 @@ public enum WebhookForm {
     /** The lifetime of an alert that needs no answer. */
     private static final Duration NEWS = Duration.ofMinutes(15);
 
-    abstract JsonNode body(Notice notice, Instant sentAt);
+    abstract JsonNode body(Notification notification, Instant sentAt);
 
     static String lower(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);

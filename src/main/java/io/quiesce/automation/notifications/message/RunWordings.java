@@ -6,10 +6,10 @@ import java.util.Optional;
 public interface RunWordings {
 
     /** Returns empty if the run is no longer stored. */
-    Optional<RunWording> of(String run);
+    Optional<RunWording> describeRun(String run);
 
     /** Returns the wording of a question. Falls back to the task's name if the form cannot be read. */
-    NoticeQuestion question(String task, String taskName, String cluster);
+    NotificationQuestion question(String task, String taskName, String cluster);
 
     /** Returns the name of a step in the diagram of this process definition. */
     String step(String definition, String activity);

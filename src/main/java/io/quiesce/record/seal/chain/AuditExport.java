@@ -52,7 +52,7 @@ public final class AuditExport implements SealedFiles, Closeable {
         if (zip == null || !chain.faults().isEmpty()) {
             return chain;
         }
-        return chain.with(unpackedOtherwise(zip).stream()
+        return chain.with(findIndexMismatch(zip).stream()
                 .map(subject -> new SealFault(
                         SealFault.Kind.CHANGED, subject, "Its content does not match the archive's index."))
                 .toList());
@@ -96,7 +96,7 @@ public final class AuditExport implements SealedFiles, Closeable {
      * Returns the first file whose local entry differs from the archive's index. Only the index was verified, but an
      * unzip program may use either.
      */
-    private Optional<String> unpackedOtherwise(ZipFile index) throws IOException {
+    private Optional<String> findIndexMismatch(ZipFile index) throws IOException {
         try (ZipInputStream data = new ZipInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
             long files = 0;
             for (ZipEntry found = data.getNextEntry(); found != null; found = data.getNextEntry()) {

@@ -127,7 +127,7 @@ public final class ChainVerifier {
         if (!follows(seal)) {
             add(new SealFault(UNLINKED, subject));
         }
-        head = new Stamp(number, seal.time(), Sha256.of(text));
+        head = new Stamp(number, seal.time(), Sha256.hex(text));
         sealsRead++;
         checkEvents(seal);
         checkRecords(seal);

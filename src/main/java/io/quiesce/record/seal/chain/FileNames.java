@@ -57,6 +57,6 @@ final class FileNames {
 
     private static int bit(long number, String name) {
         return (int) (number % SEALS_PER_PAGE) * FILES_PER_SEAL
-                + SealedFiles.ofSeal(number).indexOf(name);
+                + SealedFiles.fileNames(number).indexOf(name);
     }
 }

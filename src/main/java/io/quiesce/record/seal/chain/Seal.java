@@ -56,7 +56,7 @@ public record Seal(
     }
 
     /** Whether a seal can hold this id or name. */
-    public static boolean isWord(String text) {
+    public static boolean isValidName(String text) {
         return WORD.matcher(text).matches();
     }
 

@@ -35,7 +35,7 @@ public interface SealedFiles {
         return "events/" + number + ".jsonl";
     }
 
-    static List<String> ofSeal(long number) {
+    static List<String> fileNames(long number) {
         return List.of(seal(number), signature(number), events(number));
     }
 

@@ -111,7 +111,7 @@ public final class DecisionEvents {
     }
 
     /** Returns the event of one of the run's rows in the table of decisions. */
-    public DatedEvent of(long no) {
+    public DatedEvent toEvent(long no) {
         Row row = row("no = ?", no).orElseThrow();
         return new DatedEvent(row.at(), event(row).withRun(runId));
     }
@@ -129,12 +129,12 @@ public final class DecisionEvents {
         Optional<Decision> decision = find(each -> each.taskId().equals(row.taskId()));
         DecisionScope scope = decision.map(Decision::scope).orElse(DecisionScope.NONE);
         if (decision.filter(Decision::forceful).isPresent()) {
-            return about(row.event(AuditKind.FORCE_REQUESTED, "Asked to force " + choice(row, scope)), row, scope);
+            return withScope(row.event(AuditKind.FORCE_REQUESTED, "Asked to force " + choice(row, scope)), row, scope);
         }
         String text = row.choice().equals(Decision.SKIP) && !scope.objects().isEmpty()
                 ? "Skipped " + names(scope) + circumstances(row)
                 : "Chose " + choice(row, scope);
-        AuditEvent event = about(row.event(AuditKind.DECISION, text), row, scope);
+        AuditEvent event = withScope(row.event(AuditKind.DECISION, text), row, scope);
         return OVERRIDING.contains(row.choice()) ? event.asForced() : event;
     }
 
@@ -187,7 +187,7 @@ public final class DecisionEvents {
                 .with("secondComment", second.comment())
                 .with("requestedAt", decision.isPresent() ? first.at() : "")
                 .asForced();
-        return about(event, first, scope);
+        return withScope(event, first, scope);
     }
 
     private static AuditEvent refusal(Row second) {
@@ -251,7 +251,7 @@ public final class DecisionEvents {
                 .toList();
     }
 
-    private AuditEvent about(AuditEvent event, Row row, DecisionScope scope) {
+    private AuditEvent withScope(AuditEvent event, Row row, DecisionScope scope) {
         return event.withNode(onlyNode(scope.objects()))
                 .with("task", row.task())
                 .with("step", scope.step())
@@ -293,7 +293,7 @@ public final class DecisionEvents {
                 task,
                 Optional.ofNullable(row.getString("question"))
                         .flatMap(Question::named)
-                        .orElseGet(() -> ReleasedDecisions.question(task)),
+                        .orElseGet(() -> LegacyDecisions.question(task)),
                 row.getString("person"),
                 row.getString("choice"),
                 Objects.toString(row.getString("choice_label"), ""),

@@ -31,7 +31,7 @@ public final class ForceToConfirm {
     }
 
     /** Returns the request that this task is about; empty if nobody has asked for force. */
-    public Optional<ForcefulDecision> at(String runId, String taskId) {
+    public Optional<ForcefulDecision> findByTask(String runId, String taskId) {
         String sql = "select person, force_request as text from decision where root_id = ? and confirm_task_id = ?";
         return jdbc.sql(sql)
                 .params(runId, taskId)

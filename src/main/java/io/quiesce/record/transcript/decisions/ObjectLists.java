@@ -33,12 +33,12 @@ public final class ObjectLists {
     }
 
     /** Returns the list of this name in a process instance. */
-    public Optional<ObjectList> of(String runId, String instanceId, String name) {
+    public Optional<ObjectList> findInInstance(String runId, String instanceId, String name) {
         return find("root_id = ? and instance_id = ? and name = ?", runId, instanceId, name);
     }
 
     /** Returns the list of this name that changed last in a run. */
-    public Optional<ObjectList> latest(String runId, String name) {
+    public Optional<ObjectList> findLatest(String runId, String name) {
         return find("root_id = ? and name = ?", runId, name);
     }
 

@@ -61,9 +61,9 @@ final class EventsOfEarlierRuns extends BaseJavaMigration {
         String runbook = first(jdbc, "select runbook from work where root_id = ? and instance_id = root_id", runId)
                 .or(() -> first(jdbc, "select runbook from path where root_id = ? and instance_id = root_id", runId))
                 .orElse("");
-        DecisionEvents events = new DecisionEvents(jdbc, runId, Decisions.stored(jdbc, runId));
+        DecisionEvents events = new DecisionEvents(jdbc, runId, Decisions.findStored(jdbc, runId));
         jdbc.sql("select no from decision where root_id = ? order by no").param(runId).query(Long.class).list().stream()
-                .map(events::of)
+                .map(events::toEvent)
                 .forEach(each -> log.insertImported(
                         each.at(), each.event().withCluster(cluster).withRunbook(runbook)));
     }

@@ -26,21 +26,22 @@ record Agent(String socket) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** @param setting a path, or {@code $NAME} */
-    static Agent of(String setting, Map<String, String> environment) throws UnusableKey {
+    static Agent of(String setting, Map<String, String> environment) throws UnusableKeyException {
         String socket = setting.startsWith("$") ? environment.getOrDefault(setting.substring(1), "") : setting;
         if (socket.isEmpty()) {
-            throw new UnusableKey(Cause.NO_AGENT, "the agent", "cannot be found: %s is not set".formatted(setting));
+            throw new UnusableKeyException(
+                    Cause.NO_AGENT, "the agent", "cannot be found: %s is not set".formatted(setting));
         }
         return new Agent(socket);
     }
 
     /** Returns the agent's keys and certificates, at least one. */
-    List<PublicHalf> keys() throws UnusableKey {
+    List<PublicHalf> keys() throws UnusableKeyException {
         List<PublicHalf> keys = ask("cannot be asked", AgentProxy::getIdentities).stream()
                 .map(held -> new PublicHalf(held.getPublicKey(), held.getKeyBlob()))
                 .toList();
         if (keys.isEmpty()) {
-            throw new UnusableKey(Cause.NO_AGENT, subject(), "holds no key, or is locked");
+            throw new UnusableKeyException(Cause.NO_AGENT, subject(), "holds no key, or is locked");
         }
         return keys;
     }
@@ -58,23 +59,23 @@ record Agent(String socket) {
     }
 
     private interface AgentRequest<T> {
-        T to(AgentProxy agent) throws IOException;
+        T sendTo(AgentProxy agent) throws IOException;
     }
 
     /** The agent connection of sshj has no timeout, and a login waits for the signature without one. */
-    private <T> T ask(String failure, AgentRequest<T> request) throws UnusableKey {
+    private <T> T ask(String failure, AgentRequest<T> request) throws UnusableKeyException {
         CompletableFuture<Void> answered = new CompletableFuture<>();
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             AgentSocket connection = new AgentSocket(channel);
             answered.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .whenComplete((any, late) -> connection.close());
             channel.connect(UnixDomainSocketAddress.of(socket));
-            return request.to(new AgentProxy(connection));
+            return request.sendTo(new AgentProxy(connection));
         } catch (ClosedChannelException late) {
-            throw new UnusableKey(
+            throw new UnusableKeyException(
                     Cause.NO_AGENT, subject(), "%s: no answer in %d s".formatted(failure, TIMEOUT.toSeconds()));
         } catch (IOException | RuntimeException e) {
-            throw new UnusableKey(Cause.NO_AGENT, subject(), "%s: %s".formatted(failure, KeyFile.reason(e)));
+            throw new UnusableKeyException(Cause.NO_AGENT, subject(), "%s: %s".formatted(failure, KeyFile.reason(e)));
         } finally {
             answered.complete(null);
         }

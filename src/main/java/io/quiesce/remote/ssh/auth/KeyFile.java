@@ -43,7 +43,7 @@ final class KeyFile {
     private final Path path;
     private final String text;
 
-    KeyFile(Path path) throws UnusableKey {
+    KeyFile(Path path) throws UnusableKeyException {
         this.path = path;
         this.text = read(path, subject(path));
     }
@@ -52,10 +52,10 @@ final class KeyFile {
         return "the key " + path;
     }
 
-    static String read(Path file, String subject) throws UnusableKey {
+    static String read(Path file, String subject) throws UnusableKeyException {
         // opening a pipe would wait for ever
         if (Files.exists(file) && !Files.isRegularFile(file)) {
-            throw new UnusableKey(Cause.UNREADABLE, subject, "is unreadable: not a regular file");
+            throw new UnusableKeyException(Cause.UNREADABLE, subject, "is unreadable: not a regular file");
         }
         try (InputStream input = Files.newInputStream(file)) {
             byte[] bytes = input.readNBytes(MAX_BYTES + 1);
@@ -64,7 +64,7 @@ final class KeyFile {
             }
             return new String(bytes, StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
-            throw new UnusableKey(Cause.UNREADABLE, subject, "is unreadable: " + reason(e));
+            throw new UnusableKeyException(Cause.UNREADABLE, subject, "is unreadable: " + reason(e));
         }
     }
 
@@ -107,13 +107,13 @@ final class KeyFile {
             return file.head()
                     .flatMap(head -> PublicHalf.decode(head.publicKey()))
                     .or(() -> PublicHalf.parse(file.text));
-        } catch (UnusableKey unreadable) {
+        } catch (UnusableKeyException unreadable) {
             return Optional.empty();
         }
     }
 
     /** @param passphrase ignored unless the key is encrypted */
-    Unlocked unlock(String passphrase) throws UnusableKey {
+    Unlocked unlock(String passphrase) throws UnusableKeyException {
         FileKeyProvider provider = provider();
         try {
             provider.init(
@@ -122,19 +122,21 @@ final class KeyFile {
             PrivateKey key = provider.getPrivate();
             PublicHalf publicHalf = PublicHalf.of(provider.getPublic());
             if (publicHalf.signatures().get(0).startsWith("sk-")) {
-                throw new UnusableKey(Cause.NO_AGENT, subject(path), "is on a security token, which needs an agent");
+                throw new UnusableKeyException(
+                        Cause.NO_AGENT, subject(path), "is on a security token, which needs an agent");
             }
             return new Unlocked(publicHalf, (algorithm, message) -> sign(key, algorithm, message));
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             // the parser's message may quote the key
             throw isEncrypted()
-                    ? new UnusableKey(
+                    ? new UnusableKeyException(
                             Cause.ENCRYPTED, subject(path), "is encrypted, and the passphrase does not open it")
-                    : new UnusableKey(Cause.UNREADABLE, subject(path), "is unreadable: damaged, or of an unknown type");
+                    : new UnusableKeyException(
+                            Cause.UNREADABLE, subject(path), "is unreadable: damaged, or of an unknown type");
         }
     }
 
-    private FileKeyProvider provider() throws UnusableKey {
+    private FileKeyProvider provider() throws UnusableKeyException {
         if (OPENSSH.matcher(text).lookingAt()) {
             return new OpenSSHKeyV1KeyFile();
         }
@@ -144,7 +146,7 @@ final class KeyFile {
         if (text.startsWith("-----BEGIN") && text.contains("PRIVATE KEY-----")) {
             return new PKCS8KeyFile();
         }
-        throw new UnusableKey(
+        throw new UnusableKeyException(
                 Cause.UNREADABLE,
                 subject(path),
                 PublicHalf.parse(text).isPresent()
@@ -152,7 +154,7 @@ final class KeyFile {
                         : "is unreadable: not a private key");
     }
 
-    private byte[] sign(PrivateKey key, String algorithm, byte[] message) throws UnusableKey {
+    private byte[] sign(PrivateKey key, String algorithm, byte[] message) throws UnusableKeyException {
         try {
             Signature signature = Factory.Named.Util.create(KeyType.CertUtils.ALL_SIGNATURES, algorithm);
             signature.initSign(key);
@@ -162,7 +164,7 @@ final class KeyFile {
                     .putBytes(signature.encode(signature.sign()))
                     .getCompactData();
         } catch (RuntimeException e) {
-            throw new UnusableKey(Cause.UNREADABLE, subject(path), "cannot sign: " + reason(e));
+            throw new UnusableKeyException(Cause.UNREADABLE, subject(path), "cannot sign: " + reason(e));
         }
     }
 

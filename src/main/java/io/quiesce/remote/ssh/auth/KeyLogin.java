@@ -50,7 +50,7 @@ final class KeyLogin extends AbstractAuthMethod {
                 .getCompactData();
         try {
             params.getTransport().write(request.putString(offer.signer().sign(signature, signed)));
-        } catch (UnusableKey e) {
+        } catch (UnusableKeyException e) {
             fault = e.fault();
             throw new UserAuthException(e);
         }

@@ -35,10 +35,10 @@ public final class KeyOffers {
         return faults;
     }
 
-    /** @throws LoginRefused if there is nothing to offer */
-    public void requireOne() throws LoginRefused {
+    /** @throws LoginRefusedException if there is nothing to offer */
+    public void requireOne() throws LoginRefusedException {
         if (offers.isEmpty()) {
-            throw new LoginRefused(faults, "");
+            throw new LoginRefusedException(faults, "");
         }
     }
 
@@ -46,7 +46,7 @@ public final class KeyOffers {
      * Offers the keys until the server accepts one.
      *
      * @param isAllowed whether an algorithm may be used
-     * @throws LoginRefused if it accepts none
+     * @throws LoginRefusedException if it accepts none
      */
     public void logIn(SSHClient client, String user, Predicate<String> isAllowed) throws IOException {
         Set<KeyFault> found = new LinkedHashSet<>(faults);
@@ -66,7 +66,7 @@ public final class KeyOffers {
                             .skip(attempts.indexOf(attempt) + 1L)
                             .filter(later -> !later.isFallback())
                             .count();
-                    throw new LoginRefused(found, untried == 0 ? "" : tooMany(untried));
+                    throw new LoginRefusedException(found, untried == 0 ? "" : tooMany(untried));
                 }
                 if (method.fault().isEmpty()) {
                     throw e;
@@ -75,11 +75,12 @@ public final class KeyOffers {
             Collection<String> methods = client.getUserAuth().getAllowedMethods();
             if (!methods.isEmpty() && !methods.contains(method.getName())) {
                 String asked = KeyFault.printable(String.join(" or ", methods));
-                throw new LoginRefused(faults, "it asks for %s, and Quiesce has only keys".formatted(asked));
+                throw new LoginRefusedException(faults, "it asks for %s, and Quiesce has only keys".formatted(asked));
             }
             found.add(method.fault().orElse(refusal));
         }
-        throw new LoginRefused(found, attempts.isEmpty() ? "PubkeyAcceptedAlgorithms allows none of the keys" : "");
+        throw new LoginRefusedException(
+                found, attempts.isEmpty() ? "PubkeyAcceptedAlgorithms allows none of the keys" : "");
     }
 
     /**

@@ -1,14 +1,14 @@
 package io.quiesce.remote.ssh.auth;
 
+import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
-import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshOptions;
 import io.quiesce.inventory.SshOptions.LoginKeys;
 import io.quiesce.remote.secrets.SecretFetcher;
-import io.quiesce.remote.secrets.SecretUnavailable;
+import io.quiesce.remote.secrets.SecretUnavailableException;
 import io.quiesce.remote.ssh.auth.KeyFault.Cause;
 import io.quiesce.remote.ssh.auth.KeyFile.Unlocked;
 import java.nio.file.Path;
@@ -59,8 +59,8 @@ public final class Keyring {
     }
 
     private static Stream<SshOptions> options(Node node) {
-        Optional<JumpHost> management = node.power()
-                .flatMap(power -> power instanceof PowerControl.Ipmi ipmi ? ipmi.through() : Optional.empty());
+        Optional<JumpHost> management =
+                node.power().flatMap(power -> power instanceof Bmc.Ipmi ipmi ? ipmi.through() : Optional.empty());
         Stream<SshOptions> others = Stream.concat(node.ssh().jump().stream(), management.stream())
                 .flatMap(JumpHost::chain)
                 .flatMap(host -> host.options().stream());
@@ -70,15 +70,15 @@ public final class Keyring {
     /** Returns the keys to offer at a login. An interrupt is reported as a key fault, and its flag stays set. */
     public KeyOffers offers(LoginKeys keys) {
         OfferList list = new OfferList(clock.instant());
-        keys.agent().ifPresent(setting -> list.ask(setting, environment));
+        keys.agent().ifPresent(setting -> list.loadAgentKeys(setting, environment));
         for (Path file : keys.identities()) {
             try {
                 KeyFile read = new KeyFile(file);
                 list.addFile(
                         file,
                         unlocked.computeIfAbsent(new KeyName(file, keys.passphrase()), LastUnlock::new)
-                                .of(read));
-            } catch (UnusableKey e) {
+                                .getOrUnlock(read));
+            } catch (UnusableKeyException e) {
                 list.addFromAgent(file, e.fault());
             }
         }
@@ -96,19 +96,20 @@ public final class Keyring {
         private final ReentrantLock lock = new ReentrantLock();
         private @Nullable KeyFile file;
         private @Nullable Unlocked key;
-        private @Nullable UnusableKey failure;
+        private @Nullable UnusableKeyException failure;
         private String tried = "";
 
         LastUnlock(KeyName name) {
             this.name = name;
         }
 
-        Unlocked of(KeyFile read) throws UnusableKey {
+        Unlocked getOrUnlock(KeyFile read) throws UnusableKeyException {
             try {
                 lock.lockInterruptibly();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new UnusableKey(Cause.UNREADABLE, KeyFile.subject(name.file()), "was not read: interrupted");
+                throw new UnusableKeyException(
+                        Cause.UNREADABLE, KeyFile.subject(name.file()), "was not read: interrupted");
             }
             try {
                 return unlock(read);
@@ -117,7 +118,7 @@ public final class Keyring {
             }
         }
 
-        private Unlocked unlock(KeyFile read) throws UnusableKey {
+        private Unlocked unlock(KeyFile read) throws UnusableKeyException {
             if (file == null || !file.hasSameText(read)) {
                 file = read;
                 key = null;
@@ -133,23 +134,23 @@ public final class Keyring {
             try {
                 key = read.unlock(passphrase);
                 return key;
-            } catch (UnusableKey e) {
+            } catch (UnusableKeyException e) {
                 failure = e;
                 tried = passphrase;
                 throw e;
             }
         }
 
-        private String passphrase() throws UnusableKey {
+        private String passphrase() throws UnusableKeyException {
             String subject = KeyFile.subject(name.file());
             if (name.passphrase().isEmpty()) {
-                throw new UnusableKey(
+                throw new UnusableKeyException(
                         Cause.ENCRYPTED, subject, "is encrypted: it has a passphrase, and the inventory names none");
             }
             try {
-                return secrets.firstLine(name.passphrase().get(), "passphrase");
-            } catch (SecretUnavailable e) {
-                throw new UnusableKey(Cause.ENCRYPTED, subject, "is encrypted, and " + e.why());
+                return secrets.fetchFirstLine(name.passphrase().get(), "passphrase");
+            } catch (SecretUnavailableException e) {
+                throw new UnusableKeyException(Cause.ENCRYPTED, subject, "is encrypted, and " + e.why());
             }
         }
     }

@@ -37,7 +37,7 @@ final class OfferList {
         this.now = now;
     }
 
-    void ask(String agentSetting, Map<String, String> environment) {
+    void loadAgentKeys(String agentSetting, Map<String, String> environment) {
         try {
             Agent agent = Agent.of(agentSetting, environment);
             for (PublicHalf held : agent.keys()) {
@@ -47,7 +47,7 @@ final class OfferList {
                     agentCertificates.add(new NamedCertificate("the agent's certificate for " + print, held));
                 }
             }
-        } catch (UnusableKey e) {
+        } catch (UnusableKeyException e) {
             faults.add(e.fault());
         }
     }
@@ -83,12 +83,12 @@ final class OfferList {
                     .filter(half -> half.certificate()
                             .filter(it -> it.getType() == USER_CERTIFICATE)
                             .isPresent())
-                    .orElseThrow(
-                            () -> new UnusableKey(Cause.UNREADABLE, subject, "is unreadable: not a user certificate"));
+                    .orElseThrow(() -> new UnusableKeyException(
+                            Cause.UNREADABLE, subject, "is unreadable: not a user certificate"));
             certificateFiles.add(new NamedCertificate(subject, content));
             Optional.ofNullable(inAgent.get(content.fingerprint()))
                     .ifPresent(held -> keys.putIfAbsent(content.fingerprint(), held));
-        } catch (UnusableKey e) {
+        } catch (UnusableKeyException e) {
             faults.add(e.fault());
         }
     }

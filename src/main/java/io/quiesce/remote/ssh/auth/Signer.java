@@ -4,5 +4,5 @@ package io.quiesce.remote.ssh.auth;
 interface Signer {
 
     /** Returns the signature as the protocol has it, beginning with the algorithm's name. */
-    byte[] sign(String algorithm, byte[] message) throws UnusableKey;
+    byte[] sign(String algorithm, byte[] message) throws UnusableKeyException;
 }

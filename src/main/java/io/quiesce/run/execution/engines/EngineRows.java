@@ -26,13 +26,13 @@ public final class EngineRows {
      */
     record SignOfLife(String incarnation, String place, Instant heartbeat) {}
 
-    Optional<SignOfLife> of(String name) {
+    Optional<SignOfLife> find(String name) {
         String sql = "select incarnation, place, heartbeat from engine where name = ?";
         return database.sql(sql, name).optional(SignOfLife.class);
     }
 
     /** Registers this incarnation under the name, which locks out any earlier incarnation. */
-    void enter(String name, String incarnation, String place) {
+    void register(String name, String incarnation, String place) {
         String update =
                 """
                 update engine set incarnation = ?, place = ?, entered_at = current_timestamp,
@@ -53,7 +53,7 @@ public final class EngineRows {
         return database.update(sql, name, incarnation) == 1;
     }
 
-    void leave(String name, String incarnation) {
+    void deregister(String name, String incarnation) {
         String sql = "delete from engine where name = ? and incarnation = ?";
         database.update(sql, name, incarnation);
     }

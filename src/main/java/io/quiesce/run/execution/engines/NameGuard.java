@@ -47,14 +47,14 @@ final class NameGuard implements AutoCloseable {
      * Detects a pooler in transaction mode. Without such a pooler, each connection keeps a server process of its own.
      * The check can miss a pooler that other clients keep busy.
      *
-     * @throws SharedSessions if such a pooler is detected
+     * @throws SharedSessionsException if such a pooler is detected
      */
-    synchronized void mustHaveWholeSessions() {
+    synchronized void requireSessionMode() {
         try (Connection other = server.getConnection()) {
             Connection own = openSession();
             int process = process(own);
             if (process == process(other) || process != process(own)) {
-                throw new SharedSessions();
+                throw new SharedSessionsException();
             }
         } catch (SQLException e) {
             throw noAnswer(e);
@@ -66,7 +66,7 @@ final class NameGuard implements AutoCloseable {
         return tryLock(START_LOCK);
     }
 
-    synchronized void started() {
+    synchronized void releaseStartLock() {
         ask("select pg_advisory_unlock(?)", key(START_LOCK));
     }
 
@@ -80,7 +80,7 @@ final class NameGuard implements AutoCloseable {
      * Reopens a broken session and locks the name again, unless another engine has taken it. If this engine's former
      * session still holds the lock, terminates that session so that the next call succeeds.
      */
-    synchronized void keep() {
+    synchronized void restoreLock() {
         if (isOpen() && held) {
             return;
         }

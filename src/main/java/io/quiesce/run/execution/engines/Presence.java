@@ -69,19 +69,19 @@ public final class Presence implements DisposableBean {
     /**
      * Runs the migrations and registers this engine. No other engine can start until this application is ready.
      *
-     * @throws EngineNameTaken if a running engine has the name
-     * @throws SharedSessions if a connection pooler runs in transaction mode
+     * @throws EngineNameTakenException if a running engine has the name
+     * @throws SharedSessionsException if a connection pooler runs in transaction mode
      */
-    public void enter(Runnable migrations) {
+    public void register(Runnable migrations) {
         if (guard != null) {
-            guard.mustHaveWholeSessions();
+            guard.requireSessionMode();
             awaitTurnToStart(guard);
         }
         migrations.run();
         if (guard != null) {
             takeName(guard);
         }
-        rows.enter(name, incarnation, place());
+        rows.register(name, incarnation, place());
     }
 
     private static void awaitTurnToStart(NameGuard guard) {
@@ -103,17 +103,18 @@ public final class Presence implements DisposableBean {
     private void takeName(NameGuard guard) {
         Set<Optional<SignOfLife>> signs = new HashSet<>();
         boolean settled = await(
-                () -> guard.tryName() || (signs.add(rows.of(name)) && signs.size() == SIGNS_OF_LIFE),
+                () -> guard.tryName() || (signs.add(rows.find(name)) && signs.size() == SIGNS_OF_LIFE),
                 takeOver.plus(LATE));
         if (!settled || !guard.tryName()) {
-            throw new EngineNameTaken(name, rows.of(name).map(SignOfLife::place).orElse("it has just begun"));
+            throw new EngineNameTakenException(
+                    name, rows.find(name).map(SignOfLife::place).orElse("it has just begun"));
         }
     }
 
-    private static boolean await(BooleanSupplier condition, Duration atMost) {
+    private static boolean await(BooleanSupplier condition, Duration timeout) {
         long begun = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begun > atMost.toNanos()
+            if (System.nanoTime() - begun > timeout.toNanos()
                     || Thread.currentThread().isInterrupted()) {
                 return false;
             }
@@ -134,7 +135,7 @@ public final class Presence implements DisposableBean {
     @EventListener(ApplicationReadyEvent.class)
     void started() {
         if (guard != null) {
-            guard.started();
+            guard.releaseStartLock();
         }
     }
 
@@ -170,7 +171,7 @@ public final class Presence implements DisposableBean {
      * Whether this engine may act on hosts. After a gap in its heartbeats, it waits briefly to learn which work other
      * engines have taken over. Makes no database call.
      */
-    public boolean mayAct() {
+    public boolean maySendChanges() {
         long back = backNanos;
         return isHeard() && (back == 0 || System.nanoTime() - back > takeOver.toNanos() / 4);
     }
@@ -179,22 +180,22 @@ public final class Presence implements DisposableBean {
      * Whether this engine may declare a silent engine dead. After a gap in its own heartbeats, it waits for the
      * takeover time. The database may have been down for all engines, and they need time to report again.
      */
-    public boolean mayJudge() {
+    public boolean mayDeclareOthersDead() {
         long back = backNanos;
         return isHeard() && (back == 0 || System.nanoTime() - back > takeOver.toNanos());
     }
 
     /** Restores the lock on the name if it was lost, for example in a database outage. */
-    public void keepName() {
+    public void restoreNameLock() {
         if (guard != null) {
-            guard.keep();
+            guard.restoreLock();
         }
     }
 
     @Override
     public void destroy() {
         try {
-            rows.leave(name, incarnation);
+            rows.deregister(name, incarnation);
         } catch (DataAccessException e) {
             log.debug("the shutdown of this engine could not be recorded in the database", e);
         }

@@ -64,7 +64,7 @@ public final class Abandonment {
 
     private static boolean isCaught(Contents contents, Located<CallActivity> call, EndEvent end) {
         return codesOf(end)
-                .anyMatch(code -> Caught.onTheWayUp(
+                .anyMatch(code -> CatchSearch.isCaught(
                         contents, call.diagram(), call.element(), event -> interrupts(event) && catches(event, code)));
     }
 

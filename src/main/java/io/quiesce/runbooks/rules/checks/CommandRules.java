@@ -3,7 +3,7 @@ package io.quiesce.runbooks.rules.checks;
 import io.quiesce.core.command.FilledLine;
 import io.quiesce.core.command.ShellLine;
 import io.quiesce.run.catalogue.StepInput;
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.GivenInputs;
@@ -62,11 +62,12 @@ final class CommandRules {
                 && Integer.parseInt(version) >= FIRST_VERSION_WITHOUT_DEFAULT;
         return given.step()
                 .input("acts")
-                .filter(acts -> mustAnswer && !acts.ofCall() && !given.texts().containsKey(acts))
-                .map(acts -> given.where()
+                .filter(changeInput ->
+                        mustAnswer && !changeInput.ofCall() && !given.texts().containsKey(changeInput))
+                .map(changeInput -> given.where()
                         .violation(
                                 Rule.REFUSED_VALUE,
-                                "'%s' has no answer.".formatted(acts.label()),
+                                "'%s' has no answer.".formatted(changeInput.label()),
                                 "Choose yes or no."));
     }
 
@@ -83,7 +84,7 @@ final class CommandRules {
                 .equals("yes");
         return isChange && input.equals("command")
                 ? Optional.empty()
-                : ShellWords.act(line)
+                : ShellWords.findChangingProgram(line)
                         .map(program -> input.equals("command")
                                         && given.step().input("acts").isPresent()
                                 ? "'%s' changes something, and the task says that its command only reads"
@@ -106,14 +107,14 @@ final class CommandRules {
     private Set<String> untrustedIn(Diagram diagram) {
         Set<String> names = new HashSet<>();
         for (Diagram runbook : contents.runbooksOf(diagram)) {
-            runbook.in(runbook.process(), StartEvent.class)
+            runbook.childrenOf(runbook.process(), StartEvent.class)
                     .forEach(start -> names.addAll(contents.submittedBy(start.getCamundaFormRef())));
             contents.reachedFrom(runbook).stream()
                     .flatMap(phase -> phase.all(ServiceTask.class))
                     .forEach(task -> names.addAll(contents.namedBy(task)));
             contents.reachedFrom(runbook).stream()
                     .flatMap(phase -> phase.all(CallActivity.class))
-                    .forEach(call -> GivenByCall.answerName(call).ifPresent(names::add));
+                    .forEach(call -> CallActivityInputs.answerName(call).ifPresent(names::add));
         }
         return names;
     }

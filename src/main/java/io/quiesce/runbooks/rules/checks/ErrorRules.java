@@ -33,7 +33,7 @@ public final class ErrorRules {
 
     private static Stream<Violation> uncaughtAt(Contents contents, Diagram diagram, FlowNode node) {
         return raisedBy(contents, node)
-                .filter(code -> !Caught.onTheWayUp(contents, diagram, node, event -> catches(event, code)))
+                .filter(code -> !CatchSearch.isCaught(contents, diagram, node, event -> catches(event, code)))
                 .map(code -> diagram.violation(
                         Rule.UNCAUGHT_ERROR,
                         node,

@@ -20,10 +20,10 @@ public final class ExpressionRules {
         List<Violation> violations = new ArrayList<>();
         for (Diagram diagram : contents.diagrams().values()) {
             diagram.all(FlowElement.class)
-                    .flatMap(element -> ofElement(diagram, element))
+                    .flatMap(element -> checkElement(diagram, element))
                     .forEach(violations::add);
             diagram.all(FlowElement.class)
-                    .flatMap(element -> ofConditions(diagram, element))
+                    .flatMap(element -> checkConditions(diagram, element))
                     .forEach(violations::add);
         }
         contents.read().roots().forEach((file, root) -> Expressions.childrenOf(root).stream()
@@ -33,17 +33,17 @@ public final class ExpressionRules {
         return violations.stream();
     }
 
-    private static Stream<Violation> ofElement(Diagram diagram, FlowElement element) {
-        return Stream.concat(Expressions.of(diagram, element).stream(), Expressions.ofMappings(element))
-                .flatMap(text -> ofExpression(diagram.file(), element.getId(), text));
+    private static Stream<Violation> checkElement(Diagram diagram, FlowElement element) {
+        return Stream.concat(Expressions.findInElement(diagram, element).stream(), Expressions.findInMappings(element))
+                .flatMap(text -> checkExpression(diagram.file(), element.getId(), text));
     }
 
     private static Stream<Violation> outsideFlow(String file, Element element) {
-        return Expressions.ofAttributes(element).stream()
-                .flatMap(text -> ofExpression(file, element.getAttribute("id"), text));
+        return Expressions.findInAttributes(element).stream()
+                .flatMap(text -> checkExpression(file, element.getAttribute("id"), text));
     }
 
-    private static Stream<Violation> ofExpression(String file, String element, String text) {
+    private static Stream<Violation> checkExpression(String file, String element, String text) {
         Expressions.ParsedExpression read = Expressions.read(text);
         return Stream.concat(
                 read.violation().stream()
@@ -63,11 +63,11 @@ public final class ExpressionRules {
     }
 
     /** A condition must be exactly one expression. Anything else yields a string, and the engine needs a boolean. */
-    private static Stream<Violation> ofConditions(Diagram diagram, FlowElement element) {
+    private static Stream<Violation> checkConditions(Diagram diagram, FlowElement element) {
         return Expressions.conditionsOf(element)
                 .filter(condition -> !Expressions.isScript(condition))
                 .map(condition -> condition.getTextContent().strip())
-                .filter(text -> Expressions.read(text).fault().isEmpty() && !Expressions.isOne(text))
+                .filter(text -> Expressions.read(text).fault().isEmpty() && !Expressions.isSingleExpression(text))
                 .map(text -> diagram.violation(
                         Rule.BROKEN_EXPRESSION,
                         element,

@@ -42,7 +42,7 @@ final class FixedValues {
     record AssignedConstant(Located<?> where, String value) {}
 
     /** Returns the constants that a variable of a process may hold. */
-    Stream<AssignedConstant> of(Diagram diagram, String variable) {
+    Stream<AssignedConstant> find(Diagram diagram, String variable) {
         return trace(diagram, variable, new HashSet<>()).distinct();
     }
 
@@ -50,16 +50,17 @@ final class FixedValues {
         if (!visited.add(diagram.id() + " " + variable)) {
             return Stream.empty();
         }
-        Map<String, List<AssignedConstant>> own = ofProcesses.computeIfAbsent(diagram.id(), any -> ofProcess(diagram));
+        Map<String, List<AssignedConstant>> own =
+                ofProcesses.computeIfAbsent(diagram.id(), any -> assignedInProcess(diagram));
         List<AssignedConstant> found = new ArrayList<>(own.getOrDefault(variable, List.of()));
         for (Located<CallActivity> call : contents.callsOf(diagram)) {
             Diagram.extensions(call.element(), CamundaIn.class)
-                    .forEach(in -> ofMapping(call, in, variable, visited).forEach(found::add));
+                    .forEach(in -> passedByMapping(call, in, variable, visited).forEach(found::add));
         }
         return found.stream();
     }
 
-    private static Map<String, List<AssignedConstant>> ofProcess(Diagram diagram) {
+    private static Map<String, List<AssignedConstant>> assignedInProcess(Diagram diagram) {
         Map<String, List<AssignedConstant>> given = new HashMap<>();
         diagram.all(FlowElement.class).forEach(element -> {
             Located<?> where = new Located<>(diagram, element);
@@ -81,7 +82,7 @@ final class FixedValues {
                 .add(new AssignedConstant(where, value)));
     }
 
-    private Stream<AssignedConstant> ofMapping(
+    private Stream<AssignedConstant> passedByMapping(
             Located<CallActivity> call, CamundaIn in, String variable, Set<String> visited) {
         if (in.getCamundaVariables() != null) {
             return trace(call.diagram(), variable, visited);

@@ -59,9 +59,9 @@ public final class FormRules {
 
     private static Stream<FormUse> usesIn(Diagram diagram) {
         boolean isRunbook = ProcessRules.isRunbook(diagram);
-        Stream<StartEvent> startsByPeople = diagram.in(diagram.process(), StartEvent.class)
+        Stream<StartEvent> startsByPeople = diagram.childrenOf(diagram.process(), StartEvent.class)
                 .filter(start -> isRunbook && start.getEventDefinitions().isEmpty());
-        return Stream.concat(diagram.all(UserTask.class), startsByPeople).map(node -> FormUse.at(diagram, node));
+        return Stream.concat(diagram.all(UserTask.class), startsByPeople).map(node -> FormUse.of(diagram, node));
     }
 
     public static Stream<Violation> missingForm(Contents contents) {
@@ -78,7 +78,7 @@ public final class FormRules {
         if (!(use.node() instanceof UserTask task)) {
             return !use.diagram().id().endsWith(Stack.STATUS);
         }
-        return ExtensionProperty.of(task, "choices").isPresent();
+        return ExtensionProperty.find(task, "choices").isPresent();
     }
 
     /** Reports start forms that submit a misspelled or reserved variable, or lack a required one. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** A user task or a start event, with the attributes by which it names its form. */
 record FormUse(Diagram diagram, FlowNode node, @Nullable String ref, @Nullable String binding, @Nullable String key) {
 
-    static FormUse at(Diagram diagram, FlowNode node) {
+    static FormUse of(Diagram diagram, FlowNode node) {
         if (node instanceof UserTask task) {
             return new FormUse(
                     diagram, task, task.getCamundaFormRef(), task.getCamundaFormRefBinding(), task.getCamundaFormKey());

@@ -51,9 +51,9 @@ public record Lengths(String file, String elementId, List<Violation> violations)
     private void check(StoredTextKind kind, @Nullable String text) {
         // the length of an expression's value is known only at run time
         int length = text == null ? 0 : EXPRESSION.matcher(text).replaceAll("").length();
-        if (length > kind.longest()) {
+        if (length > kind.maxLength()) {
             String problem =
-                    "The %s has %d characters, but the limit is %d.".formatted(kind.label(), length, kind.longest());
+                    "The %s has %d characters, but the limit is %d.".formatted(kind.label(), length, kind.maxLength());
             violations.add(new Violation(file, elementId, Rule.TEXT_TOO_LONG, problem, "Shorten it."));
         }
     }
@@ -100,7 +100,7 @@ public record Lengths(String file, String elementId, List<Violation> violations)
         check(StoredTextKind.PERSON, task.getCamundaAssignee());
         checkEach(StoredTextKind.PERSON, task.getCamundaCandidateUsers());
         checkEach(StoredTextKind.GROUP, task.getCamundaCandidateGroups());
-        ExtensionProperty.of(task, "choices").ifPresent(choices -> checkEach(StoredTextKind.CHOICE, choices));
+        ExtensionProperty.find(task, "choices").ifPresent(choices -> checkEach(StoredTextKind.CHOICE, choices));
     }
 
     private void checkEvent(CatchEvent event) {

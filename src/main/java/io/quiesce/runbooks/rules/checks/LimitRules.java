@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.LimitExceededException;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;
@@ -30,9 +30,9 @@ public final class LimitRules {
         this.contents = contents;
     }
 
-    public static Violation violation(LimitExceeded excess) {
+    public static Violation violation(LimitExceededException excess) {
         return new Violation(
-                excess.file(), Rule.LIMIT_EXCEEDED, String.valueOf(excess.getMessage()), LimitExceeded.REMEDY);
+                excess.file(), Rule.LIMIT_EXCEEDED, String.valueOf(excess.getMessage()), LimitExceededException.REMEDY);
     }
 
     public static Violation tooMuchWork() {
@@ -40,7 +40,7 @@ public final class LimitRules {
                 "the deployment",
                 Rule.LIMIT_EXCEEDED,
                 "Checking it exceeds the limit of %s units of work.".formatted(number(WorkBudget.MAX_UNITS)),
-                LimitExceeded.REMEDY);
+                LimitExceededException.REMEDY);
     }
 
     public static Optional<Violation> expansion(Contents contents) {
@@ -50,7 +50,10 @@ public final class LimitRules {
             if (limit.isPresent()) {
                 String problem = "With each call replaced by its process, it exceeds the limit of %s.";
                 return Optional.of(runbook.violation(
-                        Rule.LIMIT_EXCEEDED, runbook.process(), problem.formatted(limit.get()), LimitExceeded.REMEDY));
+                        Rule.LIMIT_EXCEEDED,
+                        runbook.process(),
+                        problem.formatted(limit.get()),
+                        LimitExceededException.REMEDY));
             }
         }
         return Optional.empty();

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
@@ -83,18 +83,18 @@ public final class LoopRules {
     private static Stream<String> answers(Contents contents, Diagram diagram) {
         return Stream.concat(
                 diagram.all(ServiceTask.class).flatMap(task -> contents.namedBy(task).stream()),
-                diagram.all(CallActivity.class).flatMap(call -> GivenByCall.answerName(call).stream()));
+                diagram.all(CallActivity.class).flatMap(call -> CallActivityInputs.answerName(call).stream()));
     }
 
     private static boolean usesNodeOfRun(Contents contents, Located<Activity> activity) {
         Diagram diagram = activity.diagram();
         Set<FlowNode> inside =
-                diagram.within(activity.element(), FlowNode.class).collect(Collectors.toSet());
-        Set<Diagram> called = diagram.within(activity.element(), CallActivity.class)
+                diagram.subtreeOf(activity.element(), FlowNode.class).collect(Collectors.toSet());
+        Set<Diagram> called = diagram.subtreeOf(activity.element(), CallActivity.class)
                 .flatMap(call -> contents.called(call).stream())
                 .flatMap(phase -> contents.reachedFrom(phase).stream())
                 .collect(Collectors.toSet());
-        return GivenInputs.in(contents)
+        return GivenInputs.findAll(contents)
                 .filter(given -> inside.contains(given.where().element())
                         || called.contains(given.where().diagram()))
                 .flatMap(given -> given.texts().entrySet().stream())

@@ -85,7 +85,7 @@ public final class Outcomes {
 
     /** Returns the variable that an end event names in {@code sets}, or else {@code outcome}. */
     public static String variable(EndEvent end) {
-        return ExtensionProperty.of(end, "sets")
+        return ExtensionProperty.find(end, "sets")
                 .map(sets -> sets.split("=", 2)[0].strip())
                 .orElse(OUTCOME);
     }
@@ -96,7 +96,7 @@ public final class Outcomes {
     }
 
     public static Optional<String> assignedValue(EndEvent end) {
-        return ExtensionProperty.of(end, "sets")
+        return ExtensionProperty.find(end, "sets")
                 .map(sets -> sets.substring(sets.indexOf('=') + 1).strip());
     }
 }

@@ -48,7 +48,7 @@ public final class ParameterRules {
         CommandRules commands = new CommandRules(contents);
         return Stream.of(
                         refusedInputs(contents, ofOne).map(input -> GivenInputs.refused(input.where(), input.why())),
-                        GivenInputs.in(contents).flatMap(given -> Stream.of(
+                        GivenInputs.findAll(contents).flatMap(given -> Stream.of(
                                         expressionsInCall(given),
                                         given.step().check().refusal(given.constants()).map(given::refused).stream(),
                                         commands.violations(given))
@@ -80,7 +80,7 @@ public final class ParameterRules {
     private static Stream<RefusedInput> drainLimits(Contents contents) {
         FixedValues values = new FixedValues(contents);
         return contents.all()
-                .flatMap(diagram -> values.of(diagram, DRAIN_LIMIT))
+                .flatMap(diagram -> values.find(diagram, DRAIN_LIMIT))
                 .filter(given -> isOutOfRange(given.value()))
                 .map(given -> new RefusedInput(
                         given.where(),
@@ -126,7 +126,7 @@ public final class ParameterRules {
     /** Returns why a step refuses a value; empty if the step accepts it. */
     @FunctionalInterface
     private interface InputRule {
-        Optional<String> of(Diagram diagram, StepInput input, String value);
+        Optional<String> check(Diagram diagram, StepInput input, String value);
     }
 
     /** A refused value: the element that supplies it, and the reason. */
@@ -136,15 +136,15 @@ public final class ParameterRules {
     private static Stream<RefusedInput> refusedInputs(Contents contents, InputRule refusal) {
         FixedValues values = new FixedValues(contents);
         Set<RefusedInput> refused = new LinkedHashSet<>();
-        GivenInputs.in(contents).forEach(given -> given.texts()
-                .forEach((input, text) -> refusal.of(given.where().diagram(), input, text)
+        GivenInputs.findAll(contents).forEach(given -> given.texts()
+                .forEach((input, text) -> refusal.check(given.where().diagram(), input, text)
                         .ifPresent(why -> refused.add(new RefusedInput(given.where(), why)))));
         for (StepTask use : contents.stepTasks().toList()) {
             Set<String> own = Variables.ownInputs(use.task());
             for (StepInput input : use.step().inputs()) {
                 if (!input.ofCall() && !own.contains(input.name())) {
-                    values.of(use.diagram(), input.name())
-                            .forEach(given -> refusal.of(use.diagram(), input, given.value())
+                    values.find(use.diagram(), input.name())
+                            .forEach(given -> refusal.check(use.diagram(), input, given.value())
                                     .ifPresent(why -> refused.add(new RefusedInput(given.where(), why))));
                 }
             }

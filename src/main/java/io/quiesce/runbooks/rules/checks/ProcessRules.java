@@ -23,7 +23,7 @@ public final class ProcessRules {
     public static Stream<Violation> startablePhase(Contents contents) {
         return contents.all()
                 .filter(Diagram::isStartable)
-                .filter(diagram -> !takesLease(diagram))
+                .filter(diagram -> !takesLock(diagram))
                 .map(diagram -> diagram.violation(
                         Rule.STARTABLE_PHASE,
                         diagram.process(),
@@ -35,7 +35,8 @@ public final class ProcessRules {
     public static Stream<Violation> unknownRunbook(Contents contents) {
         return contents.all()
                 .filter(ProcessRules::isRunbook)
-                .filter(diagram -> contents.originals().of(diagram.id()).isEmpty())
+                .filter(diagram ->
+                        contents.originals().findOriginal(diagram.id()).isEmpty())
                 .map(diagram -> diagram.violation(
                         Rule.UNKNOWN_RUNBOOK,
                         diagram.process(),
@@ -49,16 +50,16 @@ public final class ProcessRules {
     }
 
     public static boolean isRunbook(Diagram diagram) {
-        return diagram.isStartable() && takesLease(diagram);
+        return diagram.isStartable() && takesLock(diagram);
     }
 
-    private static boolean takesLease(Diagram diagram) {
-        return diagram.all(ServiceTask.class).anyMatch(ProcessRules::isTakeLease);
+    private static boolean takesLock(Diagram diagram) {
+        return diagram.all(ServiceTask.class).anyMatch(ProcessRules::isLockStep);
     }
 
-    public static boolean isTakeLease(FlowElement element) {
+    public static boolean isLockStep(FlowElement element) {
         return element instanceof ServiceTask task
-                && Diagram.bean(task).filter(Contents.TAKE_LEASE::equals).isPresent();
+                && Diagram.bean(task).filter(Contents.LOCK_STEP::equals).isPresent();
     }
 
     public static Stream<Violation> historyTimeToLive(Contents contents) {
@@ -73,13 +74,14 @@ public final class ProcessRules {
 
     public static Stream<Violation> decisionNotLocal(Contents contents) {
         return contents.elements(UserTask.class).stream()
-                .filter(task -> ExtensionProperty.of(task.element(), "choices").isPresent())
+                .filter(task ->
+                        ExtensionProperty.find(task.element(), "choices").isPresent())
                 .flatMap(ProcessRules::missingLocals);
     }
 
     public static Stream<Violation> questionMisfit(Contents contents) {
         return contents.elements(UserTask.class).stream()
-                .flatMap(task -> ExtensionProperty.filled(task.element(), Question.PROPERTY)
+                .flatMap(task -> ExtensionProperty.findNonBlank(task.element(), Question.PROPERTY)
                         .flatMap(declared -> Question.refusal(
                                 task.element().getId(),
                                 declared,

@@ -7,7 +7,7 @@ import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.Limit;
 import io.quiesce.runbooks.files.ScriptFiles;
-import io.quiesce.runbooks.files.UnusableScript;
+import io.quiesce.runbooks.files.UnusableScriptException;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.GivenInputs;
 import io.quiesce.runbooks.rules.model.Located;
@@ -41,8 +41,9 @@ public final class ScriptRules {
 
     public static Stream<Violation> unusableScript(Contents contents) {
         ScriptRules rules = new ScriptRules(contents);
-        GivenInputs.in(contents).filter(given -> given.step().sendsCommand()).forEach(given -> given.constants()
-                .forEach((input, line) -> {
+        GivenInputs.findAll(contents)
+                .filter(given -> given.step().sendsCommand())
+                .forEach(given -> given.constants().forEach((input, line) -> {
                     if (CommandRules.LINES.contains(input) && line.contains(ScriptNames.FOLDER)) {
                         rules.checkLine(given.where(), line);
                     }
@@ -73,7 +74,7 @@ public final class ScriptRules {
                     .files()
                     .values()
                     .forEach(text -> contents.budget().spend(text.length() / CHARACTERS_PER_UNIT));
-        } catch (UnusableScript unusable) {
+        } catch (UnusableScriptException unusable) {
             contents.budget().spend(Limit.SCRIPT_BYTES.max() / CHARACTERS_PER_UNIT);
             violations.add(new Violation(
                     description,
@@ -86,7 +87,8 @@ public final class ScriptRules {
     private void checkLine(Located<?> where, String line) {
         ScriptNames.calledBy(line).filter(name -> !usable.contains(name)).ifPresent(name -> checkScript(where, name));
         // what is not deployed may be a file on the node, as in: cd /opt/app && scripts/stop.sh
-        Programs.of(ScriptNames.calledBy(line).isPresent() ? "true " + ScriptNames.arguments(line) : line).stream()
+        Programs.calledBy(ScriptNames.calledBy(line).isPresent() ? "true " + ScriptNames.arguments(line) : line)
+                .stream()
                 .filter(program -> program.startsWith(ScriptNames.FOLDER))
                 .filter(program -> scripts.fileOf(program).isPresent())
                 .forEach(program -> refuse(
@@ -100,7 +102,7 @@ public final class ScriptRules {
         Script script;
         try {
             script = scripts.require(name);
-        } catch (UnusableScript unusable) {
+        } catch (UnusableScriptException unusable) {
             contents.budget().spend(Limit.SCRIPT_BYTES.max() / CHARACTERS_PER_UNIT);
             refuse(where, String.valueOf(unusable.getMessage()), unusable.remedy());
             return;

@@ -62,7 +62,7 @@ final class ShellWords {
     }
 
     /** Returns the first program in the line that is known to change something; empty if there is none. */
-    static Optional<String> act(String line) {
+    static Optional<String> findChangingProgram(String line) {
         try {
             return ShellLine.of(line).commands().stream()
                     .filter(ShellWords::changesSomething)

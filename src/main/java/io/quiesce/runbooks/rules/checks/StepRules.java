@@ -32,7 +32,7 @@ public final class StepRules {
     public static Stream<Violation> asyncBefore(Contents contents) {
         return contents.stepTasks()
                 .filter(use ->
-                        use.task().isCamundaAsyncBefore() == use.step().bean().equals(Contents.TAKE_LEASE))
+                        use.task().isCamundaAsyncBefore() == use.step().bean().equals(Contents.LOCK_STEP))
                 .map(use -> use.task().isCamundaAsyncBefore()
                         ? use.violation(
                                 Rule.ASYNC_BEFORE,

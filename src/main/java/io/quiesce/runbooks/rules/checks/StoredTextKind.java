@@ -21,11 +21,11 @@ public enum StoredTextKind {
     FORM_ID("id", 255);
 
     private final String label;
-    private final int longest;
+    private final int maxLength;
 
-    StoredTextKind(String label, int longest) {
+    StoredTextKind(String label, int maxLength) {
         this.label = label;
-        this.longest = longest;
+        this.maxLength = maxLength;
     }
 
     String label() {
@@ -33,7 +33,7 @@ public enum StoredTextKind {
     }
 
     /** In characters. */
-    public int longest() {
-        return longest;
+    public int maxLength() {
+        return maxLength;
     }
 }

@@ -50,7 +50,7 @@ public final class Timers {
         if (variable == null) {
             return Stream.empty();
         }
-        return values.of(event.diagram(), variable)
+        return values.find(event.diagram(), variable)
                 .filter(given -> time.isUnreadable(given.value()))
                 .map(given -> {
                     String problem = "'%s' is '%s', which the timer that uses it cannot read as a %s."

@@ -65,7 +65,7 @@ public final class VariableRules {
         if (Variables.isHidden(use) || !isGiven) {
             return Stream.of(setByNothing(diagram, use));
         }
-        if (ProcessRules.isTakeLease(use.element())) {
+        if (ProcessRules.isLockStep(use.element())) {
             // a called runbook works under the cluster lock of the calling run
             return Stream.empty();
         }
@@ -82,7 +82,7 @@ public final class VariableRules {
                         use.rule(),
                         use.element(),
                         "The step needs '%s', but nothing sets it.".formatted(use.variable()),
-                        ProcessRules.isTakeLease(use.element())
+                        ProcessRules.isLockStep(use.element())
                                 ? "Add the field to the start form. After a timer, apply the template 'Lock cluster for a timer'."
                                 : "Add an input parameter, or pass the variable in the call.")
                 : diagram.violation(

@@ -65,7 +65,7 @@ public final class Variables {
         this.diagram = diagram;
         diagram.all(Activity.class).forEach(this::declare);
         diagram.all(FlowElement.class).forEach(this::assign);
-        diagram.in(diagram.process(), StartEvent.class).forEach(this::start);
+        diagram.childrenOf(diagram.process(), StartEvent.class).forEach(this::start);
         diagram.ends().forEach(end -> ofEnds.add(Outcomes.variable(end)));
     }
 
@@ -96,13 +96,14 @@ public final class Variables {
                 Optional.ofNullable(out.getCamundaTarget()).ifPresent(name -> set(selfAndScopes(call), name));
             });
         } else if (element instanceof EndEvent end && diagram.ends().noneMatch(end::equals)) {
-            ExtensionProperty.of(end, "sets").ifPresent(sets -> set(diagram.scopesAround(end), Outcomes.variable(end)));
+            ExtensionProperty.find(end, "sets")
+                    .ifPresent(sets -> set(diagram.scopesAround(end), Outcomes.variable(end)));
         }
-        ofCaughtEvent(element).forEach(name -> set(diagram.scopesAround(element), name));
+        setByCatchEvent(element).forEach(name -> set(diagram.scopesAround(element), name));
     }
 
     /** Returns the variables in which an event keeps the error or the escalation that it catches. */
-    public static Stream<String> ofCaughtEvent(FlowElement element) {
+    public static Stream<String> setByCatchEvent(FlowElement element) {
         if (!(element instanceof CatchEvent event)) {
             return Stream.empty();
         }
@@ -169,7 +170,7 @@ public final class Variables {
 
     private Stream<Use> readBy(FlowElement element) {
         Stream<String> own = Stream.concat(
-                Expressions.of(diagram, element).stream().flatMap(Variables::names),
+                Expressions.findInElement(diagram, element).stream().flatMap(Variables::names),
                 element instanceof Activity activity ? plainNames(activity) : Stream.empty());
         List<Use> uses = new ArrayList<>(unknownAt(element, own));
         uses.addAll(readByInputs(element));

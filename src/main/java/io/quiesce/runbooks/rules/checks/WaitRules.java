@@ -115,7 +115,7 @@ public final class WaitRules {
                         || diagram.handlersOf(scope)
                                 .filter(handler -> !around.contains(handler))
                                 .filter(handler -> diagram.interrupts(handler) || asks(diagram, handler))
-                                .flatMap(handler -> diagram.in(handler, StartEvent.class))
+                                .flatMap(handler -> diagram.childrenOf(handler, StartEvent.class))
                                 .anyMatch(WaitRules::isTimer));
     }
 
@@ -126,21 +126,21 @@ public final class WaitRules {
     }
 
     private static boolean asks(Diagram diagram, FlowNode node) {
-        return diagram.within(node, UserTask.class).findAny().isPresent();
+        return diagram.subtreeOf(node, UserTask.class).findAny().isPresent();
     }
 
     /** Returns the timers, and the sub-processes with a timer, that are in an unlimited loop. */
     private Stream<FlowNode> loops(Diagram diagram) {
         return diagram.all(FlowNode.class)
                 .filter(node -> (node instanceof BoundaryEvent && isTimer(node))
-                        || diagram.within(node, IntermediateCatchEvent.class).anyMatch(WaitRules::isTimer))
+                        || diagram.subtreeOf(node, IntermediateCatchEvent.class).anyMatch(WaitRules::isTimer))
                 .filter(node ->
                         comesBack(diagram, node) && !isLimitedAround(diagram, node) && !isLimitedBeside(diagram, node));
     }
 
     /** Whether a user task or timer on another branch leads to a person or to a terminate end event. */
     private boolean isLimitedBeside(Diagram diagram, FlowNode node) {
-        Set<FlowNode> reachableFromStart = diagram.in(node.getParentElement(), StartEvent.class)
+        Set<FlowNode> reachableFromStart = diagram.childrenOf(node.getParentElement(), StartEvent.class)
                 .flatMap(start -> diagram.reachableFrom(start).stream())
                 .collect(Collectors.toSet());
         var timers = diagram.all(IntermediateCatchEvent.class).filter(WaitRules::isTimer);

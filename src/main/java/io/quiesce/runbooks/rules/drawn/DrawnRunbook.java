@@ -7,7 +7,7 @@ import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.StackFiles;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
  * What a deployed runbook does on hosts, and how it differs from what Quiesce ships. Holds nothing of the parsed XML,
  * so it is immutable.
  *
- * @param shippedActs the actions that it would have if each process and each script with a shipped name were the
+ * @param shippedActions the actions that it would have if each process and each script with a shipped name were the
  *     shipped one
  * @param differences one for each edited process that has a shipped id
  * @param editedScripts the names of the scripts and used files that differ from the shipped ones
@@ -27,7 +27,7 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
  */
 public record DrawnRunbook(
         Outline outline,
-        List<DrawnAct> shippedActs,
+        List<DrawnAction> shippedActions,
         List<DiagramDifference> differences,
         StackFiles stackFiles,
         List<String> editedScripts,
@@ -37,16 +37,16 @@ public record DrawnRunbook(
      * Nested calls multiply, so a few small files could yield millions of actions. Collection stops at one more than
      * this maximum, so that callers can detect the excess.
      */
-    public static final int MAX_ACTS = 5000;
+    public static final int MAX_ACTIONS = 5000;
 
     /**
      * The steps of a runbook and its phases.
      *
-     * @param acts in the order in which a run reaches them; a phase that is called twice is listed twice
+     * @param actions in the order in which a run reaches them; a phase that is called twice is listed twice
      */
-    public record Outline(List<DrawnAct> acts, boolean hasSurvey, boolean hasApproval) {
+    public record Outline(List<DrawnAction> actions, boolean hasPreflight, boolean hasApproval) {
         public Outline {
-            acts = List.copyOf(acts);
+            actions = List.copyOf(actions);
         }
     }
 
@@ -62,7 +62,7 @@ public record DrawnRunbook(
         ScriptFiles scripts = new ScriptFiles(files);
         ScriptFiles shippedScripts = new ScriptFiles(shippedFiles);
         StackFiles stackFiles = new StackFiles(scripts, shippedScripts);
-        Outline outline = ActCollector.collect(runbook, contents.diagrams(), contents, scripts);
+        Outline outline = ActionCollector.collect(runbook, contents.diagrams(), contents, scripts);
         List<String> editedScripts = editedScripts(outline, shippedScripts);
         List<StepPosition> sequence = StepSequence.collect(runbook, contents.diagrams());
         List<Diagram> edited = Optional.ofNullable(contents.diagrams().get(runbook)).stream()
@@ -71,7 +71,7 @@ public record DrawnRunbook(
                 .filter(diagram -> !Objects.equals(shippedFiles.get(fileOf(diagram.id())), files.get(diagram.file())))
                 .toList();
         if (edited.isEmpty() && editedScripts.isEmpty()) {
-            return new DrawnRunbook(outline, outline.acts(), List.of(), stackFiles, List.of(), sequence);
+            return new DrawnRunbook(outline, outline.actions(), List.of(), stackFiles, List.of(), sequence);
         }
         Map<String, Diagram> restored = new HashMap<>(contents.diagrams());
         // an original may call phases that the edited copy has dropped
@@ -89,8 +89,8 @@ public record DrawnRunbook(
         List<DiagramDifference> differences = edited.stream()
                 .flatMap(copy -> DiagramDifference.between(restored.getOrDefault(copy.id(), copy), copy).stream())
                 .toList();
-        Outline shipped = ActCollector.collect(runbook, restored, contents, scripts.replacedBy(shippedScripts));
-        return new DrawnRunbook(outline, shipped.acts(), differences, stackFiles, editedScripts, sequence);
+        Outline shipped = ActionCollector.collect(runbook, restored, contents, scripts.replacedBy(shippedScripts));
+        return new DrawnRunbook(outline, shipped.actions(), differences, stackFiles, editedScripts, sequence);
     }
 
     /** Returns the scripts of its deployment. */
@@ -99,8 +99,8 @@ public record DrawnRunbook(
     }
 
     private static List<String> editedScripts(Outline outline, ScriptFiles shipped) {
-        return outline.acts().stream()
-                .flatMap(act -> act.inputs().keySet().stream().flatMap(input -> act.script(input).stream()))
+        return outline.actions().stream()
+                .flatMap(action -> action.inputs().keySet().stream().flatMap(input -> action.script(input).stream()))
                 .distinct()
                 .flatMap(script -> script.files().entrySet().stream())
                 .filter(file -> shipped.differs(file.getKey(), file.getValue()))

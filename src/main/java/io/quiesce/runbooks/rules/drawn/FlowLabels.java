@@ -26,7 +26,7 @@ final class FlowLabels {
     private FlowLabels() {}
 
     /** Says when a run takes an edge; empty if it always does. */
-    static Optional<String> of(Diagram diagram, Edge edge) {
+    static Optional<String> describe(Diagram diagram, Edge edge) {
         SequenceFlow flow = edge.flow();
         if (edge.isBoundary()) {
             return Optional.of(
@@ -91,7 +91,7 @@ final class FlowLabels {
     }
 
     /** Says how often a multi-instance activity runs. */
-    static String of(MultiInstanceLoopCharacteristics loop) {
+    static String describe(MultiInstanceLoopCharacteristics loop) {
         String count = text(loop.getLoopCardinality());
         String collection = Optional.ofNullable(loop.getCamundaCollection())
                 .orElseGet(() -> text(loop.getUniqueChildElementByNameNs(

@@ -39,8 +39,8 @@ final class ScopeLayout {
     private final Map<FlowNode, List<String>> repeats = new HashMap<>();
     private final Map<FlowNode, List<String>> parallel = new HashMap<>();
 
-    /** @param holdsAct whether a node is a step that the plan lists, or contains or calls one */
-    ScopeLayout(Diagram diagram, FlowGraph graph, Predicate<FlowNode> holdsAct) {
+    /** @param holdsAction whether a node is a step that the plan lists, or contains or calls one */
+    ScopeLayout(Diagram diagram, FlowGraph graph, Predicate<FlowNode> holdsAction) {
         this.diagram = diagram;
         this.graph = graph;
         this.forcefulChoices = diagram.all(UserTask.class)
@@ -50,7 +50,7 @@ final class ScopeLayout {
         graph.loops().forEach(loop -> note(repeats, loop, loopText(loop)));
         for (FlowNode node : graph.order()) {
             conditions.put(node, conditionOf(node));
-            noteFork(node, holdsAct);
+            noteFork(node, holdsAction);
         }
     }
 
@@ -58,7 +58,7 @@ final class ScopeLayout {
         return graph;
     }
 
-    Placement of(FlowNode node) {
+    Placement placementOf(FlowNode node) {
         BranchCondition condition = conditions.getOrDefault(node, BranchCondition.ALWAYS);
         return new Placement(
                 condition.texts(edge -> label(edge).orElseThrow()),
@@ -94,7 +94,7 @@ final class ScopeLayout {
     }
 
     private Optional<String> label(Edge edge) {
-        return labels.computeIfAbsent(edge, key -> FlowLabels.of(diagram, key));
+        return labels.computeIfAbsent(edge, key -> FlowLabels.describe(diagram, key));
     }
 
     /** The approval precedes every change, so it is not listed as a condition. */
@@ -165,7 +165,7 @@ final class ScopeLayout {
         return staying.isEmpty() ? "in a loop" : "in a loop, as long as " + staying;
     }
 
-    private void noteFork(FlowNode fork, Predicate<FlowNode> holdsAct) {
+    private void noteFork(FlowNode fork, Predicate<FlowNode> holdsAction) {
         List<Set<FlowNode>> branches = branchesOf(fork);
         if (branches.size() < 2) {
             return;
@@ -175,7 +175,7 @@ final class ScopeLayout {
         branches.forEach(
                 branch -> branch.stream().filter(node -> !seen.add(node)).forEach(shared::add));
         branches.forEach(branch -> branch.removeAll(shared));
-        branches.removeIf(branch -> branch.stream().noneMatch(holdsAct));
+        branches.removeIf(branch -> branch.stream().noneMatch(holdsAction));
         String name = FlowLabels.name(fork);
         for (int i = 0; branches.size() > 1 && i < branches.size(); i++) {
             note(parallel, branches.get(i), "branch %d of %d from '%s'".formatted(i + 1, branches.size(), name));

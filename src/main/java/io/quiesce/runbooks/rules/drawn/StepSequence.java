@@ -19,7 +19,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 final class StepSequence {
 
     /** Nested calls multiply, so a few small files could have millions of paths. */
-    private static final int MAX_VISITS = 20 * DrawnRunbook.MAX_ACTS;
+    private static final int MAX_VISITS = 20 * DrawnRunbook.MAX_ACTIONS;
 
     private static final String GROUP = "group";
     private static final Pattern LITERAL = Pattern.compile("[$#]\\{\\s*['\"](\\w+)['\"]\\s*}");

@@ -39,7 +39,7 @@ public record Contents(
         Originals originals) {
 
     /** The bean name of the step that takes the cluster lock. */
-    public static final String TAKE_LEASE = "takeLease";
+    public static final String LOCK_STEP = "takeLease";
 
     private static final Set<String> CHECKS = Set.of("runCheck", "checkByCommand");
 
@@ -107,11 +107,11 @@ public record Contents(
 
     /** Returns the service tasks in an element and in the processes that it calls. */
     public Stream<ServiceTask> tasksWithin(Diagram diagram, FlowNode node) {
-        Stream<ServiceTask> ofCalled = diagram.within(node, CallActivity.class)
+        Stream<ServiceTask> ofCalled = diagram.subtreeOf(node, CallActivity.class)
                 .flatMap(call -> called(call).stream())
                 .flatMap(phase -> reachedFrom(phase).stream())
                 .flatMap(phase -> phase.all(ServiceTask.class));
-        return Stream.concat(diagram.within(node, ServiceTask.class), ofCalled);
+        return Stream.concat(diagram.subtreeOf(node, ServiceTask.class), ofCalled);
     }
 
     public Stream<StepDescription> stepsWithin(Diagram diagram, FlowNode node) {
@@ -135,7 +135,7 @@ public record Contents(
     public List<Cluster> clustersOf(Diagram diagram) {
         List<String> runbooks = runbooksOf(diagram).stream().map(Diagram::id).toList();
         return inventory.clusters().stream()
-                .filter(cluster -> runbooks.stream().anyMatch(cluster.stack()::isOf))
+                .filter(cluster -> runbooks.stream().anyMatch(cluster.stack()::ownsRunbook))
                 .toList();
     }
 
@@ -152,7 +152,7 @@ public record Contents(
         RunbookStartVariables start = originals.startOf(runbook.id()).orElseThrow();
         return start.required().contains(NodeSelector.NODE)
                 || (start.isForOneNode()
-                        && runbook.in(runbook.process(), StartEvent.class)
+                        && runbook.childrenOf(runbook.process(), StartEvent.class)
                                 .anyMatch(event -> form(event.getCamundaFormRef())
                                         .map(form -> form.keys().contains(NodeSelector.NODE))
                                         .orElse(true)));

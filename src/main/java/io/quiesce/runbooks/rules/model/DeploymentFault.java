@@ -19,7 +19,7 @@ public record DeploymentFault(List<Violation> places) {
     }
 
     /** Groups the violations that have the same rule, problem and remedy. Keeps their order. */
-    public static List<DeploymentFault> behind(List<Violation> violations) {
+    public static List<DeploymentFault> groupByCause(List<Violation> violations) {
         Map<List<Object>, List<Violation>> byCause = violations.stream()
                 .collect(Collectors.groupingBy(
                         violation -> List.of(violation.rule(), violation.problem(), violation.remedy()),

@@ -88,7 +88,7 @@ public final class Diagram {
     }
 
     private void indexReaders(FlowElement element) {
-        for (String text : Expressions.of(this, element)) {
+        for (String text : Expressions.findInElement(this, element)) {
             Expressions.read(text).variables().forEach(variable -> readers.computeIfAbsent(
                             variable, any -> new ArrayList<>())
                     .add(new Reader(element, text)));
@@ -101,7 +101,7 @@ public final class Diagram {
 
     private void connectLink(IntermediateThrowEvent link) {
         Optional<String> name = linkName(link);
-        in(link.getParentElement(), IntermediateCatchEvent.class)
+        childrenOf(link.getParentElement(), IntermediateCatchEvent.class)
                 .filter(event -> name.isPresent() && name.equals(linkName(event)))
                 .forEach(event -> add(next, link, event));
     }
@@ -153,13 +153,13 @@ public final class Diagram {
 
     /** Includes the elements of sub-processes. {@link ReadFiles} refuses a file in which an element has no id. */
     public <T extends ModelElementInstance> Stream<T> all(Class<T> type) {
-        return ofType(
+        return filterByType(
                 byType.computeIfAbsent(
                         type, any -> elements.stream().filter(type::isInstance).toList()),
                 type);
     }
 
-    private <T> Stream<T> ofType(List<? extends FlowElement> candidates, Class<T> type) {
+    private <T> Stream<T> filterByType(List<? extends FlowElement> candidates, Class<T> type) {
         List<T> found =
                 candidates.stream().filter(type::isInstance).map(type::cast).toList();
         budget.spend(1 + candidates.size() / 4 + (long) found.size() * WorkBudget.PER_ELEMENT);
@@ -187,17 +187,17 @@ public final class Diagram {
     }
 
     /** Returns the elements of a type directly in a scope, without those in its sub-processes. */
-    public <T extends FlowElement> Stream<T> in(ModelElementInstance scope, Class<T> type) {
-        return ofType(children.getOrDefault(scope, List.of()), type);
+    public <T extends FlowElement> Stream<T> childrenOf(ModelElementInstance scope, Class<T> type) {
+        return filterByType(children.getOrDefault(scope, List.of()), type);
     }
 
     /** Returns the elements of a type inside a node at any depth, and the node itself if it has that type. */
-    public <T extends FlowNode> Stream<T> within(FlowNode node, Class<T> type) {
+    public <T extends FlowNode> Stream<T> subtreeOf(FlowNode node, Class<T> type) {
         List<FlowElement> subtree = new ArrayList<>(List.of(node));
         for (int i = 0; i < subtree.size(); i++) {
             subtree.addAll(children.getOrDefault(subtree.get(i), List.of()));
         }
-        return ofType(subtree, type);
+        return filterByType(subtree, type);
     }
 
     /** Returns the targets of a node's outgoing flows, or of the link that it throws. */
@@ -240,7 +240,7 @@ public final class Diagram {
     }
 
     public List<FlowNode> startsOf(ModelElementInstance scope) {
-        return List.copyOf(in(scope, StartEvent.class).toList());
+        return List.copyOf(childrenOf(scope, StartEvent.class).toList());
     }
 
     /** Returns the nodes that are reachable from this node, in its own scope and in the enclosing scopes. */
@@ -262,17 +262,17 @@ public final class Diagram {
 
     /** The event sub-processes of a scope. */
     public Stream<SubProcess> handlersOf(ModelElementInstance scope) {
-        return ofType(handlers.getOrDefault(scope, List.of()), SubProcess.class);
+        return filterByType(handlers.getOrDefault(scope, List.of()), SubProcess.class);
     }
 
     /** Returns the end events that end the process: its own, and those of its interrupting event sub-processes. */
     public Stream<EndEvent> ends() {
         return Stream.concat(Stream.of(process), handlersOf(process).filter(this::interrupts))
-                .flatMap(scope -> in(scope, EndEvent.class));
+                .flatMap(scope -> childrenOf(scope, EndEvent.class));
     }
 
     public boolean interrupts(SubProcess handler) {
-        return in(handler, StartEvent.class).allMatch(StartEvent::isInterrupting);
+        return childrenOf(handler, StartEvent.class).allMatch(StartEvent::isInterrupting);
     }
 
     /** Returns the scopes that enclose an element, from the innermost to the process. */

@@ -19,7 +19,7 @@ public record DrawnQuestion(List<String> choices, Set<String> forceful) {
 
     /** Returns the distinct words of a property, which commas separate. */
     public static List<String> listProperty(FlowNode task, String property) {
-        return Stream.of(ExtensionProperty.of(task, property).orElse("").split(","))
+        return Stream.of(ExtensionProperty.find(task, property).orElse("").split(","))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty())
                 .distinct()

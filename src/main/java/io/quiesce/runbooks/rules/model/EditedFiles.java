@@ -11,15 +11,15 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 public record EditedFiles(Contents contents) {
 
     /** Moves a violation in a shipped phase to the call of that phase in an edited diagram, if there is one. */
-    public Violation blameCaller(Violation breach) {
-        if (isEdited(breach.file())) {
-            return breach;
+    public Violation blameCaller(Violation violation) {
+        if (isEdited(violation.file())) {
+            return violation;
         }
         return contents.elements(CallActivity.class).stream()
-                .filter(call -> isEdited(call.diagram().file()) && leadsTo(call.element(), breach.file()))
+                .filter(call -> isEdited(call.diagram().file()) && leadsTo(call.element(), violation.file()))
                 .findFirst()
-                .map(call -> moved(breach, call))
-                .orElse(breach);
+                .map(call -> moved(violation, call))
+                .orElse(violation);
     }
 
     /**
@@ -28,19 +28,19 @@ public record EditedFiles(Contents contents) {
      *
      * @param calls those that led to the violation, the innermost first
      */
-    public List<Violation> blamePath(Violation breach, List<Located<CallActivity>> calls) {
+    public List<Violation> blamePath(Violation violation, List<Located<CallActivity>> calls) {
         List<Diagram> edited =
                 contents.all().filter(diagram -> isEdited(diagram.file())).toList();
-        if (isEdited(breach.file()) || edited.isEmpty()) {
-            return List.of(breach);
+        if (isEdited(violation.file()) || edited.isEmpty()) {
+            return List.of(violation);
         }
         Optional<Violation> atCall = calls.stream()
                 .filter(call -> isEdited(call.diagram().file()))
                 .findFirst()
-                .map(call -> moved(breach, call))
-                .or(() -> Optional.of(blameCaller(breach)).filter(found -> !found.equals(breach)));
+                .map(call -> moved(violation, call))
+                .or(() -> Optional.of(blameCaller(violation)).filter(found -> !found.equals(violation)));
         return atCall.map(List::of).orElseGet(() -> edited.stream()
-                .map(diagram -> moved(breach, new Located<>(diagram, diagram.process())))
+                .map(diagram -> moved(violation, new Located<>(diagram, diagram.process())))
                 .toList());
     }
 
@@ -54,10 +54,11 @@ public record EditedFiles(Contents contents) {
                 .anyMatch(phase -> phase.file().equals(file));
     }
 
-    private static Violation moved(Violation breach, Located<?> place) {
+    private static Violation moved(Violation violation, Located<?> place) {
         return place.violation(
-                breach.rule(),
-                "%s This occurs at %s in the shipped %s.".formatted(breach.problem(), breach.element(), breach.file()),
-                breach.remedy());
+                violation.rule(),
+                "%s This occurs at %s in the shipped %s."
+                        .formatted(violation.problem(), violation.element(), violation.file()),
+                violation.remedy());
     }
 }

@@ -65,7 +65,7 @@ public final class Expressions {
     }
 
     /** Returns the expressions in the attributes of an element outside the flow, such as a process or a message. */
-    public static List<String> ofAttributes(Element element) {
+    public static List<String> findInAttributes(Element element) {
         List<String> found = new ArrayList<>();
         // the name of a process is never evaluated, but that of a message or a signal is
         gatherAttributes(element, Set.of("message", "signal").contains(element.getLocalName()), found);
@@ -73,7 +73,7 @@ public final class Expressions {
     }
 
     /** Returns an element's expressions, except its mappings, its delegate expression and those of nested elements. */
-    public static List<String> of(Diagram diagram, FlowElement element) {
+    public static List<String> findInElement(Diagram diagram, FlowElement element) {
         List<String> found = new ArrayList<>();
         gather(diagram.xmlOf(element), true, element instanceof UserTask, found);
         return found;
@@ -131,7 +131,7 @@ public final class Expressions {
     }
 
     /** Whether the whole text is a single expression. Only then does the value keep its type. */
-    public static boolean isOne(String text) {
+    public static boolean isSingleExpression(String text) {
         return new Builder(Builder.Feature.METHOD_INVOCATIONS).build(text).getRoot() instanceof AstEval;
     }
 
@@ -157,7 +157,7 @@ public final class Expressions {
     }
 
     /** Returns the expressions in an element's input and output parameters, and in a call's out mappings. */
-    public static Stream<String> ofMappings(BaseElement element) {
+    public static Stream<String> findInMappings(BaseElement element) {
         return Stream.concat(
                         Diagram.parameters(element).map(ModelElementInstance::getTextContent),
                         Diagram.extensions(element, CamundaOut.class).map(CamundaOut::getCamundaSourceExpression))

@@ -20,7 +20,7 @@ final class ForeignEngine {
     private ForeignEngine() {}
 
     /** Names the other engine that a diagram is made for; empty if none, or if it also has one of our namespaces. */
-    static Optional<String> of(String diagram) {
+    static Optional<String> detect(String diagram) {
         return diagram.contains(OURS) || diagram.contains(OLD)
                 ? Optional.empty()
                 : ENGINES.entrySet().stream()

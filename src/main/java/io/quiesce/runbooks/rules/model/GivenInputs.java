@@ -2,7 +2,7 @@ package io.quiesce.runbooks.rules.model;
 
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
-import io.quiesce.run.execution.GivenByCall;
+import io.quiesce.run.execution.CallActivityInputs;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +18,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
  */
 public record GivenInputs(Located<?> where, StepDescription step, Map<StepInput, String> texts) {
 
-    public static Stream<GivenInputs> in(Contents contents) {
+    public static Stream<GivenInputs> findAll(Contents contents) {
         return contents.stepTasks().flatMap(use -> {
             Map<StepInput, String> ofTask = use.filledInputs();
             GivenInputs own = new GivenInputs(new Located<>(use.diagram(), use.task()), use.step(), ofTask);
@@ -40,9 +40,10 @@ public record GivenInputs(Located<?> where, StepDescription step, Map<StepInput,
                     .filter(input -> text != null && !text.isBlank())
                     .ifPresent(input -> texts.put(input, text));
         });
-        step.input(GivenByCall.KEEP_AS)
+        step.input(CallActivityInputs.KEEP_AS)
                 .filter(StepInput::ofCall)
-                .ifPresent(input -> GivenByCall.answerName(call.element()).ifPresent(name -> texts.put(input, name)));
+                .ifPresent(input ->
+                        CallActivityInputs.answerName(call.element()).ifPresent(name -> texts.put(input, name)));
         return new GivenInputs(call, step, texts);
     }
 

@@ -15,7 +15,7 @@ public interface Originals {
     Map<String, RunbookStartVariables> starts();
 
     /** Whether the runbook is the given original, or a copy of it. */
-    static boolean isOf(String runbook, String original) {
+    static boolean isOriginalOrCopy(String runbook, String original) {
         return runbook.equals(original) || runbook.startsWith(original + "-");
     }
 
@@ -24,12 +24,12 @@ public interface Originals {
     }
 
     /** Returns the id of a runbook's original, which may be the runbook itself; empty if it has no original. */
-    default Optional<String> of(String runbook) {
-        return ids().stream().filter(id -> isOf(runbook, id)).max(Comparator.comparing(String::length));
+    default Optional<String> findOriginal(String runbook) {
+        return ids().stream().filter(id -> isOriginalOrCopy(runbook, id)).max(Comparator.comparing(String::length));
     }
 
     /** Returns the start variables of a runbook; empty if it has no original. */
     default Optional<RunbookStartVariables> startOf(String runbook) {
-        return of(runbook).map(starts()::get);
+        return findOriginal(runbook).map(starts()::get);
     }
 }

@@ -113,7 +113,7 @@ public final class ReadFiles {
     }
 
     private void readDiagram(String file, String text) {
-        Optional<String> engine = ForeignEngine.of(text);
+        Optional<String> engine = ForeignEngine.detect(text);
         if (engine.isPresent()) {
             violations.add(FileSentences.foreignEngine(file, engine.get()));
             return;

@@ -48,11 +48,11 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes, Set<St
     }
 
     private static boolean takesBatches(Diagram runbook) {
-        return ExtensionProperty.of(runbook.process(), "batches").equals(Optional.of("true"));
+        return ExtensionProperty.find(runbook.process(), "batches").equals(Optional.of("true"));
     }
 
     private static Set<String> fields(Contents contents, Diagram runbook) {
-        return runbook.in(runbook.process(), StartEvent.class)
+        return runbook.childrenOf(runbook.process(), StartEvent.class)
                 .flatMap(start -> Stream.ofNullable(start.getCamundaFormRef()))
                 .flatMap(form -> contents.submittedBy(form).stream())
                 .collect(Collectors.toSet());

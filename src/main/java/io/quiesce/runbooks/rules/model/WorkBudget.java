@@ -27,18 +27,18 @@ public final class WorkBudget {
         return new WorkBudget(false);
     }
 
-    /** @throws Exhausted if the work goes beyond the budget */
+    /** @throws BudgetExhaustedException if the work goes beyond the budget */
     public void spend(long units) {
         if (limited) {
             spent += units;
             if (spent > MAX_UNITS) {
-                throw new Exhausted();
+                throw new BudgetExhaustedException();
             }
         }
     }
 
     /** Unwinds the check. */
-    public static final class Exhausted extends RuntimeException {
+    public static final class BudgetExhaustedException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
     }

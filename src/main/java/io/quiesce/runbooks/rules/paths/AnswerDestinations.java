@@ -84,7 +84,7 @@ final class AnswerDestinations {
             if (STOPS.contains(choice)) {
                 places.stream()
                         .filter(place ->
-                                leadsBack(asked, place) || (isAct(place.diagram(), place.node()) && !settles(place)))
+                                leadsBack(asked, place) || (isChange(place.diagram(), place.node()) && !settles(place)))
                         .findFirst()
                         .ifPresent(place -> violations.add(
                                 SafetySentences.goesOnAfterStop(file(asked), asked.task(), choice, place.node())));
@@ -95,8 +95,8 @@ final class AnswerDestinations {
 
     /** Whether every change in the element only finishes work that another step has begun. */
     private boolean settles(Destination place) {
-        return acts(place.diagram(), place.node()).allMatch(step -> contents.steps().all().stream()
-                .anyMatch(other -> other.order().owes().contains(step.bean())));
+        return changingSteps(place.diagram(), place.node()).allMatch(step -> contents.steps().all().stream()
+                .anyMatch(other -> other.order().followedBy().contains(step.bean())));
     }
 
     private List<Violation> notToldApart() {
@@ -123,14 +123,14 @@ final class AnswerDestinations {
      */
     private boolean isSame(AskingTask asked, Set<Destination> one, Set<Destination> other) {
         boolean sameNodes = each(one, Destination::node).equals(each(other, Destination::node));
-        if (sameNodes && one.stream().anyMatch(place -> isAct(place.diagram(), place.node()))) {
+        if (sameNodes && one.stream().anyMatch(place -> isChange(place.diagram(), place.node()))) {
             return true;
         }
         return each(one, Destination::identity).equals(each(other, Destination::identity))
                 && (!each(one, Destination::flows).equals(each(other, Destination::flows))
                         || allLeadBack(asked, one)
                         || one.stream()
-                                .anyMatch(place -> leadsToAnAct(place.diagram(), place.node(), new HashSet<>())));
+                                .anyMatch(place -> leadsToChange(place.diagram(), place.node(), new HashSet<>())));
     }
 
     private static <T> Set<T> each(Set<Destination> places, Function<Destination, T> part) {
@@ -154,22 +154,22 @@ final class AnswerDestinations {
         return Objects.requireNonNull(contents.diagrams().get(asked.process())).file();
     }
 
-    private boolean leadsToAnAct(Diagram diagram, FlowNode node, Set<String> visitedPhases) {
-        if (isAct(diagram, node) || diagram.laterThan(node).stream().anyMatch(later -> isAct(diagram, later))) {
+    private boolean leadsToChange(Diagram diagram, FlowNode node, Set<String> visitedPhases) {
+        if (isChange(diagram, node) || diagram.laterThan(node).stream().anyMatch(later -> isChange(diagram, later))) {
             return true;
         }
         return !diagram.isStartable()
                 && visitedPhases.add(diagram.id())
                 && contents.callsOf(diagram).stream()
-                        .anyMatch(call -> leadsToAnAct(call.diagram(), call.element(), visitedPhases));
+                        .anyMatch(call -> leadsToChange(call.diagram(), call.element(), visitedPhases));
     }
 
     /** Whether the element, or any element within it, changes hosts. */
-    private boolean isAct(Diagram diagram, FlowNode node) {
-        return acts(diagram, node).findAny().isPresent();
+    private boolean isChange(Diagram diagram, FlowNode node) {
+        return changingSteps(diagram, node).findAny().isPresent();
     }
 
-    private Stream<StepDescription> acts(Diagram diagram, FlowNode node) {
+    private Stream<StepDescription> changingSteps(Diagram diagram, FlowNode node) {
         return contents.stepsWithin(diagram, node)
                 .filter(step -> step.destructive() && !step.bean().equals(PathEffects.CLEAN_UP));
     }

@@ -38,7 +38,7 @@ final class Gates {
      */
     static Path begun(Diagram diagram, SubProcess box, Path path) {
         Path begun = path;
-        for (ServiceTask task : diagram.within(box, ServiceTask.class).toList()) {
+        for (ServiceTask task : diagram.subtreeOf(box, ServiceTask.class).toList()) {
             begun = begun(diagram, task, begun);
         }
         return begun;

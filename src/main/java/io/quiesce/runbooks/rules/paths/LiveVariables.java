@@ -60,7 +60,7 @@ final class LiveVariables {
     }
 
     /** Returns the variables that are live when a run reaches an element. */
-    Set<String> at(Diagram diagram, FlowNode node) {
+    Set<String> liveBefore(Diagram diagram, FlowNode node) {
         Set<String> live = before.getOrDefault(diagram.id(), Map.of()).getOrDefault(node, Set.of());
         contents.budget().spend(3L * live.size());
         return live;
@@ -69,7 +69,7 @@ final class LiveVariables {
     /** Returns the variables that are live at the start of a scope, or of any of its event sub-processes. */
     Set<String> atStart(Diagram diagram, ModelElementInstance scope) {
         Set<String> live = new HashSet<>();
-        diagram.in(scope, StartEvent.class).forEach(start -> live.addAll(at(diagram, start)));
+        diagram.childrenOf(scope, StartEvent.class).forEach(start -> live.addAll(liveBefore(diagram, start)));
         diagram.handlersOf(scope).forEach(handler -> live.addAll(atStart(diagram, handler)));
         return live;
     }
@@ -77,10 +77,10 @@ final class LiveVariables {
     private void round(Diagram diagram) {
         for (FlowNode node : backwards.computeIfAbsent(diagram, LiveVariables::backwards)) {
             contents.budget().spend(4L * WorkBudget.PER_ELEMENT);
-            Set<String> live = after(diagram, node);
+            Set<String> live = liveAfter(diagram, node);
             live.removeAll(writtenBy(diagram, node));
-            live.addAll(within(diagram, node));
-            diagram.boundariesOf(node).forEach(event -> live.addAll(at(diagram, event)));
+            live.addAll(liveInside(diagram, node));
+            diagram.boundariesOf(node).forEach(event -> live.addAll(liveBefore(diagram, event)));
             everLive.addAll(live);
             Set<String> stored = before.computeIfAbsent(diagram.id(), any -> new HashMap<>())
                     .computeIfAbsent(node, any -> new HashSet<>());
@@ -111,9 +111,9 @@ final class LiveVariables {
     }
 
     /** Returns the variables that are live after an element. */
-    Set<String> after(Diagram diagram, FlowNode node) {
+    Set<String> liveAfter(Diagram diagram, FlowNode node) {
         Set<String> live = new HashSet<>();
-        diagram.after(node).forEach(next -> live.addAll(at(diagram, next)));
+        diagram.after(node).forEach(next -> live.addAll(liveBefore(diagram, next)));
         diagram.flowsFrom(node).forEach(flow -> live.addAll(readBy(flow)));
         if (node instanceof EndEvent) {
             live.addAll(afterScope(diagram, node.getParentElement()));
@@ -143,8 +143,8 @@ final class LiveVariables {
     }
 
     private Set<String> afterAnyExit(Diagram diagram, FlowNode activity) {
-        Set<String> live = after(diagram, activity);
-        diagram.boundariesOf(activity).forEach(event -> live.addAll(at(diagram, event)));
+        Set<String> live = liveAfter(diagram, activity);
+        diagram.boundariesOf(activity).forEach(event -> live.addAll(liveBefore(diagram, event)));
         return live;
     }
 
@@ -161,7 +161,7 @@ final class LiveVariables {
     }
 
     /** Returns the variables that are live inside an activity when it begins. */
-    private Set<String> within(Diagram diagram, FlowNode node) {
+    private Set<String> liveInside(Diagram diagram, FlowNode node) {
         Set<String> live = new HashSet<>();
         if (node instanceof ServiceTask task) {
             // the rules read one input too, to check the order of its values
@@ -205,7 +205,7 @@ final class LiveVariables {
     private Set<String> findWritten(Diagram diagram, FlowNode node) {
         Set<String> written = new HashSet<>();
         Diagram.outputs(node).forEach(output -> written.add(String.valueOf(output.getCamundaName())));
-        Variables.ofCaughtEvent(node).forEach(written::add);
+        Variables.setByCatchEvent(node).forEach(written::add);
         if (node instanceof ServiceTask task) {
             written.addAll(contents.setBy(task));
         } else if (node instanceof UserTask task) {
@@ -216,7 +216,7 @@ final class LiveVariables {
                     .filter(name -> name != null)
                     .forEach(written::add);
         } else if (node instanceof EndEvent end) {
-            boolean namesAVariable = ExtensionProperty.of(end, "sets").isPresent();
+            boolean namesAVariable = ExtensionProperty.find(end, "sets").isPresent();
             boolean endsTheProcess = diagram.ends().anyMatch(end::equals);
             if (namesAVariable || endsTheProcess) {
                 written.add(Outcomes.variable(end));

@@ -92,7 +92,7 @@ record Path(
     }
 
     /** Returns the path after a scope. Facts undone before the scope stay undone, unless the scope restored them. */
-    Path behind(Path before) {
+    Path afterScope(Path before) {
         Set<String> still = difference(before.undone, done);
         still.removeIf(fact -> fact.startsWith(NOT_SEEN));
         return new Path(done, union(still, undone), known, branches, failed, asked, answer);
@@ -135,7 +135,7 @@ record Path(
         return new Path(done, undone, less, branches, failed, asked, answer);
     }
 
-    Path on(Set<ParallelBranch> branches) {
+    Path withBranches(Set<ParallelBranch> branches) {
         return new Path(done, undone, known, branches, failed, asked, answer);
     }
 

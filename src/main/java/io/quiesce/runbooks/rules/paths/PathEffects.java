@@ -34,7 +34,7 @@ public final class PathEffects {
     static final String NO_APPROVAL = "no approval";
 
     /** Holds once there is a plan to approve. */
-    static final String SURVEYED = "surveyed";
+    static final String PREFLIGHT_DONE = "surveyed";
 
     static final String CLEAN_UP = "cleanUpRun";
     private static final String PLAN_HASH = "planHash";
@@ -52,14 +52,14 @@ public final class PathEffects {
 
     private final Map<UserTask, DrawnQuestion> questions = new HashMap<>();
 
-    private final Map<FlowNode, Set<String>> within = new HashMap<>();
+    private final Map<FlowNode, Set<String>> orderedStepsByActivity = new HashMap<>();
 
     PathEffects(Contents contents) {
         this.contents = contents;
         Set<String> all = new HashSet<>(Set.of(NOTHING_IN_FLIGHT));
         for (StepDescription step : contents.steps().all()) {
             step.order().needs().forEach(needed::addAll);
-            for (String follower : step.order().owes()) {
+            for (String follower : step.order().followedBy()) {
                 all.add(settledFact(step.bean()));
                 settledBy.computeIfAbsent(follower, any -> new HashSet<>()).add(settledFact(step.bean()));
             }
@@ -82,7 +82,7 @@ public final class PathEffects {
         return "settled " + bean;
     }
 
-    public static boolean isSurvey(StepDescription step) {
+    public static boolean isPreflight(StepDescription step) {
         return step.sets().containsKey(PLAN_HASH);
     }
 
@@ -131,11 +131,11 @@ public final class PathEffects {
         Set<String> revoked = new HashSet<>(step.order().undoes());
         revoked.retainAll(needed);
         after = after.without(revoked);
-        after = isSurvey(step) ? after.without(Set.of(Path.APPROVED)).with(Set.of(SURVEYED)) : after;
-        Set<String> settled = step.order().owes().isEmpty() ? Set.of() : Set.of(settledFact(step.bean()));
-        Path owing = after.without(settled);
+        after = isPreflight(step) ? after.without(Set.of(Path.APPROVED)).with(Set.of(PREFLIGHT_DONE)) : after;
+        Set<String> settled = step.order().followedBy().isEmpty() ? Set.of() : Set.of(settledFact(step.bean()));
+        Path awaitingFollowUp = after.without(settled);
         if (step.order().doneWhen().isEmpty()) {
-            Path done = needed.contains(step.bean()) ? owing.with(Set.of(step.bean())) : owing;
+            Path done = needed.contains(step.bean()) ? awaitingFollowUp.with(Set.of(step.bean())) : awaitingFollowUp;
             Optional<String> pause = step.order().pausesWith().filter(any -> mayPause(task));
             return pause.isEmpty()
                     ? List.of(done)
@@ -145,7 +145,7 @@ public final class PathEffects {
         // a probe that reports its work as done needs no follow-up step
         return List.of(
                 after.with(finished).with(settled).knowing(step.order().done(true)),
-                owing.without(finished).knowing(step.order().done(false)));
+                awaitingFollowUp.without(finished).knowing(step.order().done(false)));
     }
 
     private static boolean mayPause(ServiceTask task) {
@@ -190,7 +190,7 @@ public final class PathEffects {
     private Path afterDecision(DrawnQuestion question, String choice, Path before, Path after) {
         if (question.isApproval()) {
             // a rejection does not undo an earlier approval, or the work done under it
-            return choice.equals(DrawnQuestion.APPROVE) && (before.has(SURVEYED) || before.has(NO_PLAN))
+            return choice.equals(DrawnQuestion.APPROVE) && (before.has(PREFLIGHT_DONE) || before.has(NO_PLAN))
                     ? after.with(Set.of(Path.APPROVED))
                     : after;
         }
@@ -219,8 +219,8 @@ public final class PathEffects {
     }
 
     /** Returns the steps in an activity and its called phases that other steps need before or after them. */
-    Set<String> within(Diagram diagram, FlowNode activity) {
-        return within.computeIfAbsent(activity, any -> contents.tasksWithin(diagram, activity)
+    Set<String> orderedStepsIn(Diagram diagram, FlowNode activity) {
+        return orderedStepsByActivity.computeIfAbsent(activity, any -> contents.tasksWithin(diagram, activity)
                 .flatMap(task -> Diagram.bean(task).stream())
                 .filter(bean -> needed.contains(bean) || settledBy.containsKey(bean))
                 .collect(Collectors.toCollection(LinkedHashSet::new)));

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 
-/** Builds the violation messages of {@link Safety} and {@link AnswerDestinations}. */
+/** Builds the violation messages of {@link SafetyRules} and {@link AnswerDestinations}. */
 final class SafetySentences {
 
     private SafetySentences() {}
@@ -102,7 +102,7 @@ final class SafetySentences {
                 "Call the phase 'Check, ask if it fails' instead. It leads 'retry' back to the check, and 'skip' to Confirm force. After 'abandon', only clean up.");
     }
 
-    static Violation approvalBeforeSurvey(Diagram diagram, FlowNode task) {
+    static Violation approvalBeforePreflight(Diagram diagram, FlowNode task) {
         return diagram.violation(
                 Rule.PLAN_NOT_APPROVED,
                 task,

@@ -110,7 +110,9 @@ final class Values {
      * Leaves a sub-process or a call. The run is back on its earlier branches, and unfinished work stays outstanding.
      */
     private Path leave(FlowNode activity, Path before, Path within) {
-        return pathAfter(activity, before, within).on(before.branches()).behind(before);
+        return pathAfter(activity, before, within)
+                .withBranches(before.branches())
+                .afterScope(before);
     }
 
     /** Replaces all known values of a path, because a caller and a called process each have their own variables. */
@@ -119,7 +121,7 @@ final class Values {
     }
 
     private Set<String> setWithin(Diagram diagram, SubProcess scope) {
-        return setWithin.computeIfAbsent(scope, any -> diagram.within(scope, FlowNode.class)
+        return setWithin.computeIfAbsent(scope, any -> diagram.subtreeOf(scope, FlowNode.class)
                 .flatMap(node -> live.mayBeWrittenBy(diagram, node).stream())
                 .collect(Collectors.toSet()));
     }
@@ -134,7 +136,7 @@ final class Values {
     /** Leaves out the results of steps, which change together with the facts of a path. */
     private Set<String> findSetAfter(Diagram diagram, FlowNode fork) {
         return diagram.reachableFrom(fork).stream()
-                .flatMap(node -> diagram.within(node, FlowNode.class))
+                .flatMap(node -> diagram.subtreeOf(node, FlowNode.class))
                 .flatMap(node -> live.mayBeWrittenBy(diagram, node).stream())
                 .distinct()
                 .filter(variable -> !contents.isOfSteps(variable))

@@ -68,7 +68,7 @@ final class Walk {
     /** A callback for each element where a run does something, called for each path that reaches it. */
     @FunctionalInterface
     interface PathWatcher {
-        void at(Diagram diagram, FlowNode node, Path path);
+        void visit(Diagram diagram, FlowNode node, Path path);
     }
 
     /** @param broken the violations after whose elements the state of a run is unknown */
@@ -142,7 +142,9 @@ final class Walk {
     private record ScopeEntry(String process, ModelElementInstance scope, Path path, Around around) {}
 
     private ScopeExits through(Diagram diagram, ModelElementInstance scope, Path path, Around around) {
-        Path entry = path.keeping(live.atStart(diagram, scope)).on(Set.of()).withoutAnswer();
+        Path entry = path.keeping(live.atStart(diagram, scope))
+                .withBranches(Set.of())
+                .withoutAnswer();
         ScopeEntry key = new ScopeEntry(diagram.id(), scope, entry, around);
         ScopeExits exits = walkedScopes.get(key);
         if (exits == ScopeExits.NONE) {
@@ -182,7 +184,7 @@ final class Walk {
         }
 
         ScopeExits walk(Path entry) {
-            diagram.in(scope, StartEvent.class).forEach(start -> arrive(start, entry));
+            diagram.childrenOf(scope, StartEvent.class).forEach(start -> arrive(start, entry));
             do {
                 while (!open.isEmpty()) {
                     Map.Entry<FlowNode, Path> next = open.pop();
@@ -213,7 +215,12 @@ final class Walk {
                     .forEach(handler ->
                             handle(handler, Gates.cleared(path).without(Set.of(PathEffects.NOTHING_IN_FLIGHT)), ends)));
             return new ScopeExits(
-                    ends.stream().map(path -> path.on(Set.of())).distinct().toList(), List.copyOf(thrown), anytime);
+                    ends.stream()
+                            .map(path -> path.withBranches(Set.of()))
+                            .distinct()
+                            .toList(),
+                    List.copyOf(thrown),
+                    anytime);
         }
 
         private boolean mayBeginAnytime(FlowNode start) {
@@ -222,7 +229,7 @@ final class Walk {
         }
 
         private FlowNode startOf(SubProcess handler) {
-            return diagram.in(handler, StartEvent.class).findFirst().orElseThrow();
+            return diagram.childrenOf(handler, StartEvent.class).findFirst().orElseThrow();
         }
 
         private void handle(SubProcess handler, Path path, List<Path> ends) {
@@ -239,7 +246,7 @@ final class Walk {
         }
 
         private void arrive(FlowNode node, Path path, String flow) {
-            Path here = path.keeping(live.at(diagram, node));
+            Path here = path.keeping(live.liveBefore(diagram, node));
             if (node instanceof ParallelGateway && diagram.flowsTo(node) > 1) {
                 Map<String, List<Path>> byFlow = joins.computeIfAbsent(node, any -> new LinkedHashMap<>());
                 if (addUnlessCovered(byFlow.computeIfAbsent(flow, any -> new ArrayList<>()), here)
@@ -299,12 +306,12 @@ final class Walk {
             } else if (node instanceof EndEvent end) {
                 end(end, path);
             } else {
-                watcher.at(diagram, node, path);
-                act(node, (isBroken(node) ? path.withAnything() : path).withoutAnswer());
+                watcher.visit(diagram, node, path);
+                execute(node, (isBroken(node) ? path.withAnything() : path).withoutAnswer());
             }
         }
 
-        private void act(FlowNode node, Path path) {
+        private void execute(FlowNode node, Path path) {
             if (node instanceof SubProcess inner) {
                 repeat(
                         inner,
@@ -327,7 +334,7 @@ final class Walk {
         private void step(ServiceTask task, Path before) {
             boolean isGate = Contents.isCheck(task) && Gates.applyTo(before);
             Path path = effects.afterBeginning(task, isGate ? Gates.begun(diagram, task, before) : before, values);
-            if (!ProcessRules.isTakeLease(task)) {
+            if (!ProcessRules.isLockStep(task)) {
                 waitAt(task, path);
             }
             if (contents.mayFail(task)) {
@@ -413,7 +420,9 @@ final class Walk {
                     .filter(border -> raisedAt(border).stream().anyMatch(one.what()::isCaughtBy))
                     .findFirst();
             if (event.isPresent()) {
-                Path path = one.what().isError() ? one.path().failing(effects.within(diagram, activity)) : one.path();
+                Path path = one.what().isError()
+                        ? one.path().failing(effects.orderedStepsIn(diagram, activity))
+                        : one.path();
                 arrive(event.get(), pathAt(event.get(), path));
             } else {
                 raise(one);
@@ -436,10 +445,10 @@ final class Walk {
             boolean isOfProcess =
                     !(scope instanceof SubProcess) || diagram.ends().anyMatch(end::equals);
             if (isOfProcess) {
-                watcher.at(diagram, end, path.keeping(live.after(diagram, end)));
+                watcher.visit(diagram, end, path.keeping(live.liveAfter(diagram, end)));
             }
             Path after = values.pathAfterEnd(end, isOfProcess, isOfProcess ? path.withoutAnswer() : path)
-                    .keeping(live.after(diagram, end));
+                    .keeping(live.liveAfter(diagram, end));
             Optional<Raised> raised = raisedAt(end);
             Stream<Raised> caught = Stream.concat(around.caught().stream(), ownHandlers());
             if (raised.isPresent() && (raised.get().isError() || caught.anyMatch(raised.get()::isCaughtBy))) {

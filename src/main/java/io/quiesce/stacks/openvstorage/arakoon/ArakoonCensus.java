@@ -7,7 +7,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.ArakoonPeer;
-import io.quiesce.stacks.openvstorage.node.Framework;
+import io.quiesce.stacks.openvstorage.node.FrameworkConfiguration;
 import io.quiesce.stacks.openvstorage.node.MemberState;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
@@ -72,14 +72,14 @@ public final class ArakoonCensus {
     }
 
     private List<ArakoonCluster> clusters() {
-        Framework framework = Framework.merge(facts.values());
-        Set<String> onEveryMaster = framework.isKnown() ? Set.of() : frameworkClusters();
+        FrameworkConfiguration frameworkConfiguration = FrameworkConfiguration.merge(facts.values());
+        Set<String> onEveryMaster = frameworkConfiguration.isKnown() ? Set.of() : frameworkClusters();
         Set<String> names = new TreeSet<>(onEveryMaster);
-        names.addAll(framework.clusters().keySet());
+        names.addAll(frameworkConfiguration.clusters().keySet());
         facts.values().forEach(node -> names.addAll(node.arakoonClusters()));
         List<ArakoonCluster> clusters = new ArrayList<>();
         for (String name : names) {
-            List<ArakoonPeer> peers = framework.clusters().get(name);
+            List<ArakoonPeer> peers = frameworkConfiguration.clusters().get(name);
             List<String> members =
                     peers == null ? presumedMembers(name, onEveryMaster.contains(name)) : configuredMembers(peers);
             if (!members.isEmpty()) {
@@ -134,7 +134,7 @@ public final class ArakoonCensus {
     private static boolean isOn(ArakoonPeer peer, Node node, @Nullable NodeFacts facts) {
         return facts == null
                 ? peer.address().equals(node.address()) && !peer.address().startsWith("127.")
-                : peer.is(facts);
+                : peer.runsOn(facts);
     }
 
     /** Returns the framework's own clusters. A configuration store in etcd needs no {@code config} cluster. */
@@ -209,7 +209,7 @@ public final class ArakoonCensus {
         Optional<MemberState> state = state(name, member);
         return state.isEmpty()
                 ? Optional.of("could not be queried: " + failure(answers.get(target(member))))
-                : state.filter(reported -> !reported.inStep()).map(MemberState::trouble);
+                : state.filter(reported -> !reported.isInSync()).map(MemberState::trouble);
     }
 
     private static String failure(@Nullable Reading<?> reading) {

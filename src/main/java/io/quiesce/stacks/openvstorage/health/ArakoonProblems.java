@@ -18,18 +18,18 @@ final class ArakoonProblems {
 
     private ArakoonProblems() {}
 
-    static List<Problem> of(ClusterAnswers answers) {
+    static List<Problem> find(ClusterAnswers answers) {
         List<Problem> problems = new ArrayList<>();
         for (ArakoonCluster arakoon :
                 ArakoonCensus.count(answers.cluster(), answers.readings(), answers.byNode(NodeAnswers::arakoon))) {
-            Subject subject = new Subject(SubjectKind.ARAKOON, arakoon.name());
+            ProblemSubject subject = new ProblemSubject(SubjectKind.ARAKOON, arakoon.name());
             if (arakoon.master().isEmpty()) {
                 problems.add(leaderless(answers, subject, arakoon));
             } else {
                 String master = arakoon.master().get();
                 arakoon.unhealthyMembers()
                         .filter(member -> unitRuns(answers, arakoon, member))
-                        .forEach(member -> problems.add(outOfStep(member, subject, master)));
+                        .forEach(member -> problems.add(outOfSync(member, subject, master)));
             }
         }
         return problems;
@@ -41,7 +41,7 @@ final class ArakoonProblems {
                 .anyMatch(target -> target.node().equals(member.node()));
     }
 
-    private static Problem leaderless(ClusterAnswers answers, Subject subject, ArakoonCluster arakoon) {
+    private static Problem leaderless(ClusterAnswers answers, ProblemSubject subject, ArakoonCluster arakoon) {
         String troubles =
                 arakoon.unhealthyMembers().map(ArakoonMember::troubleSentence).collect(Collectors.joining("; "));
         String cluster = answers.cluster().name();
@@ -63,9 +63,9 @@ final class ArakoonProblems {
                         .anyMatch(node -> node.node().equals(member.node()));
     }
 
-    private static Problem outOfStep(ArakoonMember member, Subject subject, String master) {
+    private static Problem outOfSync(ArakoonMember member, ProblemSubject subject, String master) {
         String state = "out of sync: the member " + member.trouble().orElseThrow();
         return fault(member.node(), subject, state, "led by " + master)
-                .withMayPass(member.state().filter(MemberState::mayPass).isPresent());
+                .withMayPass(member.state().filter(MemberState::mayRecover).isPresent());
     }
 }

@@ -95,13 +95,13 @@ public record ClusterAnswers(
     }
 
     /** Whether the node's uptime is below {@code age}; false if the uptime is not known. */
-    boolean isYoung(Target target, Duration age) {
+    boolean hasUptimeBelow(Target target, Duration age) {
         Optional<Duration> up = facts(target).flatMap(NodeFacts::up);
         return up.isPresent() && up.get().compareTo(age) < 0;
     }
 
     /** Whether a host's name, with or without its domain, is that of this node. */
-    boolean isCalled(Target target, String host) {
+    boolean hasHostName(Target target, String host) {
         Optional<String> hostname = facts(target).map(NodeFacts::hostname).filter(name -> !name.isEmpty());
         return Stream.concat(Stream.of(target.node()), hostname.stream())
                 .anyMatch(name -> withoutDomain(name).equalsIgnoreCase(withoutDomain(host)));

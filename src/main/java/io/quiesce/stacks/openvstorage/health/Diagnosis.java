@@ -18,20 +18,20 @@ public record Diagnosis(List<Problem> problems) {
      * @param known the keys of the earlier problems, see {@code PreflightReadings.problemKeys}
      */
     public static Diagnosis of(ClusterAnswers answers, Set<String> known) {
-        List<Problem> problems = new ArrayList<>(NodeProblems.of(answers));
-        problems.addAll(ServiceProblems.of(answers));
-        problems.addAll(RabbitProblems.of(answers));
-        problems.addAll(QueueProblems.of(answers));
-        problems.addAll(ArakoonProblems.of(answers));
-        problems.addAll(VPoolProblems.of(answers, known));
-        return new Diagnosis(problems).excusing(known);
+        List<Problem> problems = new ArrayList<>(NodeProblems.find(answers));
+        problems.addAll(ServiceProblems.find(answers));
+        problems.addAll(RabbitProblems.find(answers));
+        problems.addAll(QueueProblems.find(answers));
+        problems.addAll(ArakoonProblems.find(answers));
+        problems.addAll(VPoolProblems.find(answers, known));
+        return new Diagnosis(problems).withKnownProblems(known);
     }
 
     /**
      * Lowers each problem to {@code NOTICE} if its key, or the key of each of its services, is in {@code known}. The
      * problem stays in the list, so the services that depend on its service are still not started.
      */
-    public Diagnosis excusing(Set<String> known) {
+    public Diagnosis withKnownProblems(Set<String> known) {
         return new Diagnosis(problems.stream()
                 .map(problem -> known.contains(problem.key()) || known.containsAll(problem.keys())
                         ? Problem.notice(problem.where(), problem.subject(), problem.state(), problem.expected())

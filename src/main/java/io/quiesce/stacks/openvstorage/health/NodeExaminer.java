@@ -1,19 +1,19 @@
 package io.quiesce.stacks.openvstorage.health;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.Read;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.Daemons;
@@ -93,8 +93,8 @@ public final class NodeExaminer {
                 readIf(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools)));
     }
 
-    private static <T> Optional<Reading<T>> readIf(boolean wanted, Supplier<Reading<T>> look) {
-        return wanted ? Optional.of(Reading.readable(look)) : Optional.empty();
+    private static <T> Optional<Reading<T>> readIf(boolean wanted, Supplier<Reading<T>> reader) {
+        return wanted ? Optional.of(Reading.readable(reader)) : Optional.empty();
     }
 
     /** Reads only the node's facts and, on a master, the configuration. An unparsable answer counts as not read. */
@@ -117,7 +117,7 @@ public final class NodeExaminer {
     public Reading<NodeBasics> basics(Target target, List<VPool> vpools) {
         Instant before = clock.instant();
         CommandResult result = runner.runProbe(
-                target, Command.read("health-look", runner.probeTimeouts().scaleLimits(script()), DEADLINE));
+                target, Command.readOnly("health-look", runner.probeTimeouts().scaleLimits(script()), DEADLINE));
         Instant after = clock.instant();
         Reading<NodeBasics> basics = Reading.of(result, exited -> new Read<>(parse(exited, before, after)));
         if (basics instanceof Read<NodeBasics> read && !read.value().facts().hasRole(OpenVStorage.BACKEND)) {
@@ -131,9 +131,9 @@ public final class NodeExaminer {
         UnreadableProbes probes = new UnreadableProbes();
         for (VPool vpool : vpools) {
             String script = Sections.PRELUDE + runner.probeTimeouts().scaleLimits("section mount timeout -s KILL 10 ")
-                    + CommandLine.of("mountpoint", vpool.mount()) + "\n" + Sections.END;
-            CommandResult result =
-                    runner.runProbe(target, Command.read(Label.of("mount", vpool.name()), script, MOUNT_DEADLINE));
+                    + CommandLine.build("mountpoint", vpool.mount()) + "\n" + Sections.END;
+            CommandResult result = runner.runProbe(
+                    target, Command.readOnly(CommandLabel.build("mount", vpool.name()), script, MOUNT_DEADLINE));
             if (result instanceof TimedOut) {
                 mounts.put(vpool.name(), MountStatus.STALE);
             } else if (result instanceof Exited exited) {
@@ -168,7 +168,8 @@ public final class NodeExaminer {
     private static Map<String, MountStatus> disks(Sections sections) {
         Section list = sections.get(WHAT, "disks");
         if (!list.ok() && !list.text().contains("No such file or directory")) {
-            throw new Unreadable("ls /mnt/alba-asd", list.text(), "a list, but it ended with " + list.code());
+            throw new UnreadableOutputException(
+                    "ls /mnt/alba-asd", list.text(), "a list, but it ended with " + list.code());
         }
         Map<String, MountStatus> disks = new TreeMap<>();
         for (Section disk : sections.every("disk")) {

@@ -34,15 +34,15 @@ public final class NodeProblems {
         this.node = node;
     }
 
-    public static List<Problem> of(ClusterAnswers answers) {
+    public static List<Problem> find(ClusterAnswers answers) {
         List<Problem> problems = new ArrayList<>();
         for (Target target : OpenVStorage.targets(answers.cluster())) {
             NodeAnswers ofNode = answers.nodes().get(target);
             if (ofNode == null) {
-                problems.add(unknown(target.node(), Subject.NODE, "not checked", "an answer"));
+                problems.add(unknown(target.node(), ProblemSubject.NODE, "not checked", "an answer"));
             } else if (ofNode.basics() instanceof NotRead<NodeBasics> failed) {
                 String state = NodeReadings.isUnreadable(failed) ? "unreadable: " : "not responding: ";
-                problems.add(unknown(target.node(), Subject.NODE, state + failed.why(), "an answer"));
+                problems.add(unknown(target.node(), ProblemSubject.NODE, state + failed.why(), "an answer"));
             } else {
                 NodeBasics basics = ofNode.basics().orElseThrow();
                 problems.addAll(new NodeProblems(target.node()).judge(basics));
@@ -59,15 +59,15 @@ public final class NodeProblems {
         basics.facts()
                 .unreadable()
                 .values()
-                .forEach(why ->
-                        problems.add(unknown(node, Subject.NODE, "not fully checked: " + why, "a readable answer")));
+                .forEach(why -> problems.add(
+                        unknown(node, ProblemSubject.NODE, "not fully checked: " + why, "a readable answer")));
         new TreeMap<>(basics.disks()).forEach(this::checkAlbaDisk);
         return problems;
     }
 
     private void checkRole(NodeFacts facts) {
         if (facts.role().isEmpty()) {
-            problems.add(unknown(node, Subject.NODE, "of unknown role: " + facts.roleSource(), "a role"));
+            problems.add(unknown(node, ProblemSubject.NODE, "of unknown role: " + facts.roleSource(), "a role"));
         }
     }
 
@@ -76,30 +76,32 @@ public final class NodeProblems {
             String state = facts.hasEtcd()
                     ? "of a release that keeps its configuration in etcd"
                     : "of unknown release: found no ovs.json, arakoon_cacc.ini or ALBA unit";
-            problems.add(unknown(node, Subject.NODE, state, "a known release of Open vStorage"));
+            problems.add(unknown(node, ProblemSubject.NODE, state, "a known release of Open vStorage"));
         }
     }
 
     private void checkClock(Duration skew) {
         if (skew.compareTo(MAX_CLOCK_SKEW) > 0) {
             String expected = "off by " + MAX_CLOCK_SKEW.toSeconds() + " s at most";
-            problems.add(fault(node, Subject.CLOCK, "off by at least " + skew.toSeconds() + " s", expected));
+            problems.add(fault(node, ProblemSubject.CLOCK, "off by at least " + skew.toSeconds() + " s", expected));
         }
     }
 
     private void checkRootDisk(int freePercent) {
         String state = freePercent + "% free";
         if (freePercent < ROOT_FULL_PERCENT) {
-            problems.add(fault(node, Subject.ROOT_DISK, state, ROOT_FULL_PERCENT + "% free at least"));
+            problems.add(fault(node, ProblemSubject.ROOT_DISK, state, ROOT_FULL_PERCENT + "% free at least"));
         } else if (freePercent < NodeFacts.ROOT_FREE_PERCENT) {
-            problems.add(notice(node, Subject.ROOT_DISK, state, NodeFacts.ROOT_FREE_PERCENT + "% free at least"));
+            problems.add(
+                    notice(node, ProblemSubject.ROOT_DISK, state, NodeFacts.ROOT_FREE_PERCENT + "% free at least"));
         }
     }
 
     private void checkAlbaDisk(String disk, MountStatus mount) {
         if (mount != MountStatus.MOUNTED && mount != MountStatus.UNKNOWN) {
             String state = mount == MountStatus.STALE ? "not answering" : "not mounted";
-            problems.add(fault(node, new Subject(SubjectKind.DISK, disk), state, "mounted at /mnt/alba-asd/" + disk));
+            problems.add(
+                    fault(node, new ProblemSubject(SubjectKind.DISK, disk), state, "mounted at /mnt/alba-asd/" + disk));
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 public record Problem(
         ProblemSeverity severity,
         String where,
-        Subject subject,
+        ProblemSubject subject,
         String state,
         String expected,
         boolean mayPass,
@@ -42,15 +42,16 @@ public record Problem(
         repairs = repairs.stream().sorted().distinct().toList();
     }
 
-    public static Problem fault(String where, Subject subject, String state, String expected, Repair... repairs) {
+    public static Problem fault(
+            String where, ProblemSubject subject, String state, String expected, Repair... repairs) {
         return new Problem(ProblemSeverity.FAULT, where, subject, state, expected, false, List.of(repairs));
     }
 
-    public static Problem unknown(String where, Subject subject, String state, String expected) {
+    public static Problem unknown(String where, ProblemSubject subject, String state, String expected) {
         return new Problem(ProblemSeverity.UNKNOWN, where, subject, state, expected, false, List.of());
     }
 
-    public static Problem notice(String where, Subject subject, String state, String expected) {
+    public static Problem notice(String where, ProblemSubject subject, String state, String expected) {
         return new Problem(ProblemSeverity.NOTICE, where, subject, state, expected, false, List.of());
     }
 
@@ -76,7 +77,8 @@ public record Problem(
 
     /** Returns the keys of the problems that a check reports for a node that is down. */
     public static Set<String> keysOfMissing(String node) {
-        return Set.of(node + "/" + Subject.NODE, node + "/" + Subject.service(NodeFacts.RABBITMQ_SERVICE));
+        return Set.of(
+                node + "/" + ProblemSubject.NODE, node + "/" + ProblemSubject.service(NodeFacts.RABBITMQ_SERVICE));
     }
 
     /** Returns the services whose logs may explain the problem; empty if no service is affected. */
@@ -89,7 +91,7 @@ public record Problem(
 
     /** Returns search terms, any of which marks a text as relevant. If empty, every text from the node is relevant. */
     public Set<String> searchTerms() {
-        if (subject.equals(Subject.RABBITMQ)) {
+        if (subject.equals(ProblemSubject.RABBITMQ)) {
             return Set.of("rabbitmq");
         }
         Set<String> terms = services();

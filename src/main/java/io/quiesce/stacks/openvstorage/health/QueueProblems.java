@@ -30,7 +30,7 @@ public final class QueueProblems {
 
     private QueueProblems() {}
 
-    static List<Problem> of(ClusterAnswers answers) {
+    static List<Problem> find(ClusterAnswers answers) {
         List<Problem> problems = new ArrayList<>(failedListings(answers));
         answers.queues().ifPresent(first -> {
             QueueSample latest = answers.later().orElse(first);
@@ -47,7 +47,7 @@ public final class QueueProblems {
         List<Problem> problems = new ArrayList<>();
         NodeReadings.failures(answers.byNode(NodeAnswers::queues)).forEach((target, why) -> {
             if (answers.rabbitState(target).filter(Answering.class::isInstance).isPresent()) {
-                problems.add(unknown(target.node(), Subject.QUEUES, "not listed: " + why, "a list"));
+                problems.add(unknown(target.node(), ProblemSubject.QUEUES, "not listed: " + why, "a list"));
             }
         });
         return problems;
@@ -56,11 +56,12 @@ public final class QueueProblems {
     private static List<Problem> unconnectedWorkers(ClusterAnswers answers, QueueSample sample) {
         List<Problem> problems = new ArrayList<>();
         for (Target target : nodesRunning(answers, WORKERS)) {
-            boolean connected = sample.workers().stream().anyMatch(host -> answers.isCalled(target, host));
+            boolean connected = sample.workers().stream().anyMatch(host -> answers.hasHostName(target, host));
             if (!connected) {
                 String state = "not connected: there is no queue celery@" + target.node() + ".celery.pidbox";
-                problems.add(fault(target.node(), Subject.WORKER, state, "connected", Repair.restart(target, WORKERS))
-                        .withMayPass(answers.isYoung(target, ServiceProblems.BOOT)));
+                problems.add(
+                        fault(target.node(), ProblemSubject.WORKER, state, "connected", Repair.restart(target, WORKERS))
+                                .withMayPass(answers.hasUptimeBelow(target, ServiceProblems.BOOT)));
             }
         }
         return problems;
@@ -77,8 +78,8 @@ public final class QueueProblems {
         if (sample.has("volumerouter") || consumers.isEmpty()) {
             return Optional.empty();
         }
-        boolean young = consumers.stream().allMatch(node -> answers.isYoung(node, ServiceProblems.BOOT));
-        Subject subject = new Subject(SubjectKind.QUEUE, "volumerouter");
+        boolean young = consumers.stream().allMatch(node -> answers.hasUptimeBelow(node, ServiceProblems.BOOT));
+        ProblemSubject subject = new ProblemSubject(SubjectKind.QUEUE, "volumerouter");
         String state = "missing: no " + CONSUMER + " has ever connected";
         return Optional.of(fault(answers.cluster().name(), subject, state, "there")
                 .withRepairs(restarts(consumers, CONSUMER))
@@ -96,7 +97,7 @@ public final class QueueProblems {
                 owners.isEmpty() ? answers.cluster().name() : owners.get(0).node();
         String state = "growing from %d to %d messages"
                 .formatted(first.messages().get(queue), later.messages().get(queue));
-        return fault(where, new Subject(SubjectKind.QUEUE, queue), state, "a shrinking queue")
+        return fault(where, new ProblemSubject(SubjectKind.QUEUE, queue), state, "a shrinking queue")
                 .withRepairs(restarts(owners.isEmpty() ? consumers : owners, service))
                 .withMayPass(answers.apart().compareTo(GROWS_FOR) < 0);
     }

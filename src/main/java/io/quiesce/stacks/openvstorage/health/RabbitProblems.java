@@ -7,7 +7,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.arakoon.Quorum;
-import io.quiesce.stacks.openvstorage.node.Framework;
+import io.quiesce.stacks.openvstorage.node.FrameworkConfiguration;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.node.Repair;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  */
 final class RabbitProblems {
 
-    private static final Subject DAEMON = Subject.service(NodeFacts.RABBITMQ_SERVICE);
+    private static final ProblemSubject DAEMON = ProblemSubject.service(NodeFacts.RABBITMQ_SERVICE);
 
     private final ClusterAnswers answers;
     private final Map<Target, Answering> views = new LinkedHashMap<>();
@@ -48,8 +48,8 @@ final class RabbitProblems {
         this.answers = answers;
     }
 
-    static List<Problem> of(ClusterAnswers answers) {
-        if (Framework.merge(answers.facts().values()).outside().contains(NodeFacts.RABBITMQ_SERVICE)) {
+    static List<Problem> find(ClusterAnswers answers) {
+        if (FrameworkConfiguration.merge(answers.facts().values()).outside().contains(NodeFacts.RABBITMQ_SERVICE)) {
             return List.of();
         }
         RabbitProblems rules = new RabbitProblems(answers);
@@ -65,9 +65,10 @@ final class RabbitProblems {
     private void checkMaster(Target target) {
         Reading<RabbitState> reading = answers.byNode(NodeAnswers::rabbit).get(target);
         if (reading == null) {
-            problems.add(unknown(target.node(), Subject.RABBITMQ, "not checked", "an answer"));
+            problems.add(unknown(target.node(), ProblemSubject.RABBITMQ, "not checked", "an answer"));
         } else if (reading instanceof NotRead<RabbitState> failed) {
-            problems.add(unknown(target.node(), Subject.RABBITMQ, "not responding: " + failed.why(), "an answer"));
+            problems.add(
+                    unknown(target.node(), ProblemSubject.RABBITMQ, "not responding: " + failed.why(), "an answer"));
         } else {
             checkState(target, reading.orElseThrow());
         }
@@ -81,7 +82,7 @@ final class RabbitProblems {
                     .filter(member -> target(member).equals(Optional.of(target)))
                     .forEach(member -> answeringMembers.put(member, target));
             for (String alarm : answering.alarms()) {
-                problems.add(fault(node, Subject.RABBITMQ, "in alarm: " + alarm, "no alarm"));
+                problems.add(fault(node, ProblemSubject.RABBITMQ, "in alarm: " + alarm, "no alarm"));
             }
         } else if (state instanceof Down down) {
             problems.add(fault(
@@ -90,13 +91,13 @@ final class RabbitProblems {
                             "down: " + down.why(),
                             "running",
                             Repair.start(target, NodeFacts.RABBITMQ_SERVICE))
-                    .withMayPass(answers.isYoung(target, ServiceProblems.BOOT)));
+                    .withMayPass(answers.hasUptimeBelow(target, ServiceProblems.BOOT)));
         } else if (state instanceof BrokerStopped stopped) {
             String text = "up without its broker: " + stopped.why();
             problems.add(fault(node, DAEMON, text, "running", Repair.restart(target, NodeFacts.RABBITMQ_SERVICE))
-                    .withMayPass(answers.isYoung(target, BrokerStart.BROKER_BOOT)));
+                    .withMayPass(answers.hasUptimeBelow(target, BrokerStart.BROKER_BOOT)));
         } else if (state instanceof NotAllowed notAllowed) {
-            problems.add(unknown(node, Subject.RABBITMQ, "not known: " + notAllowed.why(), "an answer"));
+            problems.add(unknown(node, ProblemSubject.RABBITMQ, "not known: " + notAllowed.why(), "an answer"));
         }
     }
 
@@ -107,7 +108,7 @@ final class RabbitProblems {
             if (members.size() < masters) {
                 String state = "in a cluster of %d: %s".formatted(members.size(), String.join(", ", members));
                 String expected = "in one cluster with all " + masters + " masters";
-                problems.add(fault(target.node(), Subject.RABBITMQ, state, expected));
+                problems.add(fault(target.node(), ProblemSubject.RABBITMQ, state, expected));
             }
         });
     }
@@ -142,7 +143,7 @@ final class RabbitProblems {
     private Optional<Target> target(String member) {
         String host = member.substring(member.indexOf('@') + 1);
         return OpenVStorage.targets(answers.cluster()).stream()
-                .filter(target -> answers.isCalled(target, host))
+                .filter(target -> answers.hasHostName(target, host))
                 .findFirst();
     }
 
@@ -169,7 +170,7 @@ final class RabbitProblems {
     }
 
     private Problem splitCluster(String state) {
-        return fault(answers.cluster().name(), Subject.RABBITMQ, state, "one cluster without partitions");
+        return fault(answers.cluster().name(), ProblemSubject.RABBITMQ, state, "one cluster without partitions");
     }
 
     private List<Repair> remedy(List<Set<String>> sides) {

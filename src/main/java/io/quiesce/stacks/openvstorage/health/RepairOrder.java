@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Chooses the next repairs: all those of the lowest layer, to run at the same time. Skips a service that was tried
- * twice, or whose {@linkplain Layer#gateOf prerequisite service} has a problem. Pure.
+ * twice, or whose {@linkplain Layer#prerequisiteOf prerequisite service} has a problem. Pure.
  *
  * <p>If RabbitMQ is down everywhere, it is thus started on all masters at once. That works no matter which broker
  * stopped last. A problem that only force would solve has no repair.
@@ -46,7 +46,7 @@ public final class RepairOrder {
                 .flatMap(problem -> problem.repairs().stream())
                 .distinct()
                 .filter(repair -> tries(repair, tried) < TRIES)
-                .filter(repair -> !isGateShut(repair, problems))
+                .filter(repair -> !isPrerequisiteDown(repair, problems))
                 .filter(repair -> !mustWait(repair, problems))
                 .sorted()
                 .toList();
@@ -65,11 +65,12 @@ public final class RepairOrder {
     }
 
     /** Whether the service that this one needs has a problem too. That service must always be started first. */
-    private static boolean isGateShut(Repair repair, List<Problem> problems) {
-        Optional<Subject> gate = Layer.gateOf(repair.service()).map(name -> Subject.service(name));
+    private static boolean isPrerequisiteDown(Repair repair, List<Problem> problems) {
+        Optional<ProblemSubject> prerequisite =
+                Layer.prerequisiteOf(repair.service()).map(name -> ProblemSubject.service(name));
         return problems.stream()
                 .filter(problem -> problem.where().equals(repair.target().node()))
-                .anyMatch(problem -> gate.equals(Optional.of(problem.subject())));
+                .anyMatch(problem -> prerequisite.equals(Optional.of(problem.subject())));
     }
 
     /** Whether a problem in a lower layer, on the same node or cluster-wide, may soon go away by itself. */

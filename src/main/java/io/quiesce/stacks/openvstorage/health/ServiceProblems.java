@@ -10,7 +10,7 @@ import io.quiesce.core.command.Reading.Read;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.node.Daemons;
 import io.quiesce.stacks.openvstorage.node.ExpectedServices;
-import io.quiesce.stacks.openvstorage.node.Framework;
+import io.quiesce.stacks.openvstorage.node.FrameworkConfiguration;
 import io.quiesce.stacks.openvstorage.node.Layer;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
@@ -44,21 +44,24 @@ public final class ServiceProblems {
         this.basics = basics;
     }
 
-    public static List<Problem> of(ClusterAnswers answers) {
+    public static List<Problem> find(ClusterAnswers answers) {
         Set<String> backends = ExpectedServices.backends(answers.facts().values());
-        Framework framework = Framework.merge(answers.facts().values());
+        FrameworkConfiguration frameworkConfiguration =
+                FrameworkConfiguration.merge(answers.facts().values());
         List<Problem> problems = new ArrayList<>();
         for (Target target : OpenVStorage.targets(answers.cluster())) {
             NodeAnswers ofNode = answers.nodes().get(target);
             if (ofNode != null && ofNode.basics() instanceof Read<NodeBasics> basics) {
-                problems.addAll(new ServiceProblems(answers, target, basics.value()).problems(backends, framework));
+                problems.addAll(new ServiceProblems(answers, target, basics.value())
+                        .problems(backends, frameworkConfiguration));
             }
         }
         return problems;
     }
 
-    private List<Problem> problems(Set<String> backends, Framework framework) {
-        List<String> expected = ExpectedServices.of(basics.facts(), answers.vpools(), backends, framework);
+    private List<Problem> problems(Set<String> backends, FrameworkConfiguration frameworkConfiguration) {
+        List<String> expected =
+                ExpectedServices.listFor(basics.facts(), answers.vpools(), backends, frameworkConfiguration);
         List<Problem> problems = new ArrayList<>();
         for (String name : expected) {
             (Daemons.NAMES.contains(name) ? problemOfDaemon(name) : problemOfUnit(name)).ifPresent(problems::add);
@@ -66,7 +69,10 @@ public final class ServiceProblems {
         for (ServiceUnit service : basics.facts().services()) {
             if (!service.running() && !expected.contains(service.name())) {
                 problems.add(notice(
-                        target.node(), Subject.service(service.name()), service.state(), "running if it is needed"));
+                        target.node(),
+                        ProblemSubject.service(service.name()),
+                        service.state(),
+                        "running if it is needed"));
             }
         }
         return problems;
@@ -77,7 +83,7 @@ public final class ServiceProblems {
      * service down and never starts it again (issue 1709 of openvstorage/framework).
      */
     private Optional<Problem> problemOfUnit(String name) {
-        Subject subject = Subject.service(name);
+        ProblemSubject subject = ProblemSubject.service(name);
         Optional<ServiceUnit> installed = basics.facts().service(name);
         if (installed.isEmpty()) {
             return Optional.of(fault(target.node(), subject, "not installed", "running"));
@@ -90,19 +96,20 @@ public final class ServiceProblems {
         if (service.waiting()) {
             return Optional.of(problem.withMayPass(true));
         }
-        Optional<ServiceUnit> gate = Layer.gateOf(name).flatMap(basics.facts()::service);
-        boolean gateWaits = gate.isPresent() && gate.get().waiting();
+        Optional<ServiceUnit> prerequisite = Layer.prerequisiteOf(name).flatMap(basics.facts()::service);
+        boolean prerequisiteWaits =
+                prerequisite.isPresent() && prerequisite.get().waiting();
         boolean boots = !service.state().equals("failed")
-                && answers.isYoung(target, Layer.of(name) == Layer.VPOOL ? VPOOL_BOOT : BOOT);
+                && answers.hasUptimeBelow(target, Layer.of(name) == Layer.VPOOL ? VPOOL_BOOT : BOOT);
         return Optional.of(
-                problem.withRepairs(List.of(Repair.start(target, name))).withMayPass(gateWaits || boots));
+                problem.withRepairs(List.of(Repair.start(target, name))).withMayPass(prerequisiteWaits || boots));
     }
 
     private Optional<Problem> problemOfDaemon(String name) {
         if (name.equals(NodeFacts.RABBITMQ_SERVICE)) {
             return Optional.empty();
         }
-        Subject subject = Subject.service(name);
+        ProblemSubject subject = ProblemSubject.service(name);
         Reading<ServiceStatus> reading = basics.daemons().get(name);
         if (reading == null) {
             return Optional.of(unknown(target.node(), subject, "not checked", "running"));
@@ -114,7 +121,7 @@ public final class ServiceProblems {
     }
 
     private Problem stoppedDaemon(String name, ServiceStatus status) {
-        Subject subject = Subject.service(name);
+        ProblemSubject subject = ProblemSubject.service(name);
         if (status.state() == ServiceState.NOT_INSTALLED) {
             return fault(target.node(), subject, "not installed: " + status.statusLine(), "running");
         }

@@ -69,8 +69,8 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
                         .add(problem);
             }
         }
-        List<CheckResult> results = new ArrayList<>(List.of(ofVPools(vpools)));
-        problems.forEach((part, its) -> results.add(ofPart(part, its)));
+        List<CheckResult> results = new ArrayList<>(List.of(checkVPools(vpools)));
+        problems.forEach((part, its) -> results.add(reportPart(part, its)));
         return results;
     }
 
@@ -88,9 +88,9 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
             }
         }
         return problems.isEmpty()
-                ? report.as(OK, "Services, Arakoon, vPools and volumes are healthy.")
+                ? report.build(OK, "Services, Arakoon, vPools and volumes are healthy.")
                 : report.advice("Run the health check, which starts what is down.")
-                        .as(
+                        .build(
                                 WARNING,
                                 Finding.abridged(
                                         Naming.firstFew(
@@ -110,11 +110,11 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
     }
 
     /** @param volumes the keys of the volumes that have lost their transaction log during a run */
-    public static CheckResult ofLostLogs(String cluster, List<String> volumes) {
+    public static CheckResult reportLostLogs(String cluster, List<String> volumes) {
         CheckReport report = new CheckReport("Transaction logs", cluster);
         volumes.forEach(report::line);
         return report.advice("Wait for the framework's DTL checkup, or set the DTL of these vDisks again.")
-                .as(
+                .build(
                         WARNING,
                         "The transaction log is gone for %s, so recent writes have only one copy."
                                 .formatted(Naming.firstFew(volumes, NAMED)));
@@ -127,7 +127,7 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
     }
 
     /** Data is served while one vPool is mounted somewhere and, if there are volumes, one of them runs. */
-    private CheckResult ofVPools(CheckReport report) {
+    private CheckResult checkVPools(CheckReport report) {
         VolumeSample sample = answers.volumeSample();
         List<Volume> volumes =
                 sample.volumes().stream().filter(Volume::takesWrites).toList();
@@ -137,21 +137,21 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
         boolean hasEveryNodeAnswered =
                 !isAnySilent && answers.facts().size() == answers.nodes().size();
         if (answers.facts().isEmpty()) {
-            return report.as(UNKNOWN, "No node could be read.");
+            return report.build(UNKNOWN, "No node could be read.");
         }
         if (answers.vpools().isEmpty()) {
-            return report.as(OK, "The inventory has no vPool.");
+            return report.build(OK, "The inventory has no vPool.");
         }
         if (served.isEmpty()) {
-            return report.as(hasEveryNodeAnswered ? CRITICAL : UNKNOWN, "No node that answers serves a vPool.");
+            return report.build(hasEveryNodeAnswered ? CRITICAL : UNKNOWN, "No node that answers serves a vPool.");
         }
         if (running > 0) {
             long stuck = volumes.size() - running;
             return stuck == 0
-                    ? report.as(
+                    ? report.build(
                             OK,
                             Naming.counted(running, "volume") + Naming.verb(running, " is running.", " are running."))
-                    : report.as(
+                    : report.build(
                             WARNING,
                             "%d of %d volumes %s not running."
                                     .formatted(stuck, volumes.size(), Naming.verb(stuck, "is", "are")));
@@ -159,10 +159,10 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
         boolean isListed = sample.notRead().isEmpty() && sample.faults().isEmpty();
         if (volumes.isEmpty()) {
             return isListed
-                    ? report.as(OK, "The vPools have no volumes.")
-                    : report.as(UNKNOWN, "No volume could be listed.");
+                    ? report.build(OK, "The vPools have no volumes.")
+                    : report.build(UNKNOWN, "No volume could be listed.");
         }
-        return report.as(hasEveryNodeAnswered && isListed ? CRITICAL : UNKNOWN, "No running volume was found.");
+        return report.build(hasEveryNodeAnswered && isListed ? CRITICAL : UNKNOWN, "No running volume was found.");
     }
 
     private boolean isServed(String vpool) {
@@ -173,7 +173,7 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
         return facts.runs("ovs-volumedriver_" + vpool) && facts.vpools().get(vpool) == MountStatus.MOUNTED;
     }
 
-    private CheckResult ofPart(Part part, List<Problem> problems) {
+    private CheckResult reportPart(Part part, List<Problem> problems) {
         CheckReport report = new CheckReport(part.label, answers.cluster().name());
         problems.forEach(problem -> report.line(problem.sentence()));
         Map<String, List<Problem>> byNode = problems.stream()
@@ -185,7 +185,7 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
         }
         String where = byNode.isEmpty() ? "" : " on " + Naming.firstFew(byNode.keySet(), NAMED);
         boolean isKnown = problems.stream().anyMatch(problem -> problem.severity() == ProblemSeverity.FAULT);
-        return report.as(
+        return report.build(
                 WARNING, (isKnown ? "Not working%s: %s." : "Not readable%s: %s.").formatted(where, subjects(problems)));
     }
 

@@ -32,7 +32,7 @@ public enum SubjectKind {
         return text.isEmpty() || text.endsWith(" ");
     }
 
-    boolean isOf(String subject) {
+    boolean matches(String subject) {
         return needsName() ? subject.startsWith(text) && subject.length() > text.length() : subject.equals(text);
     }
 }

@@ -37,7 +37,7 @@ final class VPoolProblems {
     }
 
     /** @param known the keys of volumes that did not work before either, see {@code PreflightReadings.problemKeys} */
-    static List<Problem> of(ClusterAnswers answers, Set<String> known) {
+    static List<Problem> find(ClusterAnswers answers, Set<String> known) {
         VPoolProblems rules = new VPoolProblems(answers);
         answers.facts().forEach((target, facts) -> ExpectedServices.servedVPools(facts, answers.vpools())
                 .forEach(vpool -> rules.checkVPool(target, facts, vpool)));
@@ -62,12 +62,12 @@ final class VPoolProblems {
         }
     }
 
-    private static Subject subject(String vpool) {
-        return new Subject(SubjectKind.VPOOL, vpool);
+    private static ProblemSubject subject(String vpool) {
+        return new ProblemSubject(SubjectKind.VPOOL, vpool);
     }
 
-    private static Subject volumesOf(String vpool) {
-        return new Subject(SubjectKind.VOLUMES_OF, vpool);
+    private static ProblemSubject volumesOf(String vpool) {
+        return new ProblemSubject(SubjectKind.VOLUMES_OF, vpool);
     }
 
     /** Reports a missing mount only if the volumedriver runs. {@link ServiceProblems} reports a stopped volumedriver. */
@@ -99,14 +99,14 @@ final class VPoolProblems {
         }
         if (!outcome.remainingFiles().isEmpty()) {
             String state = "possibly left behind: " + String.join(", ", outcome.remainingFiles());
-            problems.add(fault(node, new Subject(SubjectKind.PROBE_FILES, vpool), state, "removed"));
+            problems.add(fault(node, new ProblemSubject(SubjectKind.PROBE_FILES, vpool), state, "removed"));
         }
     }
 
     private void checkListings(VolumeSample sample) {
         sample.notRead()
                 .forEach((target, why) ->
-                        problems.add(unknown(target.node(), Subject.VOLUMES, "not listed: " + why, "a list")));
+                        problems.add(unknown(target.node(), ProblemSubject.VOLUMES, "not listed: " + why, "a list")));
         for (String vpool : sample.silentPools()) {
             problems.add(unknown(cluster, volumesOf(vpool), "not listed by any node", "a list"));
         }

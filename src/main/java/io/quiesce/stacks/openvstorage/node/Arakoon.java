@@ -9,7 +9,7 @@ import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -75,14 +75,14 @@ public final class Arakoon {
             return new Reading.Read<>(Map.of());
         }
         String script = runner.probeTimeouts().scaleLimits(script(clusters, node));
-        Command command = Command.read("arakoon-members", script, PER_MEMBER.multipliedBy(clusters.size()));
+        Command command = Command.readOnly("arakoon-members", script, PER_MEMBER.multipliedBy(clusters.size()));
         return Reading.of(runner.runProbe(target, command), exited -> new Reading.Read<>(members(exited, clusters)));
     }
 
     static String script(List<String> clusters, NodeFacts node) {
         StringBuilder script = new StringBuilder(Sections.PRELUDE + STORE_NAME + STATE);
         for (String cluster : clusters) {
-            String query = CommandLine.of("state", member(cluster, node)) + " " + config(cluster, node.era());
+            String query = CommandLine.build("state", member(cluster, node)) + " " + config(cluster, node.era());
             script.append("section member " + query + "\n");
         }
         return script.append(Sections.END).toString();
@@ -91,7 +91,7 @@ public final class Arakoon {
     /** Returns the configured name of the node's member, or else the machine id, which is the framework's default. */
     private static String member(String cluster, NodeFacts node) {
         return node.framework().clusters().getOrDefault(cluster, List.of()).stream()
-                .filter(peer -> peer.is(node))
+                .filter(peer -> peer.runsOn(node))
                 .map(ArakoonPeer::id)
                 .findFirst()
                 .or(node::machineId)
@@ -101,7 +101,7 @@ public final class Arakoon {
     /** Returns the {@code -config} argument: a file or a store URL. The store's own cluster uses the access file. */
     private static String config(String cluster, ReleaseEra era) {
         if (era == ReleaseEra.CONFIG_FILES) {
-            return CommandLine.of("/opt/OpenvStorage/config/arakoon/%s/%s.cfg".formatted(cluster, cluster));
+            return CommandLine.build("/opt/OpenvStorage/config/arakoon/%s/%s.cfg".formatted(cluster, cluster));
         }
         String path = "/ovs/arakoon/" + cluster + "/config?ini=" + URLEncoder.encode(ACCESS, StandardCharsets.UTF_8);
         return cluster.equals(STORE) ? ACCESS : "\"arakoon://${store:-config}\"" + CommandLine.quote(path);
@@ -110,7 +110,7 @@ public final class Arakoon {
     static Map<String, MemberState> members(Exited exited, List<String> clusters) {
         List<Section> answers = Sections.read(WHAT, exited).every("member");
         if (answers.size() != clusters.size()) {
-            throw new Unreadable(WHAT, answers.toString(), clusters.size() + " answers");
+            throw new UnreadableOutputException(WHAT, answers.toString(), clusters.size() + " answers");
         }
         Map<String, MemberState> members = new TreeMap<>();
         for (int i = 0; i < clusters.size(); i++) {

@@ -4,7 +4,7 @@ package io.quiesce.stacks.openvstorage.node;
 public record ArakoonPeer(String id, String address) {
 
     /** Whether this member's name is the node's machine id or host name. */
-    public boolean is(NodeFacts node) {
+    public boolean runsOn(NodeFacts node) {
         return node.machineId().filter(id::equals).isPresent() || id.equals(node.hostname());
     }
 }

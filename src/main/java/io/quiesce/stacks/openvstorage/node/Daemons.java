@@ -8,7 +8,7 @@ import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Reading.Read;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,14 +36,14 @@ public final class Daemons {
     }
 
     static String statusCommand(String service) {
-        return CommandLine.of("timeout", "-s", "KILL", Integer.toString(SECONDS), "service", service, "status");
+        return CommandLine.build("timeout", "-s", "KILL", Integer.toString(SECONDS), "service", service, "status");
     }
 
     /** Returns the status of each daemon by name. An unparsable status does not affect the others. */
     public static Map<String, Reading<ServiceStatus>> read(Sections sections, Exited exited) {
         List<Section> answers = sections.every("daemon");
         if (answers.size() != PROBED.size()) {
-            throw new Unreadable("service … status", answers.toString(), PROBED.size() + " answers");
+            throw new UnreadableOutputException("service … status", answers.toString(), PROBED.size() + " answers");
         }
         Map<String, Reading<ServiceStatus>> daemons = new TreeMap<>();
         for (int i = 0; i < PROBED.size(); i++) {

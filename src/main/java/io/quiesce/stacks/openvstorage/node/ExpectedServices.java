@@ -37,19 +37,22 @@ public final class ExpectedServices {
      * Every installed unit of an Arakoon cluster, a watcher, a vPool, ALBA or the framework counts too.
      *
      * @param backends the names of the cluster's ALBA backends, see {@link #backends}
-     * @param framework the configuration, merged from all masters
+     * @param frameworkConfiguration the configuration, merged from all masters
      */
-    public static List<String> of(
-            NodeFacts facts, Collection<String> vpools, Set<String> backends, Framework framework) {
+    public static List<String> listFor(
+            NodeFacts facts,
+            Collection<String> vpools,
+            Set<String> backends,
+            FrameworkConfiguration frameworkConfiguration) {
         Set<String> expected = new TreeSet<>();
-        facts.role().ifPresent(role -> expected.addAll(ofRole(facts, role, backends, framework)));
-        servedVPools(facts, vpools).forEach(vpool -> expected.addAll(ofVPool(vpool)));
+        facts.role().ifPresent(role -> expected.addAll(requiredByRole(facts, role, backends, frameworkConfiguration)));
+        servedVPools(facts, vpools).forEach(vpool -> expected.addAll(requiredByVPool(vpool)));
         facts.services().stream()
                 .map(ServiceUnit::name)
                 .filter(ExpectedServices::mustRunIfInstalled)
                 .forEach(expected::add);
         expected.removeAll(OPTIONAL);
-        expected.removeAll(framework.outside());
+        expected.removeAll(frameworkConfiguration.outside());
         return expected.stream()
                 .sorted(Comparator.comparing(Layer::of).thenComparing(Comparator.naturalOrder()))
                 .toList();
@@ -61,9 +64,10 @@ public final class ExpectedServices {
                 || service.equals("ovs-support-agent");
     }
 
-    private static Set<String> ofRole(NodeFacts facts, Role role, Set<String> backends, Framework framework) {
+    private static Set<String> requiredByRole(
+            NodeFacts facts, Role role, Set<String> backends, FrameworkConfiguration frameworkConfiguration) {
         if (role.equals(OpenVStorage.BACKEND)) {
-            return ofBackendNode(facts);
+            return requiredOnBackendNode(facts);
         }
         Set<String> expected = new TreeSet<>(ON_EVERY_FRAMEWORK_NODE);
         boolean hasStore = facts.era() == ReleaseEra.CONFIG_STORE && !facts.hasEtcd();
@@ -73,7 +77,10 @@ public final class ExpectedServices {
         if (role.equals(OpenVStorage.MASTER)) {
             expected.addAll(Daemons.NAMES);
             expected.addAll(ON_MASTERS);
-            expected.addAll(framework.isKnown() ? members(facts, framework) : usualMembers(hasStore, backends));
+            expected.addAll(
+                    frameworkConfiguration.isKnown()
+                            ? members(facts, frameworkConfiguration)
+                            : usualMembers(hasStore, backends));
             if (facts.era() == ReleaseEra.CONFIG_FILES) {
                 expected.add("ovs-snmp");
                 // later releases may run these on storage nodes, so they are expected only where installed
@@ -85,9 +92,9 @@ public final class ExpectedServices {
     }
 
     /** Returns the units of the Arakoon members that the configuration places on the node. */
-    private static List<String> members(NodeFacts facts, Framework framework) {
-        return framework.clusters().entrySet().stream()
-                .filter(cluster -> cluster.getValue().stream().anyMatch(peer -> peer.is(facts)))
+    private static List<String> members(NodeFacts facts, FrameworkConfiguration frameworkConfiguration) {
+        return frameworkConfiguration.clusters().entrySet().stream()
+                .filter(cluster -> cluster.getValue().stream().anyMatch(peer -> peer.runsOn(facts)))
                 .map(cluster -> Arakoon.UNIT + cluster.getKey())
                 .toList();
     }
@@ -103,7 +110,7 @@ public final class ExpectedServices {
         return members;
     }
 
-    private static Set<String> ofBackendNode(NodeFacts facts) {
+    private static Set<String> requiredOnBackendNode(NodeFacts facts) {
         return switch (facts.era()) {
             case CONFIG_FILES -> Set.of("alba-asdmanager");
             case CONFIG_STORE -> Set.of("asd-watcher", "asd-manager");
@@ -111,7 +118,7 @@ public final class ExpectedServices {
         };
     }
 
-    private static List<String> ofVPool(String vpool) {
+    private static List<String> requiredByVPool(String vpool) {
         return List.of("ovs-watcher-volumedriver", "ovs-volumedriver_" + vpool, "ovs-dtl_" + vpool);
     }
 

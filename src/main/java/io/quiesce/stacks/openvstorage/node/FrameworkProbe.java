@@ -8,7 +8,7 @@ import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,17 +81,18 @@ public final class FrameworkProbe {
         this.runner = runner;
     }
 
-    /** Adds the configuration to a master's facts, or {@link Framework#UNKNOWN} if it cannot be read. */
+    /** Adds the configuration to a master's facts, or {@link FrameworkConfiguration#UNKNOWN} if it cannot be read. */
     public NodeFacts read(Target target, NodeFacts node) {
         if (node.era() == ReleaseEra.UNKNOWN || !node.isMaster()) {
             return node;
         }
-        Command command = Command.read("framework-look", runner.probeTimeouts().scaleLimits(script(node)), DEADLINE);
+        Command command =
+                Command.readOnly("framework-look", runner.probeTimeouts().scaleLimits(script(node)), DEADLINE);
         UnreadableProbes probes = new UnreadableProbes();
-        Framework framework = runner.runProbe(target, command) instanceof Exited exited
+        FrameworkConfiguration frameworkConfiguration = runner.runProbe(target, command) instanceof Exited exited
                 ? read(exited, node, probes)
-                : Framework.UNKNOWN;
-        return node.with(node.vpools(), framework, probes);
+                : FrameworkConfiguration.UNKNOWN;
+        return node.with(node.vpools(), frameworkConfiguration, probes);
     }
 
     static String script(NodeFacts node) {
@@ -113,7 +114,7 @@ public final class FrameworkProbe {
                 .getOrDefault(Arakoon.UNIT + cluster, node.unreadable().get(WHAT)));
     }
 
-    private static Framework read(Exited exited, NodeFacts node, UnreadableProbes probes) {
+    private static FrameworkConfiguration read(Exited exited, NodeFacts node, UnreadableProbes probes) {
         Sections sections = probes.read(WHAT, () -> Sections.read(WHAT, exited)).orElse(new Sections(List.of()));
         Map<String, List<ArakoonPeer>> clusters = new TreeMap<>();
         for (Section cluster : sections.every("cluster")) {
@@ -132,7 +133,7 @@ public final class FrameworkProbe {
                     .filter(section -> section.lines().contains("false"))
                     .ifPresent(section -> outside.add(program));
         }
-        return new Framework(clusters, outside);
+        return new FrameworkConfiguration(clusters, outside);
     }
 
     /** Parses an ini file. The section {@code global} names the members, and each member has a section of its own. */
@@ -152,7 +153,7 @@ public final class FrameworkProbe {
         String members = settings.getOrDefault("global/cluster", "");
         for (String id : members.split("\\s*,\\s*", -1)) {
             if (!id.matches("[\\w.-]+")) {
-                throw new Unreadable(
+                throw new UnreadableOutputException(
                         "the configuration of the Arakoon cluster " + cluster,
                         members.isEmpty() ? lines.get(1) : members,
                         "'cluster =' with the names of all members");

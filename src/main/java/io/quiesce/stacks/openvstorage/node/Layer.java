@@ -46,7 +46,7 @@ public enum Layer {
     }
 
     /** Returns the service that must run on the same node before this one is started; empty if there is none. */
-    public static Optional<String> gateOf(String service) {
+    public static Optional<String> prerequisiteOf(String service) {
         if (BEHIND_FRAMEWORK.contains(service)) {
             return Optional.of("ovs-watcher-framework");
         }

@@ -55,7 +55,7 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
         if (!answer.ok()) {
             return new MemberState(PaxosStanding.UNKNOWN, true, failure(answer, text));
         }
-        Optional<Matcher> state = OutputLines.only(answer, STATE);
+        Optional<Matcher> state = OutputLines.findOnlyMatch(answer, STATE);
         if (state.isEmpty()) {
             return new MemberState(PaxosStanding.UNREADABLE, true, text.isEmpty() ? "no output" : text);
         }
@@ -94,12 +94,12 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
     }
 
     /** Whether the member counts towards the quorum. */
-    public boolean inStep() {
+    public boolean isInSync() {
         return standing == PaxosStanding.LEADS || standing == PaxosStanding.FOLLOWS;
     }
 
     /** Whether the member may get back in sync without a repair. */
-    public boolean mayPass() {
+    public boolean mayRecover() {
         return standing == PaxosStanding.CATCHES_UP || standing == PaxosStanding.SEEKS_A_MASTER;
     }
 

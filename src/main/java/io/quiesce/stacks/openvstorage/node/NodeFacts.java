@@ -36,7 +36,7 @@ public record NodeFacts(
         Optional<Integer> rootFreePercent,
         Map<String, MountStatus> vpools,
         Optional<Duration> up,
-        Framework framework,
+        FrameworkConfiguration framework,
         Map<String, String> unreadable) {
 
     /** Below this much free space on the root file system an operator is told. */
@@ -57,7 +57,8 @@ public record NodeFacts(
         SYSTEMD
     }
 
-    public NodeFacts with(Map<String, MountStatus> mounts, Framework configuration, UnreadableProbes more) {
+    public NodeFacts with(
+            Map<String, MountStatus> mounts, FrameworkConfiguration configuration, UnreadableProbes more) {
         Map<String, String> reasons = new TreeMap<>(unreadable);
         reasons.putAll(more.reasons());
         return new NodeFacts(

@@ -12,7 +12,7 @@ import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.inventory.Role;
 import io.quiesce.stacks.openvstorage.node.NodeFacts.Init;
 import java.time.Clock;
@@ -112,11 +112,11 @@ public final class NodeProbe {
         this.clock = clock;
     }
 
-    /** @throws Unreadable if the init system, the units or the role cannot be read; it names every unreadable probe */
+    /** @throws UnreadableOutputException if the init system, the units or the role cannot be read; it names every unreadable probe */
     public Reading<NodeFacts> read(Target target) {
         String script = runner.probeTimeouts().scaleLimits(SCRIPT) + Sections.END;
         Instant before = clock.instant();
-        CommandResult result = runner.runProbe(target, Command.read("node-look", script, DEADLINE));
+        CommandResult result = runner.runProbe(target, Command.readOnly("node-look", script, DEADLINE));
         Instant after = clock.instant();
         return Reading.of(result, exited -> new Reading.Read<>(facts(exited, before, after)));
     }
@@ -132,7 +132,7 @@ public final class NodeProbe {
         Optional<Duration> skew = probes.read("clock", () -> skew(sections.get(WHAT, "clock"), before, after));
         Optional<Integer> rootFree = probes.read("root", () -> rootFreePercent(sections.get(WHAT, "root")));
         if (init.isEmpty() || services.isEmpty() || role.isEmpty()) {
-            throw new Unreadable(probes.reasons().values());
+            throw new UnreadableOutputException(probes.reasons().values());
         }
         return new NodeFacts(
                 ovsId.or(() -> osId),
@@ -147,7 +147,7 @@ public final class NodeProbe {
                 rootFree,
                 Map.of(),
                 uptime(sections.get(WHAT, "up")),
-                Framework.UNKNOWN,
+                FrameworkConfiguration.UNKNOWN,
                 probes.reasons());
     }
 
@@ -159,17 +159,20 @@ public final class NodeProbe {
     }
 
     private static Init init(Section section) {
-        return switch (OutputLines.only(section, INIT).map(Matcher::group).orElse("")) {
+        return switch (OutputLines.findOnlyMatch(section, INIT)
+                .map(Matcher::group)
+                .orElse("")) {
             case "systemd" -> Init.SYSTEMD;
             case "init" -> Init.UPSTART;
-            default -> throw new Unreadable("/proc/1/comm", section.text(), "'init' (upstart) or 'systemd'");
+            default ->
+                throw new UnreadableOutputException("/proc/1/comm", section.text(), "'init' (upstart) or 'systemd'");
         };
     }
 
     private static List<ServiceUnit> services(Section section) {
         if (!section.ok()) {
             String ending = section.killed() ? "gave " + ProbeTimeouts.NO_ANSWER : "ended with " + section.code();
-            throw new Unreadable("the list of units", section.text(), "a list, but it " + ending);
+            throw new UnreadableOutputException("the list of units", section.text(), "a list, but it " + ending);
         }
         List<ServiceUnit> services = new ArrayList<>();
         List<String> lines = OutputLines.withoutNoise(section.lines());
@@ -179,7 +182,7 @@ public final class NodeProbe {
         for (String line : rows.isEmpty() ? lines : rows) {
             Matcher matcher = SERVICE.matcher(line);
             if (!matcher.matches()) {
-                throw new Unreadable("the list of units", line, "name|state|pid");
+                throw new UnreadableOutputException("the list of units", line, "name|state|pid");
             }
             if (!OPEN_VSWITCH.contains(matcher.group(1)) && !ServiceUnit.isTemporary(matcher.group(1))) {
                 String pid = matcher.group(3);
@@ -210,7 +213,7 @@ public final class NodeProbe {
     private static RoleRead role(Sections sections, List<ServiceUnit> services) {
         Optional<Section> type = sections.find("type").filter(Section::ok);
         if (type.isPresent() && !OutputLines.withoutNoise(type.get().lines()).isEmpty()) {
-            String word = OutputLines.only(type.get(), NODE_TYPE)
+            String word = OutputLines.findOnlyMatch(type.get(), NODE_TYPE)
                     .map(found -> found.group(1))
                     .orElse(type.get().text());
             return roleOfType(word, "the configuration store");
@@ -237,14 +240,16 @@ public final class NodeProbe {
             case "MASTER" -> new RoleRead(Optional.of(OpenVStorage.MASTER), source);
             case "EXTRA" -> new RoleRead(Optional.of(OpenVStorage.EXTRA), source);
             case "UNCONFIGURED" -> new RoleRead(Optional.empty(), source + " says UNCONFIGURED");
-            default -> throw new Unreadable("the node type in " + source, type, "MASTER, EXTRA or UNCONFIGURED");
+            default ->
+                throw new UnreadableOutputException(
+                        "the node type in " + source, type, "MASTER, EXTRA or UNCONFIGURED");
         };
     }
 
     private static String nodeType(Section files) {
         String text = String.join("\n", OutputLines.withoutNoise(files.lines()));
         JsonNode settings = Json.parse(text.substring(Math.max(0, text.indexOf('{'))))
-                .orElseThrow(() -> new Unreadable("ovs.json", files.text(), "JSON with core.nodetype"));
+                .orElseThrow(() -> new UnreadableOutputException("ovs.json", files.text(), "JSON with core.nodetype"));
         return settings.path("core").path("nodetype").asText();
     }
 
@@ -255,8 +260,9 @@ public final class NodeProbe {
 
     private static Duration skew(Section section, Instant before, Instant after) {
         // BusyBox's date does not support %N
-        Matcher date = OutputLines.only(section, DATE)
-                .orElseThrow(() -> new Unreadable("date +%s.%N", section.text(), "seconds and nanoseconds"));
+        Matcher date = OutputLines.findOnlyMatch(section, DATE)
+                .orElseThrow(
+                        () -> new UnreadableOutputException("date +%s.%N", section.text(), "seconds and nanoseconds"));
         Instant theirs = Instant.EPOCH.plus(Duration.parse("PT" + date.group(1) + "S"));
         if (theirs.isBefore(before)) {
             return Duration.between(theirs, before);
@@ -271,7 +277,7 @@ public final class NodeProbe {
                 return Math.max(0, 100 - Integer.parseInt(matcher.group(4)));
             }
         }
-        throw new Unreadable("df -P /", section.text(), "a line that ends in 'NN% /'");
+        throw new UnreadableOutputException("df -P /", section.text(), "a line that ends in 'NN% /'");
     }
 
     /** For a directory that is not a mount, mountpoint exits with 1 or 32, depending on the util-linux version. */
@@ -285,10 +291,12 @@ public final class NodeProbe {
         if (section.code() == 1 || section.code() == 32) {
             return MountStatus.NOT_MOUNTED;
         }
-        throw new Unreadable("mountpoint", section.text(), "an exit code of 0, 1 or 32, not " + section.code());
+        throw new UnreadableOutputException(
+                "mountpoint", section.text(), "an exit code of 0, 1 or 32, not " + section.code());
     }
 
     public static Optional<Duration> uptime(Section section) {
-        return OutputLines.only(section, UPTIME).map(uptime -> Duration.ofSeconds(Long.parseLong(uptime.group(1))));
+        return OutputLines.findOnlyMatch(section, UPTIME)
+                .map(uptime -> Duration.ofSeconds(Long.parseLong(uptime.group(1))));
     }
 }

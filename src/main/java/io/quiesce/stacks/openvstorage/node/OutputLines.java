@@ -25,7 +25,7 @@ public final class OutputLines {
     }
 
     /** Returns the line that has this form; empty if the probe failed, or if no line or several different ones have it. */
-    static Optional<Matcher> only(Section section, Pattern form) {
+    static Optional<Matcher> findOnlyMatch(Section section, Pattern form) {
         List<Matcher> found = withoutNoise(section.lines()).stream()
                 .distinct()
                 .map(form::matcher)

@@ -1,12 +1,12 @@
 package io.quiesce.stacks.openvstorage.node;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Reading.Read;
@@ -29,7 +29,7 @@ import java.time.Duration;
 @Sends(value = "service … start, stop, status", source = "sysvinit-utils, service(8)", seen = "3.06")
 public final class ServiceStarter {
 
-    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(40);
+    private static final Duration PROBE_DEADLINE = Duration.ofSeconds(40);
     private static final Duration MARGIN = Duration.ofSeconds(20);
     private static final String WHAT = "a repair";
     private static final int KILLED = 137;
@@ -58,17 +58,17 @@ public final class ServiceStarter {
             return new Read<>(new RepairOutcome.ServiceWaits(status.statusLine()));
         }
         boolean startWouldWait = status.state() == ServiceState.RESTARTS_LATER;
-        return act(startWouldWait ? Repair.restart(repair.target(), repair.service()) : repair);
+        return startAndVerify(startWouldWait ? Repair.restart(repair.target(), repair.service()) : repair);
     }
 
-    private Reading<RepairOutcome> act(Repair repair) {
-        String id = Label.of(repair.verb() == Verb.START ? "start" : "restart", repair.service());
+    private Reading<RepairOutcome> startAndVerify(Repair repair) {
+        String id = CommandLabel.build(repair.verb() == Verb.START ? "start" : "restart", repair.service());
         long commands = repair.verb() == Verb.START ? 1 : 2;
         Duration deadline = MARGIN.plusSeconds(commands * timeoutSeconds(repair.service()));
         CommandResult result = runner.run(
                 repair.target(),
-                Command.act(id, script(repair), deadline)
-                        .wrapping(CommandLine.of(
+                Command.change(id, script(repair), deadline)
+                        .wrapping(CommandLine.build(
                                         "service", repair.service(), repair.verb() == Verb.START ? "start" : "restart")
                                 + ", or systemctl")
                         .describedAs((repair.verb() == Verb.START ? "Start" : "Restart") + " the service "
@@ -96,8 +96,8 @@ public final class ServiceStarter {
         String service = repair.service();
         String script = Sections.PRELUDE + "SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\nsection status "
                 + Daemons.statusCommand(service) + "\n" + Sections.END;
-        Command command =
-                Command.read(Label.of("status", service), runner.probeTimeouts().scaleLimits(script), LOOK_DEADLINE);
+        Command command = Command.readOnly(
+                CommandLabel.build("status", service), runner.probeTimeouts().scaleLimits(script), PROBE_DEADLINE);
         return Reading.readable(() -> Reading.of(runner.runProbe(repair.target(), command), exited -> {
             Section status = Sections.read(WHAT, exited).get(WHAT, "status");
             return Daemons.status(service, status, exited);

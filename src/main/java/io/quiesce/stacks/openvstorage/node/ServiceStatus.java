@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.node;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +58,7 @@ public record ServiceStatus(ServiceState state, String statusLine) {
      * Reads an answer in any of the dialects.
      *
      * @param code the exit code, which is consulted only to tell a dead service from a stopped one (LSB: 1 and 2)
-     * @throws Unreadable if the text is in none of them
+     * @throws UnreadableOutputException if the text is in none of them
      */
     static ServiceStatus read(String service, int code, String text) {
         String plain = ANSI.matcher(text).replaceAll("");
@@ -66,17 +66,17 @@ public record ServiceStatus(ServiceState state, String statusLine) {
                 plain.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
         return firstLine(lines, NO_SUCH_SERVICE.asMatchPredicate())
                 .map(line -> new ServiceStatus(ServiceState.NOT_INSTALLED, line))
-                .or(() -> ofSystemd(lines))
-                .or(() -> ofUpstart(lines))
-                .or(() -> ofRabbitMq(lines))
-                .or(() -> ofInitScript(code, lines))
-                .orElseThrow(() -> new Unreadable(
+                .or(() -> parseSystemd(lines))
+                .or(() -> parseUpstart(lines))
+                .or(() -> parseRabbitMq(lines))
+                .or(() -> parseInitScript(code, lines))
+                .orElseThrow(() -> new UnreadableOutputException(
                         "service " + service + " status",
                         lines.isEmpty() ? "exit code " + code : lines.get(0),
                         "the status of a service in a known form"));
     }
 
-    private static Optional<ServiceStatus> ofSystemd(List<String> lines) {
+    private static Optional<ServiceStatus> parseSystemd(List<String> lines) {
         for (String line : lines) {
             Matcher active = ACTIVE.matcher(line);
             Matcher property = PROPERTY.matcher(line);
@@ -116,7 +116,7 @@ public record ServiceStatus(ServiceState state, String statusLine) {
     }
 
     /** Parses upstart's {@code goal/state}. A job with the goal {@code start} may still be waiting to run. */
-    private static Optional<ServiceStatus> ofUpstart(List<String> lines) {
+    private static Optional<ServiceStatus> parseUpstart(List<String> lines) {
         for (String line : lines) {
             Matcher job = JOB.matcher(line);
             if (job.matches()) {
@@ -128,7 +128,7 @@ public record ServiceStatus(ServiceState state, String statusLine) {
     }
 
     /** The init script of rabbitmq-server passes on rabbitmqctl's output: an Erlang term until 3.7, then text. */
-    private static Optional<ServiceStatus> ofRabbitMq(List<String> lines) {
+    private static Optional<ServiceStatus> parseRabbitMq(List<String> lines) {
         String term = String.join("", lines).replaceAll("\\s", "");
         Optional<String> down = firstLine(lines, line -> BROKER_DOWN.stream().anyMatch(line::contains));
         if (down.isPresent()) {
@@ -146,7 +146,7 @@ public record ServiceStatus(ServiceState state, String statusLine) {
     }
 
     /** Parses the output of a System V init script, as {@code status_of_proc} prints it. */
-    private static Optional<ServiceStatus> ofInitScript(int code, List<String> lines) {
+    private static Optional<ServiceStatus> parseInitScript(int code, List<String> lines) {
         Optional<String> notRunning = firstLine(lines, line -> line.contains(" is not running"));
         if (notRunning.isPresent()) {
             boolean dead = code == 1 || code == 2 || notRunning.get().contains("pid file exists");

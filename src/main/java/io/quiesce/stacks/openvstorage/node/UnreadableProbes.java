@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.node;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,7 +15,7 @@ public final class UnreadableProbes {
     public <T> Optional<T> read(String probe, Supplier<T> parser) {
         try {
             return Optional.of(parser.get());
-        } catch (Unreadable unreadable) {
+        } catch (UnreadableOutputException unreadable) {
             reasons.put(probe, String.valueOf(unreadable.getMessage()));
             return Optional.empty();
         }

@@ -37,7 +37,7 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
     }
 
     /** Whether the master's uptime is below {@code age}; false if the uptime is not known. */
-    boolean isYoung(Duration age) {
+    boolean hasUptimeBelow(Duration age) {
         return up.filter(ago -> ago.compareTo(age) < 0).isPresent();
     }
 

@@ -28,14 +28,14 @@ public final class BrokerStart {
 
     private final List<Broker> brokers;
     private final List<Repair> tried;
-    private final Duration quiet;
-    private final BrokerPatience patience;
+    private final Duration sinceLastRepair;
+    private final BrokerTimeouts timeouts;
 
-    private BrokerStart(List<Broker> brokers, List<Repair> tried, Duration quiet, BrokerPatience patience) {
+    private BrokerStart(List<Broker> brokers, List<Repair> tried, Duration sinceLastRepair, BrokerTimeouts timeouts) {
         this.brokers = brokers;
         this.tried = tried;
-        this.quiet = quiet;
-        this.patience = patience;
+        this.sinceLastRepair = sinceLastRepair;
+        this.timeouts = timeouts;
     }
 
     /** The caller's next action. */
@@ -65,14 +65,15 @@ public final class BrokerStart {
      *
      * @param brokers one probe of each master, in the planned start order
      * @param tried the repairs since a person last decided, with one entry for each attempt
-     * @param quiet the time since the last repair, or since the phase began
+     * @param sinceLastRepair the time since the last repair, or since the phase began
      * @throws IllegalArgumentException if {@code brokers} is empty, which must not count as "all brokers run"
      */
-    public static BrokerAction next(List<Broker> brokers, List<Repair> tried, Duration quiet, BrokerPatience patience) {
+    public static BrokerAction next(
+            List<Broker> brokers, List<Repair> tried, Duration sinceLastRepair, BrokerTimeouts timeouts) {
         if (brokers.isEmpty()) {
             throw new IllegalArgumentException("RabbitMQ is to run on no master at all, expected at least one");
         }
-        return new BrokerStart(brokers, tried, quiet, patience).next();
+        return new BrokerStart(brokers, tried, sinceLastRepair, timeouts).next();
     }
 
     /**
@@ -124,21 +125,22 @@ public final class BrokerStart {
 
     private boolean mayComeUp(Broker broker) {
         if (broker.isDown()) {
-            return broker.isYoung(patience.bootsWithin()) || (tries(broker) > 0 && isWithin(patience.settlesWithin()));
+            return broker.hasUptimeBelow(timeouts.bootTimeout())
+                    || (tries(broker) > 0 && hasWaitedLessThan(timeouts.retryDelay()));
         }
         if (broker.isWithoutBroker()) {
-            return broker.isYoung(waitsWithin()) || isWithin(waitsWithin());
+            return broker.hasUptimeBelow(peerTimeout()) || hasWaitedLessThan(peerTimeout());
         }
-        return broker.isUnread() && isWithin(patience.bootsWithin());
+        return broker.isUnread() && hasWaitedLessThan(timeouts.bootTimeout());
     }
 
-    private Duration waitsWithin() {
+    private Duration peerTimeout() {
         boolean anotherRuns = brokers.stream().anyMatch(Broker::runs);
-        return anotherRuns && patience.waitsWithin().compareTo(BROKER_BOOT) > 0 ? BROKER_BOOT : patience.waitsWithin();
+        return anotherRuns && timeouts.peerTimeout().compareTo(BROKER_BOOT) > 0 ? BROKER_BOOT : timeouts.peerTimeout();
     }
 
-    private boolean isWithin(Duration time) {
-        return quiet.compareTo(time) < 0;
+    private boolean hasWaitedLessThan(Duration time) {
+        return sinceLastRepair.compareTo(time) < 0;
     }
 
     private long tries(Broker broker) {

@@ -65,7 +65,7 @@ public final class ForcedBoot {
         }
         CommandResult result = runner.run(
                 node,
-                Command.act("force-boot-rabbitmq", script(state instanceof BrokerStopped), DEADLINE)
+                Command.change("force-boot-rabbitmq", script(state instanceof BrokerStopped), DEADLINE)
                         .describedAs("Force RabbitMQ to boot"));
         if (!(result instanceof Exited exited)) {
             return new NotRead<>("whether the boot is forced is not known: " + Reading.endingText(result), result);
@@ -75,8 +75,8 @@ public final class ForcedBoot {
 
     static String script(boolean stopFirst) {
         String stop =
-                CommandLine.of("timeout", "-s", "KILL", "90", "service", NodeFacts.RABBITMQ_SERVICE, "stop") + "\n";
-        return (stopFirst ? stop : "") + CommandLine.of("timeout", "-s", "KILL", "60", "rabbitmqctl", "force_boot")
+                CommandLine.build("timeout", "-s", "KILL", "90", "service", NodeFacts.RABBITMQ_SERVICE, "stop") + "\n";
+        return (stopFirst ? stop : "") + CommandLine.build("timeout", "-s", "KILL", "60", "rabbitmqctl", "force_boot")
                 + "\n";
     }
 
@@ -87,7 +87,7 @@ public final class ForcedBoot {
 
     private static BootOutcome refused(Exited exited) {
         String error = Stream.of(exited.err(), exited.out())
-                .flatMap(output -> RabbitMq.plain(output).lines())
+                .flatMap(output -> RabbitMq.stripAnsi(output).lines())
                 .filter(line -> !line.isBlank())
                 .findFirst()
                 .orElse("exit code " + exited.code());

@@ -11,7 +11,7 @@ import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Reading.Read;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.node.OutputLines;
 import java.time.Duration;
 import java.util.Collection;
@@ -50,7 +50,7 @@ public final class Queues {
     /** Takes a sample. The target should be a master, because only masters run RabbitMQ. */
     public Reading<QueueSample> sample(Target target) {
         String script = runner.probeTimeouts().scaleLimits(SCRIPT);
-        return Reading.of(runner.runProbe(target, Command.read("rabbitmq-queues", script, DEADLINE)), Queues::read);
+        return Reading.of(runner.runProbe(target, Command.readOnly("rabbitmq-queues", script, DEADLINE)), Queues::read);
     }
 
     /** Merges the simultaneous samples of several masters, keeping the greatest length of each queue. */
@@ -85,14 +85,14 @@ public final class Queues {
         if (exited.code() == 137) {
             return new NotRead<>(WHAT + " gave " + ProbeTimeouts.NO_ANSWER, exited);
         }
-        String out = RabbitMq.plain(exited.out());
+        String out = RabbitMq.stripAnsi(exited.out());
         if (exited.ok()) {
-            return new Read<>(out.strip().startsWith("[") ? ofJson(out) : ofLines(out));
+            return new Read<>(out.strip().startsWith("[") ? parseJson(out) : parseLines(out));
         }
         if (exited.err().text().contains("{aborted,{no_exists,") || out.contains("{aborted,{no_exists,")) {
             return new NotRead<>("the broker is stopped: it has no table of queues", exited);
         }
-        return new NotRead<>(failure(RabbitMq.failed(WHAT, exited, out)), exited);
+        return new NotRead<>(failure(RabbitMq.parseFailure(WHAT, exited, out)), exited);
     }
 
     private static String failure(RabbitState state) {
@@ -106,7 +106,7 @@ public final class Queues {
     }
 
     /** Parses one queue a line. A queue's name may contain spaces. Some RabbitMQ versions print a header line first. */
-    private static QueueSample ofLines(String out) {
+    private static QueueSample parseLines(String out) {
         Map<String, Long> messages = new TreeMap<>();
         Set<String> uncounted = new TreeSet<>();
         List<String> columns = List.of("name", "messages");
@@ -123,7 +123,7 @@ public final class Queues {
                 String count = cells.get(columns.indexOf("messages"));
                 add(cells.get(columns.indexOf("name")), count, line, messages, uncounted);
             } else {
-                throw new Unreadable(WHAT, line, "the columns " + columns + ", separated by tabs");
+                throw new UnreadableOutputException(WHAT, line, "the columns " + columns + ", separated by tabs");
             }
         }
         return new QueueSample(messages, uncounted);
@@ -136,12 +136,13 @@ public final class Queues {
                 : List.of(line.strip().split("\\s+(?=\\d+$)", 2));
     }
 
-    private static QueueSample ofJson(String out) {
+    private static QueueSample parseJson(String out) {
         Map<String, Long> messages = new TreeMap<>();
         Set<String> uncounted = new TreeSet<>();
-        for (JsonNode queue : Json.parse(out).orElseThrow(() -> new Unreadable(WHAT, out, "a list of queues"))) {
+        for (JsonNode queue :
+                Json.parse(out).orElseThrow(() -> new UnreadableOutputException(WHAT, out, "a list of queues"))) {
             if (!queue.hasNonNull("name")) {
-                throw new Unreadable(WHAT, queue.toString(), "a queue with a name");
+                throw new UnreadableOutputException(WHAT, queue.toString(), "a queue with a name");
             }
             add(queue.get("name").asText(), queue.path("messages").asText(), queue.toString(), messages, uncounted);
         }
@@ -154,7 +155,7 @@ public final class Queues {
         } else if (count.isEmpty()) {
             uncounted.add(name);
         } else {
-            throw new Unreadable(WHAT, line, "a number of messages");
+            throw new UnreadableOutputException(WHAT, line, "a number of messages");
         }
     }
 }

@@ -4,7 +4,7 @@ import static io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq.WHAT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,13 +19,14 @@ final class RabbitJsonDialect {
     private RabbitJsonDialect() {}
 
     static RabbitState parse(String text) {
-        JsonNode status = Json.parse(text).orElseThrow(() -> new Unreadable(WHAT, text, "one JSON object"));
+        JsonNode status =
+                Json.parse(text).orElseThrow(() -> new UnreadableOutputException(WHAT, text, "one JSON object"));
         if (!status.has("running_nodes") || (!status.has("disk_nodes") && !status.has("nodes"))) {
-            throw new Unreadable(WHAT, text, "JSON with running_nodes, and with disk_nodes or nodes");
+            throw new UnreadableOutputException(WHAT, text, "JSON with running_nodes, and with disk_nodes or nodes");
         }
         JsonNode split = status.path("partitions");
         if (!split.isObject() && !(split.isArray() && split.isEmpty())) {
-            throw new Unreadable(WHAT, text, "JSON with the partitions of each node");
+            throw new UnreadableOutputException(WHAT, text, "JSON with the partitions of each node");
         }
         Set<String> nodes = names(status.path("disk_nodes"));
         nodes.addAll(names(status.path("ram_nodes")));
@@ -73,7 +74,7 @@ final class RabbitJsonDialect {
             String next = nodes.stream()
                     .filter(rest::startsWith)
                     .max(Comparator.comparingInt(String::length))
-                    .orElseThrow(() -> new Unreadable(WHAT, value.asText(), "a list of member names"));
+                    .orElseThrow(() -> new UnreadableOutputException(WHAT, value.asText(), "a list of member names"));
             running.add(next);
             rest = rest.substring(next.length());
         }

@@ -10,7 +10,7 @@ import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Reading.Read;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.node.OutputLines;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState.Answering;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState.BrokerStopped;
@@ -58,25 +58,26 @@ public final class RabbitMq {
     /** How the cluster looks from this node; of interest on masters only. */
     public Reading<RabbitState> status(Target target) {
         String script = runner.probeTimeouts().scaleLimits(SCRIPT);
-        return Reading.of(runner.runProbe(target, Command.read("rabbitmq-status", script, DEADLINE)), RabbitMq::read);
+        return Reading.of(
+                runner.runProbe(target, Command.readOnly("rabbitmq-status", script, DEADLINE)), RabbitMq::read);
     }
 
     static Reading<RabbitState> read(Exited exited) {
         if (exited.code() == 137) {
             return new NotRead<>("rabbitmqctl gave " + ProbeTimeouts.NO_ANSWER, exited);
         }
-        String out = plain(exited.out());
-        return new Read<>(exited.ok() ? parse(out) : failed(WHAT, exited, out));
+        String out = stripAnsi(exited.out());
+        return new Read<>(exited.ok() ? parse(out) : parseFailure(WHAT, exited, out));
     }
 
     /** Strips ANSI escapes. Newer versions print bold headings even to a pipe. */
-    static String plain(Output output) {
+    static String stripAnsi(Output output) {
         return ANSI.matcher(output.text()).replaceAll("");
     }
 
     /** Derives the state of the local broker from an error of rabbitmqctl. */
-    static RabbitState failed(String what, Exited exited, String out) {
-        String err = plain(exited.err());
+    static RabbitState parseFailure(String what, Exited exited, String out) {
+        String err = stripAnsi(exited.err());
         String error = errorLine(err).or(() -> errorLine(out)).orElse("exit code " + exited.code());
         String both = out + "\n" + err;
         if (both.contains("Only root or rabbitmq")) {
@@ -98,7 +99,7 @@ public final class RabbitMq {
                 || exited.code() == 127) {
             return new Down(error);
         }
-        throw new Unreadable(what, Reading.endingText(exited), "an answer or a known error");
+        throw new UnreadableOutputException(what, Reading.endingText(exited), "an answer or a known error");
     }
 
     private static Optional<String> errorLine(String text) {
@@ -122,7 +123,7 @@ public final class RabbitMq {
         if (out.contains("Disk Nodes\n") && out.contains("Running Nodes\n")) {
             return RabbitTextDialect.parse(out);
         }
-        throw new Unreadable(WHAT, printed.strip(), "JSON, an Erlang term or the sections of 3.8");
+        throw new UnreadableOutputException(WHAT, printed.strip(), "JSON, an Erlang term or the sections of 3.8");
     }
 
     /** RabbitMQ 3.6 and 3.7 list a stopped node among the alarms, although it has no alarm. */
@@ -140,12 +141,12 @@ public final class RabbitMq {
         for (Set<String> names : List.of(nodes, running)) {
             for (String name : names) {
                 if (!NODE.matcher(name).matches()) {
-                    throw new Unreadable(WHAT, name, "a node's name such as rabbit@host");
+                    throw new UnreadableOutputException(WHAT, name, "a node's name such as rabbit@host");
                 }
             }
         }
         if (nodes.isEmpty()) {
-            throw new Unreadable(WHAT, "", "at least one member");
+            throw new UnreadableOutputException(WHAT, "", "at least one member");
         }
         return new Answering(nodes, running, silent, partitions, alarms);
     }

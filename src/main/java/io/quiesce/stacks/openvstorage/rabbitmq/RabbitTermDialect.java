@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.rabbitmq;
 
 import static io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq.WHAT;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState.BrokerStopped;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ final class RabbitTermDialect {
     }
 
     private static String requiredValue(String term, String key, String asPrinted) {
-        return value(term, key).orElseThrow(() -> new Unreadable(WHAT, asPrinted, "{" + key + ",[…]}"));
+        return value(term, key).orElseThrow(() -> new UnreadableOutputException(WHAT, asPrinted, "{" + key + ",[…]}"));
     }
 
     /** Returns the text between the brackets of {@code {key,[…]}}. */
@@ -77,7 +77,7 @@ final class RabbitTermDialect {
                 return term.substring(open + 1, i);
             }
         }
-        throw new Unreadable(WHAT, term, "balanced brackets");
+        throw new UnreadableOutputException(WHAT, term, "balanced brackets");
     }
 
     /** Reads {@code {a,[…]},{b,[…]}}. */
@@ -87,7 +87,7 @@ final class RabbitTermDialect {
         while (at < text.length()) {
             int comma = text.indexOf(",[", at);
             if (text.charAt(at) != '{' || comma < 0) {
-                throw new Unreadable(WHAT, text, "pairs of a node and a list");
+                throw new UnreadableOutputException(WHAT, text, "pairs of a node and a list");
             }
             String value = inBrackets(text, comma + 1);
             pairs.put(text.substring(at + 1, comma), value);

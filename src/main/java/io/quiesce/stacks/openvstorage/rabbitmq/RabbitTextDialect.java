@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.rabbitmq;
 
 import static io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq.WHAT;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class RabbitTextDialect {
     static RabbitState parse(String out) {
         Map<String, List<String>> sections = sections(out);
         if (!sections.containsKey("Network Partitions") || out.endsWith("Network Partitions")) {
-            throw new Unreadable(WHAT, out, "a section 'Network Partitions'");
+            throw new UnreadableOutputException(WHAT, out, "a section 'Network Partitions'");
         }
         Set<String> nodes = new TreeSet<>(sections.getOrDefault("Disk Nodes", List.of()));
         nodes.addAll(sections.getOrDefault("RAM Nodes", List.of()));
@@ -45,7 +45,7 @@ final class RabbitTextDialect {
         for (String line : sections.getOrDefault("Network Partitions", List.of())) {
             Matcher matcher = PARTITION.matcher(line);
             if (!matcher.matches()) {
-                throw new Unreadable(WHAT, line, "'Node … cannot communicate with …'");
+                throw new UnreadableOutputException(WHAT, line, "'Node … cannot communicate with …'");
             }
             partitions.put(
                     matcher.group(1), new TreeSet<>(List.of(matcher.group(2).split(",\\s*", -1))));

@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.report;
 import io.quiesce.record.mask.Mask;
 import io.quiesce.record.mask.Secrets;
 import io.quiesce.stacks.openvstorage.health.Problem;
-import io.quiesce.stacks.openvstorage.health.Subject;
+import io.quiesce.stacks.openvstorage.health.ProblemSubject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +88,7 @@ public record BugReport(
     /** Drops the repairs, because they name the nodes. */
     private static Problem masked(Problem problem, Mask mask) {
         String place = mask.apply(problem.where());
-        Subject subject = new Subject(
+        ProblemSubject subject = new ProblemSubject(
                 problem.subject().kind(), mask.apply(problem.subject().name()));
         return new Problem(
                 problem.severity(),

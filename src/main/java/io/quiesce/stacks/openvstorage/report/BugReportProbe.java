@@ -147,7 +147,7 @@ public final class BugReportProbe {
      *
      * @param kibPerLog how much of the end of each log is wanted, in KiB; see {@link #kibPerLog}
      */
-    public NodeDossier ask(Target target, Collection<String> vpools, WantedLogs wanted, int kibPerLog) {
+    public NodeDossier collect(Target target, Collection<String> vpools, WantedLogs wanted, int kibPerLog) {
         Reading<NodeFacts> facts = Reading.readable(() -> new NodeProbe(runner, clock).read(target));
         if (facts instanceof NotRead<NodeFacts> failed) {
             Map<String, String> missing = wanted.concerned() ? Map.of(folder(target.node()), failed.why()) : Map.of();

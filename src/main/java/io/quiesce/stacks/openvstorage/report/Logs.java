@@ -11,7 +11,7 @@ import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.node.ExpectedServices;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeFacts.Init;
@@ -96,11 +96,11 @@ public final class Logs {
             Target target, NodeFacts facts, Collection<String> vpools, Collection<String> services, int kibPerLog) {
         Set<Source> sources = new LinkedHashSet<>();
         for (String vpool : ExpectedServices.servedVPools(facts, vpools)) {
-            sources.addAll(of(facts, "ovs-volumedriver_" + vpool));
-            sources.addAll(of(facts, "ovs-dtl_" + vpool));
+            sources.addAll(findSources(facts, "ovs-volumedriver_" + vpool));
+            sources.addAll(findSources(facts, "ovs-dtl_" + vpool));
         }
-        facts.service("ovs-volumerouter-consumer").ifPresent(unit -> sources.addAll(of(facts, unit.name())));
-        services.forEach(service -> sources.addAll(of(facts, service)));
+        facts.service("ovs-volumerouter-consumer").ifPresent(unit -> sources.addAll(findSources(facts, unit.name())));
+        services.forEach(service -> sources.addAll(findSources(facts, service)));
         List<Source> all = List.copyOf(sources);
         if (all.isEmpty()) {
             return new Read<>(new Collected(Map.of(), Map.of()));
@@ -118,7 +118,7 @@ public final class Logs {
             return new Read<>(Map.of());
         }
         Map<String, List<Source>> sources = new LinkedHashMap<>();
-        services.forEach(service -> sources.put(service, of(facts, service)));
+        services.forEach(service -> sources.put(service, findSources(facts, service)));
         List<String> probes = sources.values().stream()
                 .flatMap(List::stream)
                 .map(source -> lastLines(source, lines))
@@ -130,7 +130,7 @@ public final class Logs {
      * Returns the locations of a service's logs. An early volumedriver writes its own file besides the init system's
      * log. System V scripts keep no log, so the daemons' own files are used.
      */
-    static List<Source> of(NodeFacts facts, String service) {
+    static List<Source> findSources(NodeFacts facts, String service) {
         List<Source> sources = new ArrayList<>();
         String vpool = service.substring(service.indexOf('_') + 1);
         boolean isEarlyRelease = facts.era() == ReleaseEra.CONFIG_FILES;
@@ -162,28 +162,28 @@ public final class Logs {
     private Reading<List<Section>> run(Target target, String id, String prelude, List<String> probes) {
         Duration deadline = Duration.ofSeconds(15L + (long) probes.size() * SECONDS);
         String script = runner.probeTimeouts().scaleLimits(prelude + String.join("", probes));
-        Command command = Command.read(id, script + Sections.END, deadline);
+        Command command = Command.readOnly(id, script + Sections.END, deadline);
         return Reading.readable(
                 () -> Reading.of(runner.runProbe(target, command), exited -> answers(exited, probes.size())));
     }
 
     private static String lastBytes(Source source, int bytes) {
-        String most = Integer.toString(bytes);
+        String max = Integer.toString(bytes);
         String lines = Integer.toString(JOURNAL_LINES);
         return source.journal()
-                ? "section log " + CommandLine.of("journal", source.place(), lines, most) + "\n"
-                : section("tail", "-c", most, source.place());
+                ? "section log " + CommandLine.build("journal", source.place(), lines, max) + "\n"
+                : section("tail", "-c", max, source.place());
     }
 
     private static String lastLines(Source source, int lines) {
-        String most = Integer.toString(lines);
+        String max = Integer.toString(lines);
         return source.journal()
-                ? section("journalctl", "-u", source.place(), "-n", most, "--no-pager")
-                : section("tail", "-n", most, source.place());
+                ? section("journalctl", "-u", source.place(), "-n", max, "--no-pager")
+                : section("tail", "-n", max, source.place());
     }
 
     private static String section(String program, String... arguments) {
-        return "section log timeout -s KILL " + SECONDS + " " + CommandLine.of(program, arguments) + "\n";
+        return "section log timeout -s KILL " + SECONDS + " " + CommandLine.build(program, arguments) + "\n";
     }
 
     private static Collected collected(List<Section> answers, List<Source> sources, int bytes) {
@@ -222,7 +222,7 @@ public final class Logs {
     private static Reading<List<Section>> answers(Exited exited, int count) {
         List<Section> answers = Sections.read(WHAT, exited).every("log");
         if (answers.size() != count) {
-            throw new Unreadable(WHAT, answers.size() + " answers", count + " answers");
+            throw new UnreadableOutputException(WHAT, answers.size() + " answers", count + " answers");
         }
         return new Read<>(answers);
     }

@@ -63,10 +63,10 @@ public final class Versions {
         String script = Sections.PRELUDE + runner.probeTimeouts().scaleLimits(PACKAGES)
                 + "section kernel uname -r\n"
                 + "section system cat /etc/os-release\n"
-                + "section packages " + CommandLine.of("packages", WANTED) + "\n"
+                + "section packages " + CommandLine.build("packages", WANTED) + "\n"
                 + Sections.END;
         return Reading.readable(() -> Reading.of(
-                runner.runProbe(target, Command.read("versions", script, DEADLINE)),
+                runner.runProbe(target, Command.readOnly("versions", script, DEADLINE)),
                 exited -> new Read<>(installed(exited))));
     }
 

@@ -36,18 +36,18 @@ public record PastShutdown(
     }
 
     /** Whether the environment as a whole stayed on, and at most single nodes went down. */
-    public boolean isOfServers() {
+    public boolean isPartial() {
         return roles.isEmpty();
     }
 
     /** Whether the run ended before any node went off: only virtual machines are to be started again. */
-    public boolean isBrokenOffEarly() {
-        return isOfServers() && stopped.isEmpty();
+    public boolean endedBeforePowerOff() {
+        return isPartial() && stopped.isEmpty();
     }
 
     /** Whether a shutdown of the whole environment went on without this node. It may also have been added since. */
     public boolean lacks(String node) {
-        return !isOfServers() && !roles.containsKey(node) && !stopped.contains(node);
+        return !isPartial() && !roles.containsKey(node) && !stopped.contains(node);
     }
 
     /** Whether the node was in the inventory, and down already, when the whole environment was shut down. */

@@ -34,7 +34,7 @@ public final class RestartFindings {
      * @param before the record that the plan was made from; empty if there is none
      * @param usedBy a description of the run that already restored that record; empty if none did
      */
-    public static List<Finding> of(
+    public static List<Finding> find(
             Cluster cluster,
             RestartPlan plan,
             Optional<PastShutdown> before,
@@ -54,13 +54,13 @@ public final class RestartFindings {
                         data.node().isEmpty() ? cluster.name() : data.node(),
                         RestartCode.UNFLUSHED,
                         data.holder(),
-                        data.what())));
+                        data.description())));
         return rules.findings.stream().sorted().distinct().toList();
     }
 
     private void checkRecord(
             PastShutdown shutdown, Optional<String> usedBy, Map<String, PresenceBeforeRestart> states) {
-        if (shutdown.isBrokenOffEarly()) {
+        if (shutdown.endedBeforePowerOff()) {
             findings.add(needsConsent(cluster.name(), RestartCode.BROKEN_OFF, TimeFormat.text(shutdown.at())));
             states.forEach(this::checkStillUp);
         }
@@ -87,7 +87,7 @@ public final class RestartFindings {
         List<String> stayedOn = plan.masters().stream()
                 .filter(node -> !shutdown.stopped().contains(node))
                 .toList();
-        if (!stayedOn.isEmpty() && !shutdown.isOfServers()) {
+        if (!stayedOn.isEmpty() && !shutdown.isPartial()) {
             findings.add(informs(String.join(", ", stayedOn), RestartCode.MASTERS_STAYED_ON));
         }
     }

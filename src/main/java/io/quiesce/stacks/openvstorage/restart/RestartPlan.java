@@ -1,7 +1,7 @@
 package io.quiesce.stacks.openvstorage.restart;
 
 import io.quiesce.core.facts.Canonical;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PlannedPower;
 import io.quiesce.core.facts.StackPlan;
 import io.quiesce.inventory.Cluster;
@@ -158,18 +158,22 @@ public record RestartPlan(
 
     /** Returns the plan as rows, one for each node and each virtual machine. */
     @Override
-    public List<PlannedAct> acts() {
-        List<PlannedAct> acts = new ArrayList<>();
-        backends.forEach(node -> acts.add(new PlannedAct(node, "power on, or wait until it is on", PlannedPower.ON)));
+    public List<PlannedAction> actions() {
+        List<PlannedAction> actions = new ArrayList<>();
+        backends.forEach(
+                node -> actions.add(new PlannedAction(node, "power on, or wait until it is on", PlannedPower.ON)));
         for (int number = 1; number <= masters.size(); number++) {
-            acts.add(new PlannedAct(masters.get(number - 1), "power on as master no. " + number, PlannedPower.ON));
+            actions.add(
+                    new PlannedAction(masters.get(number - 1), "power on as master no. " + number, PlannedPower.ON));
         }
-        extras.forEach(node -> acts.add(new PlannedAct(node, "power on after the masters", PlannedPower.ON)));
-        leftAlone.forEach(node -> acts.add(new PlannedAct(node, "leave as it is")));
-        machines.forEach(
-                machine -> acts.add(new PlannedAct(machine.node(), "start the virtual machine " + machine.name())));
-        toVerify().forEach(data -> acts.add(new PlannedAct(data.node().isEmpty() ? "all" : data.node(), VERIFY_FLUSH)));
-        return acts;
+        extras.forEach(node -> actions.add(new PlannedAction(node, "power on after the masters", PlannedPower.ON)));
+        leftAlone.forEach(node -> actions.add(new PlannedAction(node, "leave as it is")));
+        machines.forEach(machine ->
+                actions.add(new PlannedAction(machine.node(), "start the virtual machine " + machine.name())));
+        toVerify()
+                .forEach(data ->
+                        actions.add(new PlannedAction(data.node().isEmpty() ? "all" : data.node(), VERIFY_FLUSH)));
+        return actions;
     }
 
     /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */

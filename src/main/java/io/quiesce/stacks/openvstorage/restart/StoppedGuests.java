@@ -28,7 +28,7 @@ public final class StoppedGuests {
      * @param stopped the guests that the next restart would start
      * @param listings the guests of each node that answers on SSH
      */
-    public static CheckResult of(
+    public static CheckResult check(
             String cluster,
             List<MachineToStart> stopped,
             Map<Target, Reading<MachineListing>> listings,
@@ -43,7 +43,7 @@ public final class StoppedGuests {
                 .toList();
         CheckReport report = new CheckReport("Virtual machines", cluster);
         if (off.isEmpty()) {
-            return report.as(CheckStatus.OK, "The virtual machines that a run stopped are running again.");
+            return report.build(CheckStatus.OK, "The virtual machines that a run stopped are running again.");
         }
         off.stream()
                 .collect(Collectors.groupingBy(MachineToStart::node, TreeMap::new, Collectors.toList()))
@@ -54,7 +54,7 @@ public final class StoppedGuests {
                 Naming.verb(off.size(), "The virtual machine %s is stopped.", "The virtual machines %s are stopped.");
         return report.remedy(restart)
                 .advice(Naming.verb(off.size(), "Start it.", "Start them."))
-                .as(CheckStatus.WARNING, sentence.formatted(names(off)));
+                .build(CheckStatus.WARNING, sentence.formatted(names(off)));
     }
 
     /** Whether the guest runs, has moved to another node, or was deleted. A node that could not be read proves nothing. */

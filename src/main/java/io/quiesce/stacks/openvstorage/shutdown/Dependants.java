@@ -23,12 +23,12 @@ import java.util.TreeSet;
  *
  * @param owned the keys of the node's volumes
  */
-record Dependants(Survey survey, Target server, Set<String> owned) {
+record Dependants(PreflightReadings preflight, Target nodeToStop, Set<String> owned) {
 
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>(clients());
-        for (Target other : survey.facts().keySet()) {
-            if (!other.equals(server)) {
+        for (Target other : preflight.facts().keySet()) {
+            if (!other.equals(nodeToStop)) {
                 findings.addAll(guestsOn(other));
                 findings.addAll(metadataOfVolumesOn(other));
             }
@@ -39,7 +39,7 @@ record Dependants(Survey survey, Target server, Set<String> owned) {
     private List<Finding> guestsOn(Target other) {
         Map<String, List<String>> used = new TreeMap<>();
         Map<String, List<String>> unidentified = new TreeMap<>();
-        for (GuestDisk disk : survey.dependenciesOn(other).guestDisks()) {
+        for (GuestDisk disk : preflight.dependenciesOn(other).guestDisks()) {
             if (mayRun(disk.guest(), other)
                     && disk.volume().map(owned::contains).orElse(!owned.isEmpty())) {
                 (disk.volume().isPresent() ? used : unidentified)
@@ -48,19 +48,19 @@ record Dependants(Survey survey, Target server, Set<String> owned) {
             }
         }
         List<Finding> findings = new ArrayList<>();
-        String name = server.node();
+        String name = nodeToStop.node();
         used.forEach((guest, disks) ->
-                findings.add(blocks(name, ServerCode.GUEST_USES_VOLUMES, guest, other.node(), name, disks)));
+                findings.add(blocks(name, NodeStopCode.GUEST_USES_VOLUMES, guest, other.node(), name, disks)));
         unidentified.forEach((guest, disks) ->
-                findings.add(needsConsent(name, ServerCode.GUEST_MAY_USE_VOLUMES, guest, other.node(), name, disks)
-                        .ofKind("disks of %s on %s".formatted(guest, other.node()))));
+                findings.add(needsConsent(name, NodeStopCode.GUEST_MAY_USE_VOLUMES, guest, other.node(), name, disks)
+                        .withKind("disks of %s on %s".formatted(guest, other.node()))));
         return findings;
     }
 
     /** If libvirt could not list the node's guests, each of them is assumed to be running. */
     private boolean mayRun(String guest, Target node) {
-        return survey.machinesOn(node).isEmpty()
-                || survey.machinesToStop(node).stream()
+        return preflight.machinesOn(node).isEmpty()
+                || preflight.machinesToStop(node).stream()
                         .anyMatch(machine -> machine.name().equals(guest));
     }
 
@@ -71,36 +71,36 @@ record Dependants(Survey survey, Target server, Set<String> owned) {
     private List<Finding> clients() {
         List<Finding> findings = new ArrayList<>();
         Map<Target, Set<String>> usesByNode = new TreeMap<>();
-        Map<String, String> names = survey.diskNames();
-        for (Target portal : survey.facts().keySet()) {
-            findings.addAll(VPoolFindings.unreadClients(survey, portal));
-            for (EdgeClient client : survey.edgeClients(portal)) {
+        Map<String, String> names = preflight.diskNames();
+        for (Target portal : preflight.facts().keySet()) {
+            findings.addAll(VPoolFindings.unreadClients(preflight, portal));
+            for (EdgeClient client : preflight.edgeClients(portal)) {
                 String key = client.vpool() + "/" + client.volume();
                 String volume = names.getOrDefault(key, key);
-                Optional<Target> node = survey.nodeAt(client.address(), portal);
-                if (node.isPresent() && (portal.equals(server) || owned.contains(key))) {
+                Optional<Target> node = preflight.nodeAt(client.address(), portal);
+                if (node.isPresent() && (portal.equals(nodeToStop) || owned.contains(key))) {
                     usesByNode
                             .computeIfAbsent(node.get(), any -> new TreeSet<>())
                             .add(volume);
-                } else if (!portal.equals(server) && owned.contains(key)) {
+                } else if (!portal.equals(nodeToStop) && owned.contains(key)) {
                     findings.add(needsConsent(
-                                    server.node(),
-                                    ServerCode.OUTSIDE_CLIENT_USES_VOLUME,
+                                    nodeToStop.node(),
+                                    NodeStopCode.OUTSIDE_CLIENT_USES_VOLUME,
                                     client.address(),
                                     volume,
-                                    server.node())
-                            .ofKind("client %s of %s".formatted(client.address(), key)));
+                                    nodeToStop.node())
+                            .withKind("client %s of %s".formatted(client.address(), key)));
                 }
             }
         }
-        for (String address : survey.nfsClients(server).asOptional().orElse(Set.of())) {
-            survey.nodeAt(address, server).ifPresent(node -> usesByNode
+        for (String address : preflight.nfsClients(nodeToStop).asOptional().orElse(Set.of())) {
+            preflight.nodeAt(address, nodeToStop).ifPresent(node -> usesByNode
                     .computeIfAbsent(node, any -> new TreeSet<>())
                     .add("NFS"));
         }
-        usesByNode.remove(server);
-        usesByNode.forEach((node, uses) ->
-                findings.add(blocks(server.node(), ServerCode.NODE_USES_STORAGE, node.node(), server.node(), uses)));
+        usesByNode.remove(nodeToStop);
+        usesByNode.forEach((node, uses) -> findings.add(
+                blocks(nodeToStop.node(), NodeStopCode.NODE_USES_STORAGE, node.node(), nodeToStop.node(), uses)));
         return findings;
     }
 
@@ -110,16 +110,16 @@ record Dependants(Survey survey, Target server, Set<String> owned) {
      */
     private List<Finding> metadataOfVolumesOn(Target owner) {
         List<Finding> findings = new ArrayList<>();
-        Map<String, String> names = survey.diskNames();
-        survey.dependenciesOn(owner).metadataServers().forEach((key, addresses) -> {
-            if (survey.nodeAt(addresses.get(0), owner).equals(Optional.of(server))) {
+        Map<String, String> names = preflight.diskNames();
+        preflight.dependenciesOn(owner).metadataServers().forEach((key, addresses) -> {
+            if (preflight.nodeAt(addresses.get(0), owner).equals(Optional.of(nodeToStop))) {
                 boolean hasSlave = addresses.stream()
-                        .flatMap(address -> survey.nodeAt(address, owner).stream())
-                        .anyMatch(node -> !node.equals(server) && runsVolumedriverOf(key, node));
-                ServerCode code = hasSlave ? ServerCode.METADATA_FAILS_OVER : ServerCode.METADATA_WITHOUT_SLAVE;
-                findings.add(
-                        needsConsent(server.node(), code, names.getOrDefault(key, key), owner.node(), server.node())
-                                .ofKind(code + " " + key));
+                        .flatMap(address -> preflight.nodeAt(address, owner).stream())
+                        .anyMatch(node -> !node.equals(nodeToStop) && runsVolumedriverOf(key, node));
+                NodeStopCode code = hasSlave ? NodeStopCode.METADATA_FAILS_OVER : NodeStopCode.METADATA_WITHOUT_SLAVE;
+                findings.add(needsConsent(
+                                nodeToStop.node(), code, names.getOrDefault(key, key), owner.node(), nodeToStop.node())
+                        .withKind(code + " " + key));
             }
         });
         return findings;
@@ -128,7 +128,8 @@ record Dependants(Survey survey, Target server, Set<String> owned) {
     /** A metadata server is a part of its vPool's volumedriver. */
     private boolean runsVolumedriverOf(String volume, Target node) {
         String vpool = volume.substring(0, volume.indexOf('/'));
-        return survey.volumesOn(node)
+        return preflight
+                .volumesOn(node)
                 .filter(report -> report.listed().contains(vpool))
                 .isPresent();
     }

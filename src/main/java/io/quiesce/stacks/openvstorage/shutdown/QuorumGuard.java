@@ -53,13 +53,13 @@ public final class QuorumGuard {
     /** Returns a note with the counts, or a blocking finding with the reason for the refusal. */
     public static Finding finding(QuorumVerdict verdict, String node) {
         if (!(verdict instanceof QuorumVerdict.Allowed allowed)) {
-            return Finding.blocks(node, ServerCode.QUORUM_AT_RISK, ((QuorumVerdict.MustStayOn) verdict).why());
+            return Finding.blocks(node, NodeStopCode.QUORUM_AT_RISK, ((QuorumVerdict.MustStayOn) verdict).why());
         }
         List<String> counts = new ArrayList<>();
         new TreeMap<>(allowed.remaining())
                 .forEach((name, quorum) ->
                         counts.add("%s %d of %d".formatted(name, quorum.healthy(), quorum.members())));
-        return Finding.informs(node, ServerCode.QUORUM_KEPT, node, counts);
+        return Finding.informs(node, NodeStopCode.QUORUM_KEPT, node, counts);
     }
 
     /** Returns the counts as a sentence, or the reason for the refusal. */

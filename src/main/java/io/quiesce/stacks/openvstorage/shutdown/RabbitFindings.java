@@ -18,7 +18,7 @@ final class RabbitFindings {
 
     private RabbitFindings() {}
 
-    static List<Finding> of(String node, Reading<RabbitState> reading) {
+    static List<Finding> find(String node, Reading<RabbitState> reading) {
         if (reading instanceof NotRead<RabbitState> failed) {
             return List.of(informs(node, ShutdownCode.RABBITMQ_UNREAD, failed.why()));
         }

@@ -4,7 +4,7 @@ import io.quiesce.core.facts.FindingCode;
 import io.quiesce.core.facts.FindingTemplate;
 import java.util.List;
 
-/** The findings about rebooting one node, beyond those of {@link ServerCode}. */
+/** The findings about rebooting one node, beyond those of {@link NodeStopCode}. */
 public enum RebootCode implements FindingCode {
     HOLDS_DISKS("The node holds disks of the backend. Quiesce does not check whether the backend's policies can do"
             + " without them. If they cannot, guests on all nodes stall until the node is back."),

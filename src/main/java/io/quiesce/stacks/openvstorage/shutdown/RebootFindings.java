@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Set;
 
 /** Makes the pre-flight findings for rebooting one node: those for stopping it, and a few more. Pure. */
-public record RebootFindings(Survey survey, Target node) {
+public record RebootFindings(PreflightReadings preflight, Target node) {
 
     /** All findings, the most severe first. */
     public List<Finding> all(RebootPlan plan, QuorumVerdict quorum) {
-        List<Finding> findings = new ArrayList<>(ServerFindings.of(survey, node, true, quorum));
-        findings.removeIf(finding -> ServerCode.BACKEND_NODE.id().equals(finding.code()));
+        List<Finding> findings = new ArrayList<>(NodeStopFindings.find(preflight, node, true, quorum));
+        findings.removeIf(finding -> NodeStopCode.BACKEND_NODE.id().equals(finding.code()));
         findings.addAll(faultsOfOthers());
-        if (survey.holdsDisks(node)) {
+        if (preflight.holdsDisks(node)) {
             findings.add(needsConsent(node.node(), RebootCode.HOLDS_DISKS));
         }
         if (!plan.leftOff().isEmpty()) {
@@ -31,7 +31,7 @@ public record RebootFindings(Survey survey, Target node) {
 
     /** Returns those of these guests that the node has, and that are off. */
     public List<String> stillOff(List<String> guests) {
-        return survey.machinesOn(node).map(MachineListing::machines).orElse(List.of()).stream()
+        return preflight.machinesOn(node).map(MachineListing::machines).orElse(List.of()).stream()
                 .filter(VirtualMachine::stopped)
                 .map(VirtualMachine::name)
                 .filter(guests::contains)
@@ -44,9 +44,9 @@ public record RebootFindings(Survey survey, Target node) {
      * accepted fault has gone, and asks a person when a new one appears.
      */
     public List<Finding> faultsOfOthers() {
-        Set<String> keys = survey.problemKeys();
+        Set<String> keys = preflight.problemKeys();
         List<Finding> findings = new ArrayList<>();
-        for (Target other : survey.facts().keySet()) {
+        for (Target other : preflight.facts().keySet()) {
             String prefix = other.node() + "/";
             keys.stream()
                     .filter(key -> !other.equals(node) && key.startsWith(prefix))

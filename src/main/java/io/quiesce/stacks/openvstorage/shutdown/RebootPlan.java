@@ -1,7 +1,7 @@
 package io.quiesce.stacks.openvstorage.shutdown;
 
 import io.quiesce.core.facts.Canonical;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,16 +30,19 @@ public record RebootPlan(List<String> leftOff) {
                 .toList();
     }
 
-    public List<PlannedAct> acts(ShutdownPlan drain) {
+    public List<PlannedAction> actions(ShutdownPlan drain) {
         String node = drain.server();
-        List<PlannedAct> acts = new ArrayList<>();
-        drain.machines().forEach(guest -> acts.add(new PlannedAct(node, "stop the virtual machine " + guest.name())));
-        drain.pools().forEach(pool -> acts.add(new PlannedAct(node, "flush its volumes of " + pool.vpool())));
+        List<PlannedAction> actions = new ArrayList<>();
+        drain.machines()
+                .forEach(guest -> actions.add(new PlannedAction(node, "stop the virtual machine " + guest.name())));
+        drain.pools().forEach(pool -> actions.add(new PlannedAction(node, "flush its volumes of " + pool.vpool())));
         drain.notFlushed()
-                .forEach(one -> acts.add(new PlannedAct(one.volume(), "leave the volume unflushed: " + one.state())));
-        acts.add(new PlannedAct("all", CHECK));
-        guestsToStart(drain).forEach(guest -> acts.add(new PlannedAct(node, "start the virtual machine " + guest)));
-        return acts;
+                .forEach(one ->
+                        actions.add(new PlannedAction(one.volume(), "leave the volume unflushed: " + one.state())));
+        actions.add(new PlannedAction("all", CHECK));
+        guestsToStart(drain)
+                .forEach(guest -> actions.add(new PlannedAction(node, "start the virtual machine " + guest)));
+        return actions;
     }
 
     /** Hashes values rather than sentences, so that a stored plan keeps its hash when the wording changes. */

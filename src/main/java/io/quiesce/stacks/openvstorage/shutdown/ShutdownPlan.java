@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.shutdown;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Canonical;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PlannedPower;
 import io.quiesce.core.facts.StackPlan;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
@@ -79,21 +79,21 @@ public record ShutdownPlan(
      * <p>The masters that lead the fewest Arakoon clusters go first, because stopping a leader causes an election. Ties
      * keep the inventory's order.
      */
-    public static ShutdownPlan of(Survey survey, boolean powerOffBackend) {
-        VolumeSample sample = survey.volumeSample();
-        List<Target> masters = new ArrayList<>(survey.withRole(OpenVStorage.MASTER));
-        masters.sort(Comparator.comparing(survey::ledClusters));
+    public static ShutdownPlan of(PreflightReadings preflight, boolean powerOffBackend) {
+        VolumeSample sample = preflight.volumeSample();
+        List<Target> masters = new ArrayList<>(preflight.withRole(OpenVStorage.MASTER));
+        masters.sort(Comparator.comparing(preflight::ledClusters));
         return new ShutdownPlan(
-                survey.cluster().name(),
+                preflight.cluster().name(),
                 "",
-                machines(survey),
-                pools(survey, sample),
+                machines(preflight),
+                pools(preflight, sample),
                 unflushed(sample),
-                entries(survey, survey.withRole(OpenVStorage.EXTRA)),
-                entries(survey, masters),
-                powerOffBackend ? entries(survey, survey.withRole(OpenVStorage.BACKEND)) : List.of(),
-                unidentifiedNodes(survey),
-                survey.diskNames(),
+                entries(preflight, preflight.withRole(OpenVStorage.EXTRA)),
+                entries(preflight, masters),
+                powerOffBackend ? entries(preflight, preflight.withRole(OpenVStorage.BACKEND)) : List.of(),
+                unidentifiedNodes(preflight),
+                preflight.diskNames(),
                 List.of());
     }
 
@@ -101,10 +101,10 @@ public record ShutdownPlan(
      * Makes the plan for stopping one extra or master. For any other or an unknown role, the plan powers nothing off.
      * Deterministic, like {@link #of}.
      */
-    public static ShutdownPlan ofServer(Survey survey, Target server) {
-        ShutdownPlan whole = of(survey, false);
+    public static ShutdownPlan ofNode(PreflightReadings preflight, Target server) {
+        ShutdownPlan whole = of(preflight, false);
         String node = server.node();
-        VolumeSample own = survey.ownVolumes(server);
+        VolumeSample own = preflight.ownVolumes(server);
         return new ShutdownPlan(
                 whole.cluster(),
                 node,
@@ -180,7 +180,7 @@ public record ShutdownPlan(
     }
 
     /** Whether this is about one node and not about the whole environment. */
-    public boolean ofOneServer() {
+    public boolean coversOneNode() {
         return !server.isEmpty();
     }
 
@@ -190,10 +190,10 @@ public record ShutdownPlan(
                 .toList();
     }
 
-    private static List<MachineToStop> machines(Survey survey) {
+    private static List<MachineToStop> machines(PreflightReadings preflight) {
         List<MachineToStop> machines = new ArrayList<>();
-        for (Target target : OpenVStorage.targets(survey.cluster())) {
-            survey.machinesToStop(target).stream()
+        for (Target target : OpenVStorage.targets(preflight.cluster())) {
+            preflight.machinesToStop(target).stream()
                     .sorted(Comparator.comparing(VirtualMachine::name))
                     .map(vm -> new MachineToStop(
                             target.node(), vm.name(), vm.state().word(), vm.autostart()))
@@ -202,12 +202,12 @@ public record ShutdownPlan(
         return machines;
     }
 
-    private static List<PoolToFlush> pools(Survey survey, VolumeSample sample) {
+    private static List<PoolToFlush> pools(PreflightReadings preflight, VolumeSample sample) {
         Map<Target, List<Volume>> owned = Flush.flushableByOwner(sample);
         List<PoolToFlush> pools = new ArrayList<>();
         Map<Target, List<VPoolAccess>> accesses =
-                Flush.accessesByNode(survey.facts(), survey.cluster().vpools());
-        for (Target target : OpenVStorage.targets(survey.cluster())) {
+                Flush.accessesByNode(preflight.facts(), preflight.cluster().vpools());
+        for (Target target : OpenVStorage.targets(preflight.cluster())) {
             for (VPoolAccess access : accesses.getOrDefault(target, List.of())) {
                 List<String> ids = owned.getOrDefault(target, List.of()).stream()
                         .filter(volume -> volume.vpool().equals(access.vpool()))
@@ -220,41 +220,41 @@ public record ShutdownPlan(
         return pools;
     }
 
-    private static List<NodeToPowerOff> entries(Survey survey, List<Target> targets) {
+    private static List<NodeToPowerOff> entries(PreflightReadings preflight, List<Target> targets) {
         List<NodeToPowerOff> entries = new ArrayList<>();
         for (Target target : targets) {
-            survey.machineId(target).ifPresent(id -> entries.add(new NodeToPowerOff(target.node(), id)));
+            preflight.machineId(target).ifPresent(id -> entries.add(new NodeToPowerOff(target.node(), id)));
         }
         return entries;
     }
 
-    private static List<String> unidentifiedNodes(Survey survey) {
-        return OpenVStorage.targets(survey.cluster()).stream()
-                .filter(target -> !survey.off().contains(target))
-                .filter(target -> survey.machineId(target).isEmpty()
-                        || survey.factsOf(target).flatMap(NodeFacts::role).isEmpty())
+    private static List<String> unidentifiedNodes(PreflightReadings preflight) {
+        return OpenVStorage.targets(preflight.cluster()).stream()
+                .filter(target -> !preflight.off().contains(target))
+                .filter(target -> preflight.machineId(target).isEmpty()
+                        || preflight.factsOf(target).flatMap(NodeFacts::role).isEmpty())
                 .map(Target::node)
                 .toList();
     }
 
     /** Returns the plan as rows, one for each virtual machine, volume and node. */
     @Override
-    public List<PlannedAct> acts() {
-        List<PlannedAct> acts = new ArrayList<>();
-        machines.forEach(machine -> acts.add(new PlannedAct(
+    public List<PlannedAction> actions() {
+        List<PlannedAction> actions = new ArrayList<>();
+        machines.forEach(machine -> actions.add(new PlannedAction(
                 machine.node(), "stop the virtual machine %s (%s)".formatted(machine.name(), machine.state()))));
         pools.forEach(pool -> pool.volumes()
-                .forEach(volume -> acts.add(
-                        new PlannedAct(pool.node(), "flush the volume %s/%s".formatted(pool.vpool(), volume)))));
-        notFlushed.forEach(
-                volume -> acts.add(new PlannedAct(volume.volume(), "leave the volume unflushed: " + volume.state())));
-        extras.forEach(node -> acts.add(new PlannedAct(node.node(), "power off", PlannedPower.OFF)));
+                .forEach(volume -> actions.add(
+                        new PlannedAction(pool.node(), "flush the volume %s/%s".formatted(pool.vpool(), volume)))));
+        notFlushed.forEach(volume ->
+                actions.add(new PlannedAction(volume.volume(), "leave the volume unflushed: " + volume.state())));
+        extras.forEach(node -> actions.add(new PlannedAction(node.node(), "power off", PlannedPower.OFF)));
         for (int number = 1; number <= masters.size(); number++) {
-            acts.add(new PlannedAct(
+            actions.add(new PlannedAction(
                     masters.get(number - 1).node(), "power off as master no. " + number, PlannedPower.OFF));
         }
-        backends.forEach(node -> acts.add(new PlannedAct(node.node(), "power off", PlannedPower.OFF)));
-        return acts;
+        backends.forEach(node -> actions.add(new PlannedAction(node.node(), "power off", PlannedPower.OFF)));
+        return actions;
     }
 
     /** SHA-256 over the plan except {@code disks}, in lower-case hexadecimal. Plans with equal hashes do the same. */

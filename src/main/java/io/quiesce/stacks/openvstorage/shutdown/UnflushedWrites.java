@@ -52,7 +52,7 @@ public record UnflushedWrites(String node, List<String> volumes, List<String> di
     }
 
     /** Adds what another run left on the same node. */
-    public UnflushedWrites and(UnflushedWrites more) {
+    public UnflushedWrites mergedWith(UnflushedWrites more) {
         return new UnflushedWrites(
                 node,
                 union(volumes, more.volumes),
@@ -70,7 +70,7 @@ public record UnflushedWrites(String node, List<String> volumes, List<String> di
     }
 
     /** Describes the data, as in {@code up to 736 MiB of db01.raw}. */
-    public String what() {
+    public String description() {
         return (bytes == 0 ? "the last writes to " : "up to " + Naming.size(bytes) + " of ")
                 + Naming.firstFew(disks, NAMED);
     }
@@ -78,6 +78,6 @@ public record UnflushedWrites(String node, List<String> volumes, List<String> di
     /** What people must know until a restart has seen the data in the backend. */
     public String warning() {
         return "%s may hold data that is not in the backend: %s. Do not wipe or replace its disks, or those of the nodes that hold its transaction logs (DTLs). Do not start the virtual machines that use this data on another node; the restart runbook is safe."
-                .formatted(holder(), what());
+                .formatted(holder(), description());
     }
 }

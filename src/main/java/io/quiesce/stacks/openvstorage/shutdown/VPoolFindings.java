@@ -24,15 +24,15 @@ import java.util.stream.Collectors;
 /** Decides what the volumes of the leaving nodes, and their clients, mean for a shutdown. Pure. */
 final class VPoolFindings {
 
-    private final Survey survey;
+    private final PreflightReadings preflight;
     private final List<Finding> findings = new ArrayList<>();
 
-    private VPoolFindings(Survey survey) {
-        this.survey = survey;
+    private VPoolFindings(PreflightReadings preflight) {
+        this.preflight = preflight;
     }
 
-    static List<Finding> of(Survey survey, List<Target> leaving, VolumeSample sample) {
-        VPoolFindings rules = new VPoolFindings(survey);
+    static List<Finding> find(PreflightReadings preflight, List<Target> leaving, VolumeSample sample) {
+        VPoolFindings rules = new VPoolFindings(preflight);
         sample.notRead().forEach(rules::reportUnlistedNode);
         sample.faults().forEach(rules::reportPoolFaults);
         sample.silentPools().forEach(vpool -> rules.findings.add(needsConsent(vpool, VPoolCode.POOL_UNLISTED)));
@@ -47,7 +47,7 @@ final class VPoolFindings {
     }
 
     private void reportUnlistedNode(Target target, String why) {
-        findings.add(needsConsent(target.node(), VPoolCode.NODE_UNLISTED, why).ofKind("volumes"));
+        findings.add(needsConsent(target.node(), VPoolCode.NODE_UNLISTED, why).withKind("volumes"));
     }
 
     private void reportPoolFaults(Target target, List<PoolFault> faults) {
@@ -58,13 +58,13 @@ final class VPoolFindings {
                             fault.vpool(),
                             fault.state().word(),
                             fault.why())
-                    .ofKind("volumes of " + fault.vpool()));
+                    .withKind("volumes of " + fault.vpool()));
         }
     }
 
     private void checkStuckVolumes(String vpool, List<Volume> volumes) {
-        List<String> silentNodes = NodeReadings.failures(survey.nodes()).keySet().stream()
-                .filter(target -> !survey.off().contains(target))
+        List<String> silentNodes = NodeReadings.failures(preflight.nodes()).keySet().stream()
+                .filter(target -> !preflight.off().contains(target))
                 .map(Target::node)
                 .sorted()
                 .toList();
@@ -75,12 +75,12 @@ final class VPoolFindings {
             Finding finding = state == VolumeState.UNOWNED && !silentNodes.isEmpty()
                     ? needsConsent(vpool, VPoolCode.OWNER_IS_SILENT, names, silentNodes)
                     : needsConsent(vpool, VPoolCode.CANNOT_BE_FLUSHED, names, state.word());
-            findings.add(finding.ofKind("not flushed, " + state.word()));
+            findings.add(finding.withKind("not flushed, " + state.word()));
         });
     }
 
     private List<String> namesAndErrors(List<Volume> volumes) {
-        Map<String, String> disks = survey.diskNames();
+        Map<String, String> disks = preflight.diskNames();
         return volumes.stream()
                 .map(volume -> {
                     String disk = disks.get(volume.key());
@@ -111,42 +111,44 @@ final class VPoolFindings {
 
     /** Reports where a node cannot list its clients: a volumedriver is too old, or the NFS clients were not read. */
     private void reportUnlistedClients(Target target) {
-        for (String vpool : survey.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
+        for (String vpool :
+                preflight.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
             findings.add(informs(vpool, VPoolCode.TOO_OLD_TO_LIST_CLIENTS));
         }
-        findings.addAll(unreadClients(survey, target));
-        if (survey.nfsClients(target) instanceof NotRead<Set<String>> failed) {
+        findings.addAll(unreadClients(preflight, target));
+        if (preflight.nfsClients(target) instanceof NotRead<Set<String>> failed) {
             findings.add(needsConsent(target.node(), VPoolCode.NFS_UNREAD, failed.why())
-                    .ofKind("NFS"));
+                    .withKind("NFS"));
         }
     }
 
     /** Warns where a volumedriver that can list its clients has failed to. */
-    static List<Finding> unreadClients(Survey survey, Target node) {
-        return survey.volumesOn(node).map(VolumeReport::clientsUnread).orElse(Map.of()).entrySet().stream()
+    static List<Finding> unreadClients(PreflightReadings preflight, Target node) {
+        return preflight.volumesOn(node).map(VolumeReport::clientsUnread).orElse(Map.of()).entrySet().stream()
                 .map(vpool -> needsConsent(node.node(), VPoolCode.CLIENTS_UNREAD, vpool.getKey(), vpool.getValue())
-                        .ofKind("clients of " + vpool.getKey()))
+                        .withKind("clients of " + vpool.getKey()))
                 .toList();
     }
 
     /** Asks for consent if hosts outside the cluster use this node's storage, over the Edge protocol or NFS. */
     private void checkOutsideClients(Target target) {
         Map<String, Set<String>> usesByAddress = new TreeMap<>();
-        for (EdgeClient client : survey.edgeClients(target)) {
+        for (EdgeClient client : preflight.edgeClients(target)) {
             Set<String> uses = usesByAddress.computeIfAbsent(client.address(), any -> new TreeSet<>());
             uses.add(client.vpool() + "/" + client.volume());
         }
-        for (String address : survey.nfsClients(target).asOptional().orElse(Set.of())) {
+        for (String address : preflight.nfsClients(target).asOptional().orElse(Set.of())) {
             usesByAddress.computeIfAbsent(address, any -> new TreeSet<>()).add("NFS");
         }
-        usesByAddress.keySet().removeIf(address -> survey.nodeAt(address, target)
-                .isPresent());
+        usesByAddress
+                .keySet()
+                .removeIf(address -> preflight.nodeAt(address, target).isPresent());
         if (!usesByAddress.isEmpty()) {
             List<String> clients = usesByAddress.entrySet().stream()
                     .map(use -> use.getKey() + " (" + String.join(", ", use.getValue()) + ")")
                     .toList();
             findings.add(needsConsent(target.node(), VPoolCode.OUTSIDE_CLIENTS, clients)
-                    .ofKind("clients " + usesByAddress.keySet()));
+                    .withKind("clients " + usesByAddress.keySet()));
         }
     }
 }

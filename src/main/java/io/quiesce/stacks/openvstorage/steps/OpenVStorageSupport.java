@@ -2,28 +2,28 @@ package io.quiesce.stacks.openvstorage.steps;
 
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.Debt;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingCode;
+import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.shutdown.ServerCode;
+import io.quiesce.stacks.openvstorage.shutdown.NodeStopCode;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
-import io.quiesce.stacks.openvstorage.steps.flush.LeftOnVolumes;
+import io.quiesce.stacks.openvstorage.steps.flush.VolumeCleanup;
 import io.quiesce.stacks.openvstorage.steps.health.CheckEnvironment;
 import io.quiesce.stacks.openvstorage.steps.shutdown.LiveObstacles;
 import io.quiesce.stacks.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffGate;
 import io.quiesce.stacks.openvstorage.steps.shutdown.RebootGate;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.LeaveOut;
@@ -49,7 +49,7 @@ public final class OpenVStorageSupport implements StackSupport {
             Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
             Map.entry(LeaveOut.SETTING, StartSetting.LEAVE_OUT),
             Map.entry("powerOffBackend", StartSetting.choice("powerOffBackend", "true", "false", "false")));
-    private static final Map<String, StartSetting> SERVER_SETTINGS = Map.ofEntries(
+    private static final Map<String, StartSetting> NODE_STOP_SETTINGS = Map.ofEntries(
             Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
             Map.entry("node", StartSetting.NODE),
             Map.entry("vms", StartSetting.choice("vms", "stop", "refuse", "stop")));
@@ -64,31 +64,31 @@ public final class OpenVStorageSupport implements StackSupport {
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.ofEntries(
             Map.entry("open-vstorage-shutdown", SHUTDOWN_SETTINGS),
             Map.entry(
-                    SurveyedRestart.RESTART,
+                    RestartPreflightResult.RESTART,
                     Map.of("drainLimit", StartSetting.DRAIN_LIMIT, LeaveOut.SETTING, StartSetting.LEAVE_OUT)),
             Map.entry(OpenVStorage.STACK.statusRunbook(), Map.of()),
             Map.entry(CheckEnvironment.HEALTH_CHECK, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
-            Map.entry("open-vstorage-stop-server", SERVER_SETTINGS),
-            Map.entry(SurveyedShutdown.REBOOT, REBOOT_SETTINGS),
+            Map.entry("open-vstorage-stop-server", NODE_STOP_SETTINGS),
+            Map.entry(ShutdownPreflightResult.REBOOT, REBOOT_SETTINGS),
             Map.entry("open-vstorage-rolling-reboot", SERIES_SETTINGS));
 
     private final ObjectProvider<ShutdownRecords> records;
-    private final ObjectProvider<LeftOnVolumes> leftOnVolumes;
-    private final ObjectProvider<OutstandingOfShutdown> owed;
+    private final ObjectProvider<VolumeCleanup> leftOnVolumes;
+    private final ObjectProvider<OutstandingOfShutdown> outstanding;
     private final ObjectProvider<PowerOffGate> gate;
     private final ObjectProvider<RebootGate> rebootGate;
     private final ObjectProvider<LiveObstacles> obstacles;
 
     public OpenVStorageSupport(
             ObjectProvider<ShutdownRecords> records,
-            ObjectProvider<LeftOnVolumes> leftOnVolumes,
-            ObjectProvider<OutstandingOfShutdown> owed,
+            ObjectProvider<VolumeCleanup> leftOnVolumes,
+            ObjectProvider<OutstandingOfShutdown> outstanding,
             ObjectProvider<PowerOffGate> gate,
             ObjectProvider<RebootGate> rebootGate,
             ObjectProvider<LiveObstacles> obstacles) {
         this.records = records;
         this.leftOnVolumes = leftOnVolumes;
-        this.owed = owed;
+        this.outstanding = outstanding;
         this.gate = gate;
         this.rebootGate = rebootGate;
         this.obstacles = obstacles;
@@ -129,17 +129,18 @@ public final class OpenVStorageSupport implements StackSupport {
 
     @Override
     public Set<String> nodesSwitchedOff(String runId) {
-        return new HashSet<>(records.getObject().of(runId).stoppedNodes());
+        return new HashSet<>(records.getObject().findByRun(runId).stoppedNodes());
     }
 
     @Override
     public StopObstacles findObstaclesToStopping(StepContext context, Collection<Target> going) {
-        return obstacles.getObject().of(context, going);
+        return obstacles.getObject().find(context, going);
     }
 
     @Override
     public FailureReason failureReasonOf(List<Finding> found) {
-        return found.stream().anyMatch(finding -> ServerCode.QUORUM_AT_RISK.id().equals(finding.code()))
+        return found.stream()
+                        .anyMatch(finding -> NodeStopCode.QUORUM_AT_RISK.id().equals(finding.code()))
                 ? OpenVStorageFailureReason.QUORUM_AT_RISK
                 : OpenVStorageFailureReason.NODE_NEEDED;
     }
@@ -165,23 +166,23 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public List<Debt> debtsOf(String runId) {
-        return owed.getObject().of(runId);
+    public List<OutstandingItem> findOutstandingItems(String runId) {
+        return outstanding.getObject().findByRun(runId);
     }
 
     @Override
     public Set<String> nodesWithDataAtStake(String runId) {
-        return owed.getObject().notYetFlushed(runId);
+        return outstanding.getObject().notYetFlushed(runId);
     }
 
     @Override
-    public void keepCautions(String runId) {
-        owed.getObject().keepCautions(runId);
+    public void saveCautions(String runId) {
+        outstanding.getObject().keepCautions(runId);
     }
 
     @Override
     public List<String> findGuestsThatAreOff(StepContext context, Map<String, NodePresence> nodes) {
-        return owed.getObject().machinesOff(context, nodes);
+        return outstanding.getObject().machinesOff(context, nodes);
     }
 
     /** Source: the package lists of the framework's updater, which upgrades all nodes together. */

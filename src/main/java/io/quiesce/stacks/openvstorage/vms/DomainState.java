@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.vms;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -29,6 +29,6 @@ public enum DomainState {
         return Arrays.stream(values())
                 .filter(state -> state.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new Unreadable("the state of a domain", word, "a state of libvirt"));
+                .orElseThrow(() -> new UnreadableOutputException("the state of a domain", word, "a state of libvirt"));
     }
 }

@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.vms;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HexFormat;
@@ -11,7 +11,7 @@ final class KernelAddress {
     private KernelAddress() {}
 
     /** Turns {@code 0700000A:0801} into {@code 10.0.0.7}. An IPv4-mapped IPv6 address is returned as IPv4. */
-    static String of(String hexWithPort) {
+    static String parse(String hexWithPort) {
         try {
             byte[] bytes = HexFormat.of().parseHex(hexWithPort.replaceFirst(":.*", ""));
             byte[] address = new byte[bytes.length];
@@ -20,7 +20,7 @@ final class KernelAddress {
             }
             return InetAddress.getByAddress(address).getHostAddress();
         } catch (UnknownHostException | IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw new Unreadable("/proc/net/tcp", hexWithPort, "an address in hexadecimal and a port");
+            throw new UnreadableOutputException("/proc/net/tcp", hexWithPort, "an address in hexadecimal and a port");
         }
     }
 }

@@ -25,7 +25,7 @@ public sealed interface MachineStart {
     record LibvirtRefused(String said) implements MachineStart {}
 
     /** libvirt said that it was started, and a moment later it did not run. */
-    record Fell(DomainState state) implements MachineStart {}
+    record StoppedAgain(DomainState state) implements MachineStart {}
 
     /** Tells the operator why the machine does not run; empty if it runs. */
     default Optional<String> obstacle() {
@@ -38,8 +38,8 @@ public sealed interface MachineStart {
         if (this instanceof LibvirtRefused refused) {
             return Optional.of("was not started: " + refused.said);
         }
-        if (this instanceof Fell fell) {
-            return Optional.of("was started and is %s again".formatted(fell.state.word()));
+        if (this instanceof StoppedAgain stoppedAgain) {
+            return Optional.of("was started and is %s again".formatted(stoppedAgain.state.word()));
         }
         return Optional.empty();
     }

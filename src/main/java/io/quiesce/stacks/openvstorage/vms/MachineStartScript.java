@@ -4,7 +4,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Reading.Read;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 final class MachineStartScript {
 
     /** Restoring saved memory may take long. If virsh is killed after this time, libvirt carries on with the start. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     /** Includes the time to read the machine's state before and after the start. */
-    static final Duration DEADLINE = PATIENCE.plusMinutes(2);
+    static final Duration DEADLINE = START_TIMEOUT.plusMinutes(2);
 
     private static final int KILLED = 137;
     private static final String WHAT = "the start of a virtual machine";
@@ -35,7 +35,7 @@ final class MachineStartScript {
             printf '%%s\\n' "$one" | awk 'sub(/^State: */, "")'
             printf '%%s\\n' "$said"
             """
-                    .formatted(PATIENCE.toSeconds());
+                    .formatted(START_TIMEOUT.toSeconds());
 
     private MachineStartScript() {}
 
@@ -62,7 +62,7 @@ final class MachineStartScript {
     /** Parses the exit code of the start, the machine's new state and the output of virsh, in this order. */
     private static Reading<MachineStart> afterStart(Exited exited, List<String> lines) {
         if (lines.size() < 2 || !lines.get(0).matches("\\d{1,3}")) {
-            throw new Unreadable(WHAT, Reading.endingText(exited), "an exit code and a state");
+            throw new UnreadableOutputException(WHAT, Reading.endingText(exited), "an exit code and a state");
         }
         int code = Integer.parseInt(lines.get(0));
         DomainState state = DomainState.of(lines.get(1));
@@ -72,11 +72,11 @@ final class MachineStartScript {
             return new Read<>(startedByUs ? new MachineStart.MachineStarted() : new MachineStart.AlreadyRunning());
         }
         if (code == KILLED) {
-            String why = "libvirt did not finish the start within " + PATIENCE.toSeconds() + " s";
+            String why = "libvirt did not finish the start within " + START_TIMEOUT.toSeconds() + " s";
             return new NotRead<>(why + "; the guest is " + state.word(), exited);
         }
         if (code == 0) {
-            return new Read<>(new MachineStart.Fell(state));
+            return new Read<>(new MachineStart.StoppedAgain(state));
         }
         boolean active = message.contains("is already active") && state != DomainState.SHUT_OFF;
         return new Read<>(active ? new MachineStart.NotOff(state) : new MachineStart.LibvirtRefused(message));

@@ -1,11 +1,11 @@
 package io.quiesce.stacks.openvstorage.vms;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.ProbeTimeouts;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
@@ -14,7 +14,7 @@ import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.node.OutputLines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 public final class VirtualMachines {
 
     private static final Duration LIST_DEADLINE = Duration.ofMinutes(3);
-    private static final Duration ACT_DEADLINE = Duration.ofMinutes(2);
+    private static final Duration CHANGE_DEADLINE = Duration.ofMinutes(2);
     private static final String WHAT = "the list of virtual machines";
 
     /** {@code look} sets {@code one} and {@code rc} to dominfo's output and exit code, {@code id} to name or UUID. */
@@ -79,7 +79,7 @@ public final class VirtualMachines {
     /**
      * Reads the machine's state before a change. If the lookup fails, prints a keyword and a reason and exits with 0.
      */
-    private static final String LOOK_FIRST =
+    private static final String READ_STATE =
             """
             look "$domain"
             if [ "$rc" != 0 ]; then printf 'unknown %s\\n' "$one"; exit 0; fi
@@ -130,7 +130,8 @@ public final class VirtualMachines {
     public Reading<MachineListing> list(Target target) {
         String script = Sections.PRELUDE + runner.probeTimeouts().scaleLimits(VIRSH + LIST) + Sections.END;
         return Reading.of(
-                runner.runProbe(target, Command.read("vm-list", script, LIST_DEADLINE)), VirtualMachines::parseListing);
+                runner.runProbe(target, Command.readOnly("vm-list", script, LIST_DEADLINE)),
+                VirtualMachines::parseListing);
     }
 
     /** Asks a guest to shut down, unless it is off. Does not wait for the shutdown. */
@@ -148,14 +149,14 @@ public final class VirtualMachines {
      * start is discarded, so that the step can try again.
      */
     public Reading<MachineStart> start(Target target, String name) {
-        String id = Label.of("vm-start", name);
+        String id = CommandLabel.build("vm-start", name);
         CommandResult result = runner.run(
                 target,
-                Command.act(
+                Command.change(
                                 id,
                                 script(name, MachineStartScript.SCRIPT),
                                 runner.probeTimeouts().scale(MachineStartScript.DEADLINE))
-                        .wrapping(CommandLine.of("virsh", "start", name))
+                        .wrapping(CommandLine.build("virsh", "start", name))
                         .describedAs("Start the virtual machine " + name));
         Reading<MachineStart> reading = Reading.of(result, MachineStartScript::read);
         boolean runs =
@@ -168,8 +169,8 @@ public final class VirtualMachines {
 
     /** Returns the source of each of a machine's disks. It reads only the definition, so a dead vPool cannot hang it. */
     public Reading<List<String>> disks(Target target, String name) {
-        Command command =
-                Command.read(Label.of("vm-disks", name), script(name, "v domblklist \"$id\"\n"), LIST_DEADLINE);
+        Command command = Command.readOnly(
+                CommandLabel.build("vm-disks", name), script(name, "v domblklist \"$id\"\n"), LIST_DEADLINE);
         return Reading.of(runner.runProbe(target, command), exited -> {
             List<String> table = exited.out().lines().stream()
                     .map(String::strip)
@@ -187,16 +188,16 @@ public final class VirtualMachines {
     }
 
     private Reading<MachineStopReply> stop(Target target, String verb, String name, String lines, String purpose) {
-        String id = Label.of("vm-" + verb, name);
+        String id = CommandLabel.build("vm-" + verb, name);
         CommandResult result = runner.run(
                 target,
-                Command.act(
+                Command.change(
                                 id,
                                 script(name, UNLESS_OFF + lines),
-                                runner.probeTimeouts().scale(ACT_DEADLINE))
-                        .wrapping(CommandLine.of("virsh", verb, name))
+                                runner.probeTimeouts().scale(CHANGE_DEADLINE))
+                        .wrapping(CommandLine.build("virsh", verb, name))
                         .describedAs(purpose));
-        Reading<MachineStopReply> reading = Reading.readable(() -> Reading.of(result, VirtualMachines::answer));
+        Reading<MachineStopReply> reading = Reading.readable(() -> Reading.of(result, VirtualMachines::parseStopReply));
         if (result instanceof Exited && reading instanceof NotRead) {
             // libvirt did not answer: the next attempt shall ask it again
             runner.forget(target, id);
@@ -208,11 +209,11 @@ public final class VirtualMachines {
         if (name.isBlank() || name.contains("\n")) {
             throw new IllegalArgumentException("a virtual machine is called '" + name + "', expected one line of text");
         }
-        return runner.probeTimeouts().scaleLimits(VIRSH) + "domain=" + CommandLine.quote(name) + "\n" + LOOK_FIRST
+        return runner.probeTimeouts().scaleLimits(VIRSH) + "domain=" + CommandLine.quote(name) + "\n" + READ_STATE
                 + verb;
     }
 
-    static Reading<MachineStopReply> answer(Exited exited) {
+    static Reading<MachineStopReply> parseStopReply(Exited exited) {
         KeywordReply reply = KeywordReply.of(exited);
         String rest = reply.details();
         return switch (reply.keyword()) {
@@ -236,7 +237,7 @@ public final class VirtualMachines {
      */
     static <T> Reading<T> withoutKeyword(String what, Exited exited) {
         if (exited.ok()) {
-            throw new Unreadable(what, Reading.endingText(exited), "one known word");
+            throw new UnreadableOutputException(what, Reading.endingText(exited), "one known word");
         }
         return new NotRead<>("the command failed, " + Reading.endingText(exited), exited);
     }
@@ -266,7 +267,7 @@ public final class VirtualMachines {
             if (domain.ok()) {
                 machines.add(parseMachine(domain));
             } else if (!isGone(domain.text())) {
-                throw new Unreadable("virsh dominfo", domain.text(), "the facts of a domain");
+                throw new UnreadableOutputException("virsh dominfo", domain.text(), "the facts of a domain");
             }
         }
         return new Read<>(new MachineListing(true, machines, nfs));
@@ -277,7 +278,7 @@ public final class VirtualMachines {
                 sections.every("domain").stream().map(Section::firstLine).collect(Collectors.toSet());
         for (String name : OutputLines.withoutNoise(list.lines())) {
             if (!described.contains(name)) {
-                throw new Unreadable("virsh list", name, "a domain that virsh dominfo describes");
+                throw new UnreadableOutputException("virsh list", name, "a domain that virsh dominfo describes");
             }
         }
     }
@@ -285,7 +286,7 @@ public final class VirtualMachines {
     private static Reading<Set<String>> nfsClients(Section nfs, Exited exited) {
         return nfs.ok()
                 ? new Read<>(OutputLines.withoutNoise(nfs.lines()).stream()
-                        .map(KernelAddress::of)
+                        .map(KernelAddress::parse)
                         .collect(Collectors.toSet()))
                 : new NotRead<>(nfs.text(), exited);
     }
@@ -300,7 +301,8 @@ public final class VirtualMachines {
             }
         }
         if (!name.strip().equals(facts.get("Name"))) {
-            throw new Unreadable("virsh dominfo '" + name + "'", domain.text(), "the facts of the domain of that name");
+            throw new UnreadableOutputException(
+                    "virsh dominfo '" + name + "'", domain.text(), "the facts of the domain of that name");
         }
         return new VirtualMachine(
                 name,

@@ -1,12 +1,12 @@
 package io.quiesce.stacks.openvstorage.volumes;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.ProbeTimeouts;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
@@ -55,7 +55,7 @@ public final class VPoolProbe {
     private static final List<String> STEPS = List.of("truncate", "touch", "write");
 
     private final CommandRunner runner;
-    private final Duration patience;
+    private final Duration stepTimeout;
     private final Duration mountLimit;
 
     /** As the vendor's own check does, waits 30 s for each step. */
@@ -63,13 +63,13 @@ public final class VPoolProbe {
         this(runner, runner.probeTimeouts().scale(Duration.ofSeconds(30)));
     }
 
-    /** @param patience how long one step may take; at least one second, rounded down to whole seconds */
-    public VPoolProbe(CommandRunner runner, Duration patience) {
-        if (patience.toSeconds() < 1) {
-            throw new IllegalArgumentException("the patience is " + patience + ", expected at least 1 s");
+    /** @param stepTimeout how long one step may take; at least one second, rounded down to whole seconds */
+    public VPoolProbe(CommandRunner runner, Duration stepTimeout) {
+        if (stepTimeout.toSeconds() < 1) {
+            throw new IllegalArgumentException("the patience is " + stepTimeout + ", expected at least 1 s");
         }
         this.runner = runner;
-        this.patience = patience;
+        this.stepTimeout = stepTimeout;
         this.mountLimit = runner.probeTimeouts().scale(MOUNT_LIMIT);
     }
 
@@ -82,8 +82,8 @@ public final class VPoolProbe {
     public Reading<VPoolProbeOutcome> probe(Target target, VPool vpool, String run) {
         Files files = files(target, vpool, run);
         Duration deadline =
-                patience.multipliedBy(5).plus(mountLimit.multipliedBy(2)).plus(MARGIN);
-        Command command = Command.act(probeId(vpool), script(vpool, files), deadline)
+                stepTimeout.multipliedBy(5).plus(mountLimit.multipliedBy(2)).plus(MARGIN);
+        Command command = Command.change(probeId(vpool), script(vpool, files), deadline)
                 .describedAsPoll(vpool.name() + " with a test file");
         CommandResult result = runner.run(target, command);
         if (result instanceof TimedOut timedOut) {
@@ -99,7 +99,7 @@ public final class VPoolProbe {
     }
 
     private static String probeId(VPool vpool) {
-        return Label.of("vpool-probe", vpool.name());
+        return CommandLabel.build("vpool-probe", vpool.name());
     }
 
     /**
@@ -109,12 +109,12 @@ public final class VPoolProbe {
      */
     public Reading<List<String>> remove(Target target, VPool vpool, String run) {
         Files files = files(target, vpool, run);
-        Duration deadline = patience.multipliedBy(2).plus(mountLimit).plus(MARGIN);
+        Duration deadline = stepTimeout.multipliedBy(2).plus(mountLimit).plus(MARGIN);
         String script = Sections.PRELUDE
                 + section("mount", mountLimit, "mountpoint", vpool.mount())
-                + removal(vpool, files, patience)
+                + removal(vpool, files, stepTimeout)
                 + Sections.END;
-        Command command = Command.act(Label.of("vpool-remove", vpool.name()), script, deadline)
+        Command command = Command.change(CommandLabel.build("vpool-remove", vpool.name()), script, deadline)
                 .describedAs("Remove the test files from " + vpool.name());
         return Reading.of(runner.run(target, command), VPoolProbe::removed);
     }
@@ -148,7 +148,7 @@ public final class VPoolProbe {
                 + "if [ \"$failed\" = 137 ]; then\n"
                 + removal(vpool, files, mountLimit)
                 + "else\n"
-                + removal(vpool, files, patience)
+                + removal(vpool, files, stepTimeout)
                 + "fi\nfi\n"
                 + Sections.END;
     }
@@ -159,11 +159,11 @@ public final class VPoolProbe {
     }
 
     private String step(String name, String program, String... arguments) {
-        return "step" + section(name, patience, program, arguments).substring("section".length());
+        return "step" + section(name, stepTimeout, program, arguments).substring("section".length());
     }
 
     private static String section(String name, Duration limit, String program, String... arguments) {
-        return "section " + name + " timeout -s KILL " + limit.toSeconds() + " " + CommandLine.of(program, arguments)
+        return "section " + name + " timeout -s KILL " + limit.toSeconds() + " " + CommandLine.build(program, arguments)
                 + "\n";
     }
 

@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ final class VolumeReportParser {
             }
         }
         if (!ended) {
-            throw new Unreadable(
+            throw new UnreadableOutputException(
                     WHAT, printed.isEmpty() ? "" : printed.get(printed.size() - 1), "'end' with the line count");
         }
         return new VolumeReport(
@@ -140,7 +140,7 @@ final class VolumeReportParser {
         return json.hasNonNull("exc") ? Optional.of(error.strip()) : Optional.empty();
     }
 
-    private static Unreadable unreadable(String line) {
-        return new Unreadable(WHAT, line, "a JSON object about a vPool or a volume");
+    private static UnreadableOutputException unreadable(String line) {
+        return new UnreadableOutputException(WHAT, line, "a JSON object about a vPool or a volume");
     }
 }

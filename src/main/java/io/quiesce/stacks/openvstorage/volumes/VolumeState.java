@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.volumes;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -73,7 +73,8 @@ public enum VolumeState {
         return Arrays.stream(values())
                 .filter(state -> state.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new Unreadable("the state of a volume", word, "a state that the probe can print"));
+                .orElseThrow(() -> new UnreadableOutputException(
+                        "the state of a volume", word, "a state that the probe can print"));
     }
 
     /** The word the probe prints and people read. */

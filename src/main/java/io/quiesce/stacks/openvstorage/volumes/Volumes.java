@@ -49,7 +49,7 @@ public final class Volumes {
     private static final Duration MARGIN = Duration.ofSeconds(15);
 
     /** The timeout for asking the owner about one volume. A healthy owner answers in milliseconds. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Pattern NAME = Pattern.compile("quiesce-[A-Za-z0-9._-]{1,100}");
 
@@ -63,21 +63,21 @@ public final class Volumes {
     public static final int MAX_IDS = 2000;
 
     private final CommandRunner runner;
-    private final Duration patience;
+    private final Duration ownerTimeout;
     private final List<String> domains;
     private final List<String> expected;
 
     public Volumes(CommandRunner runner) {
-        this(runner, runner.probeTimeouts().scale(PATIENCE), DOMAINS);
+        this(runner, runner.probeTimeouts().scale(OWNER_TIMEOUT), DOMAINS);
     }
 
-    Volumes(CommandRunner runner, Duration patience, List<String> domains) {
-        this(runner, patience, domains, List.of());
+    Volumes(CommandRunner runner, Duration ownerTimeout, List<String> domains) {
+        this(runner, ownerTimeout, domains, List.of());
     }
 
-    private Volumes(CommandRunner runner, Duration patience, List<String> domains, List<String> expected) {
+    private Volumes(CommandRunner runner, Duration ownerTimeout, List<String> domains, List<String> expected) {
         this.runner = runner;
-        this.patience = patience;
+        this.ownerTimeout = ownerTimeout;
         this.domains = domains;
         this.expected = expected;
     }
@@ -87,12 +87,12 @@ public final class Volumes {
      * only that tells a stopped volume from one that has moved.
      */
     public Volumes expecting(List<String> ids) {
-        return new Volumes(runner, patience, domains, ids);
+        return new Volumes(runner, ownerTimeout, domains, ids);
     }
 
     /** Lists all volumes that the node sees. Its own volumes come with their details and Quiesce's snapshots. */
     public Reading<VolumeReport> list(Target target, List<VPoolAccess> pools) {
-        return look(target, "list", pools, Map.of("prefix", PREFIX));
+        return probe(target, "list", pools, Map.of("prefix", PREFIX));
     }
 
     /**
@@ -102,14 +102,14 @@ public final class Volumes {
      */
     public Reading<VolumeReport> leftovers(Target target, List<VPoolAccess> pools, String prefix, Set<String> except) {
         String ours = checked(prefix, BEGINNING_OF_NAME);
-        return look(target, "leftovers", pools, Map.of("prefix", ours, "except", new TreeSet<>(except)));
+        return probe(target, "leftovers", pools, Map.of("prefix", ours, "except", new TreeSet<>(except)));
     }
 
     /** Makes the snapshot on each volume that the node owns, unless it exists. This change is safe to repeat. */
-    public Reading<VolumeReport> begin(Target target, List<VPoolAccess> pools, String snapshot) {
+    public Reading<VolumeReport> createSnapshots(Target target, List<VPoolAccess> pools, String snapshot) {
         return run(
                 target,
-                act("begin", pools, Map.of("snapshot", checked(snapshot, NAME)))
+                changeCommand("begin", pools, Map.of("snapshot", checked(snapshot, NAME)))
                         .describedAs("Flush the volumes, with a snapshot of each"));
     }
 
@@ -120,7 +120,7 @@ public final class Volumes {
     public Reading<VolumeReport> snapshotAndPoll(Target target, List<VPoolAccess> pools, String snapshot) {
         return run(
                 target,
-                act("poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true))
+                changeCommand("poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true))
                         .describedAsPoll("whether the backend has the snapshots"));
     }
 
@@ -128,10 +128,10 @@ public final class Volumes {
      * Deletes the snapshot, and those of early flushes, from each volume that the node owns. Then checks that they are
      * gone. This change is safe to repeat.
      */
-    public Reading<VolumeReport> end(Target target, List<VPoolAccess> pools, String snapshot) {
+    public Reading<VolumeReport> deleteSnapshots(Target target, List<VPoolAccess> pools, String snapshot) {
         return run(
                 target,
-                act("end", pools, Map.of("snapshot", checked(snapshot, NAME)))
+                changeCommand("end", pools, Map.of("snapshot", checked(snapshot, NAME)))
                         .describedAs("Remove the snapshots of the flush"));
     }
 
@@ -144,7 +144,7 @@ public final class Volumes {
     public Reading<VolumeReport> restart(Target target, List<VPoolAccess> pools, Set<String> except) {
         return run(
                 target,
-                act("restart", pools, Map.of("except", new TreeSet<>(except)))
+                changeCommand("restart", pools, Map.of("except", new TreeSet<>(except)))
                         .describedAs("Restart the stopped volumes"));
     }
 
@@ -155,18 +155,19 @@ public final class Volumes {
         return value;
     }
 
-    private Reading<VolumeReport> look(
+    private Reading<VolumeReport> probe(
             Target target, String action, List<VPoolAccess> pools, Map<String, Object> request) {
-        return run(target, Command.read("volumes-" + action, line(action, pools, request), MAX_TIMEOUT.plus(MARGIN)));
+        return run(
+                target, Command.readOnly("volumes-" + action, line(action, pools, request), MAX_TIMEOUT.plus(MARGIN)));
     }
 
-    private Command act(String action, List<VPoolAccess> pools, Map<String, Object> request) {
-        return Command.act("volumes-" + action, line(action, pools, request), MAX_TIMEOUT.plus(MARGIN));
+    private Command changeCommand(String action, List<VPoolAccess> pools, Map<String, Object> request) {
+        return Command.change("volumes-" + action, line(action, pools, request), MAX_TIMEOUT.plus(MARGIN));
     }
 
     private Reading<VolumeReport> run(Target target, Command command) {
         CommandResult result = runner.run(target, command.withInput(SCRIPT));
-        if (command.kind().isAct() && result instanceof Exited) {
+        if (command.kind().isChange() && result instanceof Exited) {
             // the script is safe to repeat, and the next call must do the remaining work, not replay this result
             runner.forget(target, command.id());
         }
@@ -186,9 +187,9 @@ public final class Volumes {
         // the margin lets the script print its partial results before the timeout kills it
         arguments.put("seconds", MIN_TIMEOUT.minus(MARGIN).toSeconds());
         arguments.put("longest", MAX_TIMEOUT.minus(MARGIN).toSeconds());
-        arguments.put("patience", patience.toSeconds());
+        arguments.put("patience", ownerTimeout.toSeconds());
         String seconds = Long.toString(MAX_TIMEOUT.toSeconds());
-        return CommandLine.of("timeout", "-s", "KILL", seconds, "python2.7", "-", action, Json.write(arguments));
+        return CommandLine.build("timeout", "-s", "KILL", seconds, "python2.7", "-", action, Json.write(arguments));
     }
 
     static Reading<VolumeReport> parse(Exited exited) {

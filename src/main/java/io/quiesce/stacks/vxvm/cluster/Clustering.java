@@ -1,13 +1,13 @@
 package io.quiesce.stacks.vxvm.cluster;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.VeritasPath;
 import java.time.Duration;
@@ -22,8 +22,8 @@ import java.time.Duration;
 @Sends(value = "hastart, hasys, hagrp", source = "Veritas InfoScale 7, Cluster Server Administrator's Guide")
 public final class Clustering {
 
-    public static final String STOP_NODE = CommandLine.of("vxclustadm", "stopnode");
-    public static final String START_NODE = CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode");
+    public static final String STOP_NODE = CommandLine.build("vxclustadm", "stopnode");
+    public static final String START_NODE = CommandLine.build("vxclustadm", "-m", "vcs", "-t", "gab", "startnode");
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -89,9 +89,9 @@ public final class Clustering {
     }
 
     /** Runs {@code vxclustadm setmaster HOST}. The target must be the current master. */
-    public Reading<ActReceipt> handMasterTo(Target on, String host) {
-        String line = CommandLine.of("vxclustadm", "setmaster", VeritasNames.host(host));
-        return act(on, Label.of("set-master", host), line, "Hand the master role to " + host);
+    public Reading<ChangeReceipt> handMasterTo(Target on, String host) {
+        String line = CommandLine.build("vxclustadm", "setmaster", VeritasNames.host(host));
+        return sendChange(on, CommandLabel.build("set-master", host), line, "Hand the master role to " + host);
     }
 
     /**
@@ -102,14 +102,15 @@ public final class Clustering {
      *
      * @param group the CVM service group; empty without VCS
      */
-    public Reading<ActReceipt> leave(Target on, Actor actor, String group, String system) {
+    public Reading<ChangeReceipt> leave(Target on, Actor actor, String group, String system) {
         Command leave =
                 switch (actor) {
-                    case VCS -> Command.act(LEAVE, VeritasPath.with(leaveUnderVcs(group, system)), LAUNCH_DEADLINE);
-                    case NONE -> Command.longAct(LEAVE, VeritasPath.with(STOP_NODE), LAUNCH_DEADLINE);
+                    case VCS ->
+                        Command.change(LEAVE, VeritasPath.prependTo(leaveUnderVcs(group, system)), LAUNCH_DEADLINE);
+                    case NONE -> Command.longChange(LEAVE, VeritasPath.prependTo(STOP_NODE), LAUNCH_DEADLINE);
                     case SERVICEGUARD, UNCLEAR -> throw wrongActor("leave", on, actor);
                 };
-        return ActReceipt.unlessKilled(runner, on, leave.describedAs("Leave the cluster"));
+        return ChangeReceipt.sendUnlessKilled(runner, on, leave.describedAs("Leave the cluster"));
     }
 
     /**
@@ -120,18 +121,18 @@ public final class Clustering {
      *
      * @param actor the result of {@link Actor#forJoin}
      */
-    public Reading<ActReceipt> join(Target on, Actor actor, String group, String system) {
+    public Reading<ChangeReceipt> join(Target on, Actor actor, String group, String system) {
         return switch (actor) {
             case VCS -> {
                 String script = joinUnderVcs(VeritasNames.group(group), VeritasNames.system(system));
-                yield ActReceipt.by(
+                yield ChangeReceipt.send(
                         runner,
                         on,
-                        Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE)
-                                .wrapping(CommandLine.of("hagrp", "-online", group, "-sys", system))
+                        Command.longChange(JOIN, VeritasPath.prependTo(script), LAUNCH_DEADLINE)
+                                .wrapping(CommandLine.build("hagrp", "-online", group, "-sys", system))
                                 .describedAs("Join the cluster"));
             }
-            case NONE -> act(on, JOIN, START_NODE, "Join the cluster");
+            case NONE -> sendChange(on, JOIN, START_NODE, "Join the cluster");
             case SERVICEGUARD, UNCLEAR -> throw wrongActor("join", on, actor);
         };
     }
@@ -142,21 +143,23 @@ public final class Clustering {
     }
 
     private static String leaveUnderVcs(String group, String system) {
-        return CommandLine.of("hagrp", "-offline", VeritasNames.group(group), "-sys", VeritasNames.system(system));
+        return CommandLine.build("hagrp", "-offline", VeritasNames.group(group), "-sys", VeritasNames.system(system));
     }
 
     private static String joinUnderVcs(String group, String system) {
-        String state = CommandLine.of("timeout", "-s", "KILL", "10", "hasys", "-state", system);
-        String groupState = CommandLine.of("timeout", "-s", "KILL", "10", "hagrp", "-state", group, "-sys", system);
-        String online = CommandLine.of("hagrp", "-online", group, "-sys", system);
-        String awk = CommandLine.of("awk", "-v", "g=" + group, "-v", "s=" + system);
+        String state = CommandLine.build("timeout", "-s", "KILL", "10", "hasys", "-state", system);
+        String groupState = CommandLine.build("timeout", "-s", "KILL", "10", "hagrp", "-state", group, "-sys", system);
+        String online = CommandLine.build("hagrp", "-online", group, "-sys", system);
+        String awk = CommandLine.build("awk", "-v", "g=" + group, "-v", "s=" + system);
         return JOIN_UNDER_VCS.formatted(
                 state, CommandLine.leavingDaemon("hastart"), TRIES, awk, TRIES, groupState, online);
     }
 
-    private Reading<ActReceipt> act(Target on, String id, String script, String purpose) {
-        return ActReceipt.by(
-                runner, on, Command.act(id, VeritasPath.with(script), DEADLINE).describedAs(purpose));
+    private Reading<ChangeReceipt> sendChange(Target on, String id, String script, String purpose) {
+        return ChangeReceipt.send(
+                runner,
+                on,
+                Command.change(id, VeritasPath.prependTo(script), DEADLINE).describedAs(purpose));
     }
 
     private static IllegalArgumentException wrongActor(String verb, Target on, Actor actor) {

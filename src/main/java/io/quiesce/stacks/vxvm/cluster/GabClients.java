@@ -5,7 +5,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.stacks.vxvm.VeritasPath;
 import java.time.Duration;
 
@@ -28,19 +28,20 @@ public record GabClients(CommandRunner runner) {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     /** Closes port h. Every service group must be offline on the node, or VCS stops it without a failover. */
-    public Reading<ActReceipt> stopVcs(Target on) {
-        return ActReceipt.by(
+    public Reading<ChangeReceipt> stopVcs(Target on) {
+        return ChangeReceipt.send(
                 runner,
                 on,
-                Command.act("stop-vcs", VeritasPath.with(STOP_VCS), DEADLINE).describedAs("Stop VCS"));
+                Command.change("stop-vcs", VeritasPath.prependTo(STOP_VCS), DEADLINE)
+                        .describedAs("Stop VCS"));
     }
 
     /** Closes port f. */
-    public Reading<ActReceipt> stopCfs(Target on) {
-        return ActReceipt.by(
+    public Reading<ChangeReceipt> stopCfs(Target on) {
+        return ChangeReceipt.send(
                 runner,
                 on,
-                Command.act("stop-cfs", VeritasPath.with(STOP_CFS), DEADLINE)
+                Command.change("stop-cfs", VeritasPath.prependTo(STOP_CFS), DEADLINE)
                         .describedAs("Stop the cluster file system"));
     }
 }

@@ -51,7 +51,7 @@ public record IdMap(List<MappedNode> entries) {
         return new IdMap(entries);
     }
 
-    public Optional<MappedNode> of(String host) {
+    public Optional<MappedNode> findByHost(String host) {
         return entries.stream().filter(entry -> entry.host().equals(host)).findFirst();
     }
 

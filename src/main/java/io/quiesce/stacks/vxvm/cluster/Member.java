@@ -70,7 +70,7 @@ public record Member(
      * a member without any usable shared group, all count as shared: it may have lost its master, and with it all
      * flags.
      */
-    public Member comparedWith(Collection<Member> nodes) {
+    public Member withDiskGroupsResolved(Collection<Member> nodes) {
         List<Member> others = nodes.stream()
                 .filter(other -> !other.node.equals(node) && other.mode.configd())
                 .toList();
@@ -111,16 +111,16 @@ public record Member(
     }
 
     /** Returns the nodes that answered and say that they are members, sorted by name. */
-    public static Map<String, Member> joinedAmong(Map<String, Reading<Member>> looks) {
-        Map<String, Member> joined = answeredAmong(looks);
+    public static Map<String, Member> joinedAmong(Map<String, Reading<Member>> readings) {
+        Map<String, Member> joined = answeredAmong(readings);
         joined.values().removeIf(member -> !member.membership().isMember());
         return joined;
     }
 
     /** Returns the nodes that answered, sorted by name. */
-    public static Map<String, Member> answeredAmong(Map<String, Reading<Member>> looks) {
+    public static Map<String, Member> answeredAmong(Map<String, Reading<Member>> readings) {
         Map<String, Member> answered = new TreeMap<>();
-        looks.forEach((name, look) -> look.asOptional().ifPresent(member -> answered.put(name, member)));
+        readings.forEach((name, reading) -> reading.asOptional().ifPresent(member -> answered.put(name, member)));
         return answered;
     }
 }

@@ -46,7 +46,7 @@ public final class NodeState {
         this.printed = printed;
     }
 
-    /** @throws io.quiesce.core.command.Unreadable if the output is incomplete or in an unknown format */
+    /** @throws io.quiesce.core.command.UnreadableOutputException if the output is incomplete or in an unknown format */
     public static Membership read(List<String> lines) {
         NodeState state = new NodeState(VeritasOutput.afterBanner("vxclustadm -v nodestate", lines, OWN_LINE));
         state.printed.filledLines().forEach(state::take);

@@ -54,7 +54,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silentNodes
         members.forEach((name, reading) -> reasonForGaps(reading).ifPresent(reason -> silent.put(name, reason)));
         for (Member member : Member.joinedAmong(members).values()) {
             if (member.mode().configd()) {
-                Resync.of(member)
+                Resync.statesByVolume(member)
                         .forEach((key, state) -> volumes.merge(key, report(member, key, state), Recovery::merge));
             }
         }
@@ -105,7 +105,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silentNodes
      *
      * @param ofNodes node names from the inventory
      */
-    public boolean isWhole(Collection<String> ofNodes) {
+    public boolean isKnownInSync(Collection<String> ofNodes) {
         return volumes.isEmpty() && ofNodes.stream().anyMatch(node -> !silentNodes.containsKey(node));
     }
 }

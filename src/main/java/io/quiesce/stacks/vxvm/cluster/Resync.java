@@ -19,7 +19,7 @@ public final class Resync {
      * Maps each volume with a running or pending resynchronisation to its printed state. A task that names no known
      * volume still counts, and is listed under its own text.
      */
-    public static Map<String, String> of(Member member) {
+    public static Map<String, String> statesByVolume(Member member) {
         Map<String, String> states = new TreeMap<>();
         for (SharedVolume volume : member.volumes()) {
             if (volume.needsRecovery()) {

@@ -37,8 +37,8 @@ public record Witness(String name, Member view) {
     }
 
     /** Whether this node sees the host as a member: joined in the node map, or still set in the member mask. */
-    public boolean counts(String host) {
-        return view.ids().of(host).filter(MappedNode::isJoined).isPresent() || isIn(strangers(), host);
+    public boolean countsAsMember(String host) {
+        return view.ids().findByHost(host).filter(MappedNode::isJoined).isPresent() || isIn(unmappedMemberIds(), host);
     }
 
     public boolean seesLeaving(String host) {
@@ -68,11 +68,14 @@ public record Witness(String name, Member view) {
     }
 
     private boolean isIn(Set<Integer> mask, String host) {
-        return view.ids().of(host).filter(entry -> mask.contains(entry.cvmId())).isPresent();
+        return view.ids()
+                .findByHost(host)
+                .filter(entry -> mask.contains(entry.cvmId()))
+                .isPresent();
     }
 
     /** Returns the CVM ids that are in the member mask but are not joined according to the node map. */
-    Set<Integer> strangers() {
+    Set<Integer> unmappedMemberIds() {
         Set<Integer> ids = new TreeSet<>(view.membership().members());
         view.ids().joined().forEach(entry -> ids.remove(entry.cvmId()));
         return ids;
@@ -92,7 +95,7 @@ public record Witness(String name, Member view) {
     }
 
     /** Describes the reconfiguration that this node sees; empty if the cluster is quiet. */
-    public Optional<String> unrest() {
+    public Optional<String> describeReconfiguration() {
         Membership membership = view.membership();
         if (!membership.joiners().isEmpty()) {
             return Optional.of(hosts(membership.joiners()) + " is joining");

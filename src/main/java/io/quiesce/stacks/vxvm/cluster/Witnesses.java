@@ -17,31 +17,31 @@ import java.util.stream.Collectors;
 /**
  * The members that can confirm a leave or a join, and the reasons why the other nodes cannot.
  *
- * @param fit the members whose view can be trusted, sorted by name
- * @param excuses the reason for each other node, as a clause
+ * @param trusted the members whose view can be trusted, sorted by name
+ * @param distrustReasons the reason for each other node, as a clause
  */
-public record Witnesses(List<Witness> fit, List<String> excuses) {
+public record Witnesses(List<Witness> trusted, List<String> distrustReasons) {
 
     /** The number of members that must agree, unless the cluster has fewer. */
     public static final int NEEDED = 2;
 
     public static Witnesses of(Map<String, Reading<Member>> nodes) {
-        List<Witness> fit = new ArrayList<>();
-        List<String> excuses = new ArrayList<>();
+        List<Witness> trusted = new ArrayList<>();
+        List<String> distrustReasons = new ArrayList<>();
         new TreeMap<>(nodes).forEach((name, reading) -> {
             if (reading instanceof NotRead<Member> failed) {
-                excuses.add(name + " could not be read: " + failed.why());
+                distrustReasons.add(name + " could not be read: " + failed.why());
             } else {
                 Witness witness = new Witness(name, reading.orElseThrow());
-                witness.reasonToDistrust().ifPresentOrElse(excuses::add, () -> fit.add(witness));
+                witness.reasonToDistrust().ifPresentOrElse(distrustReasons::add, () -> trusted.add(witness));
             }
         });
-        return new Witnesses(List.copyOf(fit), List.copyOf(excuses));
+        return new Witnesses(List.copyOf(trusted), List.copyOf(distrustReasons));
     }
 
     /** Whether there are enough fit witnesses, given the number of other members. */
     public boolean suffice(int members) {
-        return fit.size() >= needed(members);
+        return trusted.size() >= needed(members);
     }
 
     private static int needed(int members) {
@@ -50,26 +50,26 @@ public record Witnesses(List<Witness> fit, List<String> excuses) {
 
     /** Describes how many of the required witnesses are fit, and why the others are not. */
     public String shortfall(int members) {
-        String heard = "%d of the %d required members can confirm it".formatted(fit.size(), needed(members));
-        return excuses.isEmpty() ? heard : heard + ": " + String.join("; ", excuses);
+        String heard = "%d of the %d required members can confirm it".formatted(trusted.size(), needed(members));
+        return distrustReasons.isEmpty() ? heard : heard + ": " + String.join("; ", distrustReasons);
     }
 
     /** Returns the names of the matching witnesses, then the singular or plural verb; empty if none matches. */
     public Optional<String> subjectAndVerb(Predicate<Witness> matches, String ofOne, String ofMany) {
-        List<String> names = Witness.names(fit, matches);
+        List<String> names = Witness.names(trusted, matches);
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(String.join(", ", names) + " " + Naming.verb(names.size(), ofOne, ofMany));
     }
 
     public String names() {
-        return fit.stream().map(Witness::name).collect(Collectors.joining(", "));
+        return trusted.stream().map(Witness::name).collect(Collectors.joining(", "));
     }
 
     /** Describes the first reconfiguration that a witness sees; empty if the cluster is quiet. */
-    public Optional<String> unrest() {
-        for (Witness witness : fit) {
-            Optional<String> unrest = witness.unrest();
+    public Optional<String> describeReconfiguration() {
+        for (Witness witness : trusted) {
+            Optional<String> unrest = witness.describeReconfiguration();
             if (unrest.isPresent()) {
                 return Optional.of(witness.name() + " says that " + unrest.get());
             }
@@ -80,7 +80,7 @@ public record Witnesses(List<Witness> fit, List<String> excuses) {
     /** Describes how the witnesses contradict each other or themselves about the members; empty if they agree. */
     public static Optional<String> disagreement(Collection<Witness> witnesses) {
         for (Witness witness : witnesses) {
-            Set<Integer> strangers = witness.strangers();
+            Set<Integer> strangers = witness.unmappedMemberIds();
             if (!strangers.isEmpty()) {
                 return Optional.of("%s counts a member that its node map does not list as joined (%s)"
                         .formatted(witness.name(), witness.hosts(strangers)));

@@ -42,20 +42,20 @@ final class ClusterFindings {
 
     /**
      * @param node the node that leaves or joins
-     * @param looks the probe result of each inventory node, including {@code node}
+     * @param readings the probe result of each inventory node, including {@code node}
      */
-    ClusterFindings(Cluster cluster, String node, boolean leaving, Map<String, Reading<Member>> looks) {
+    ClusterFindings(Cluster cluster, String node, boolean leaving, Map<String, Reading<Member>> readings) {
         this.cluster = cluster;
         this.node = node;
         this.leaving = leaving;
         for (Node each : cluster.nodes()) {
-            Reading<Member> look = looks.get(each.name());
-            if (look == null) {
+            Reading<Member> reading = readings.get(each.name());
+            if (reading == null) {
                 silent.put(each.name(), "it was not checked");
-            } else if (look instanceof NotRead<Member> failed) {
+            } else if (reading instanceof NotRead<Member> failed) {
                 silent.put(each.name(), failed.why());
             } else {
-                Member member = look.orElseThrow();
+                Member member = reading.orElseThrow();
                 answers.put(each.name(), member);
                 if (member.membership().isMember()) {
                     joined.add(new Witness(each.name(), member));
@@ -136,7 +136,7 @@ final class ClusterFindings {
     private Finding silentMemberFinding(String name, String why) {
         return leaving || joined.size() < Witnesses.NEEDED
                 ? blocks(name, CvmCode.MEMBER_IS_SILENT, why)
-                : needsConsent(name, CvmCode.MEMBER_IS_SILENT, why).ofKind("silent");
+                : needsConsent(name, CvmCode.MEMBER_IS_SILENT, why).withKind("silent");
     }
 
     private void checkSameMembers() {
@@ -160,7 +160,7 @@ final class ClusterFindings {
 
     private void checkOutsiderIsNotCounted(String name, Member member) {
         Membership membership = member.membership();
-        List<String> countedBy = Witness.names(joined, witness -> witness.counts(member.host()));
+        List<String> countedBy = Witness.names(joined, witness -> witness.countsAsMember(member.host()));
         if (!membership.isMember() && !countedBy.isEmpty()) {
             findings.add(blocks(name, CvmCode.OUTSIDER_IS_COUNTED, membership.stateText(), countedBy.get(0)));
         }
@@ -189,7 +189,7 @@ final class ClusterFindings {
                 .isPresent());
         if (!witnesses.isEmpty() && !(leaving && member.name().equals(node))) {
             findings.add(needsConsent(member.name(), CvmCode.NO_CLUSTER_MANAGER, witnesses)
-                    .ofKind("no cluster manager"));
+                    .withKind("no cluster manager"));
         }
     }
 
@@ -203,7 +203,8 @@ final class ClusterFindings {
         if (leaving && own != null && witness.seesLeaving(own.host())) {
             findings.add(blocks(node, CvmCode.LEAVING_ALREADY));
         } else {
-            witness.unrest().ifPresent(what -> findings.add(blocks(cluster.name(), CvmCode.NOT_QUIET, what)));
+            witness.describeReconfiguration()
+                    .ifPresent(what -> findings.add(blocks(cluster.name(), CvmCode.NOT_QUIET, what)));
         }
     }
 
@@ -229,7 +230,7 @@ final class ClusterFindings {
                 Witness.names(joined, witness -> witness.view().ports().jeopardy());
         if (!witnesses.isEmpty()) {
             findings.add(
-                    needsConsent(cluster.name(), CvmCode.JEOPARDY, witnesses).ofKind("jeopardy"));
+                    needsConsent(cluster.name(), CvmCode.JEOPARDY, witnesses).withKind("jeopardy"));
         }
     }
 
@@ -238,7 +239,7 @@ final class ClusterFindings {
                 leaving
                         ? blocks(name, CvmCode.TASK_DELAYS_LEAVE, task.description())
                         : needsConsent(name, CvmCode.TASK_DELAYS_JOIN, task.description())
-                                .ofKind("task " + task.id()));
+                                .withKind("task " + task.id()));
     }
 
     private void checkVolumeStates() {
@@ -259,7 +260,7 @@ final class ClusterFindings {
     private Finding recoveryFinding(String key, Set<String> states) {
 
         if (!leaving) {
-            return needsConsent(key, CvmCode.RECOVERY_DELAYS_JOIN, states).ofKind("recovery");
+            return needsConsent(key, CvmCode.RECOVERY_DELAYS_JOIN, states).withKind("recovery");
         }
         if (states.stream().noneMatch(SharedVolume::isKnown)) {
             return needsConsent(key, CvmCode.UNKNOWN_VOLUME_STATE, states);

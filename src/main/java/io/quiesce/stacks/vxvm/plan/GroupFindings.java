@@ -26,19 +26,19 @@ final class GroupFindings {
 
     private static final Set<String> ACTIVE = Set.of("ONLINE", "PARTIAL", "STARTING", "STOPPING");
 
-    private final LeaveSurvey survey;
+    private final LeaveReadings preflight;
     private final LeavePlan plan;
     private final String host;
     private final Vcs vcs;
     private final List<GroupMove> ifSwitched;
     private final List<Finding> findings = new ArrayList<>();
 
-    GroupFindings(LeaveSurvey survey, LeavePlan plan, Vcs vcs) {
-        this.survey = survey;
+    GroupFindings(LeaveReadings preflight, LeavePlan plan, Vcs vcs) {
+        this.preflight = preflight;
         this.plan = plan;
         this.host = plan.host();
         this.vcs = vcs;
-        List<String> members = Member.joinedAmong(survey.others()).values().stream()
+        List<String> members = Member.joinedAmong(preflight.others()).values().stream()
                 .filter(member -> plan.survivors().contains(member.node()))
                 .map(Member::host)
                 .toList();
@@ -101,8 +101,8 @@ final class GroupFindings {
      * VCS agents do not name their processes, so any process that the run does not stop may belong to the group.
      */
     private Optional<Finding> holdsUpDrain(ServiceGroup group) {
-        StoppedPrograms stopped = StoppedPrograms.of(plan, survey.programsOfGroups());
-        List<String> holders = survey.openness().asOptional().stream()
+        StoppedPrograms stopped = StoppedPrograms.of(plan, preflight.programsOfGroups());
+        List<String> holders = preflight.volumeUsage().asOptional().stream()
                 .flatMap(open -> open.holders().values().stream().flatMap(List::stream))
                 .filter(holder -> holder.kind() == HolderKind.PROCESS && !stopped.contains(holder))
                 .map(Holder::name)
@@ -120,7 +120,7 @@ final class GroupFindings {
 
     /** Oracle RAC clusters may keep their voting disk, a shared Oracle home and listeners in the CVM group. */
     private void checkMountsOfCvmGroup(ServiceGroup group) {
-        List<String> mounted = survey.mounts().stream()
+        List<String> mounted = preflight.mounts().stream()
                 .map(ClusterMount::point)
                 .filter(group.mountPoints()::contains)
                 .sorted()

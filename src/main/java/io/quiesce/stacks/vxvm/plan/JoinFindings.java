@@ -36,20 +36,20 @@ public final class JoinFindings {
      * Returns all findings, the most severe first.
      *
      * @param node the joining node
-     * @param looks the probe result of each inventory node, including {@code node}
+     * @param readings the probe result of each inventory node, including {@code node}
      * @param somethingIsToBePutBack whether a recorded leave of the node has not been undone yet
      */
-    public static List<Finding> of(
-            Cluster cluster, String node, Map<String, Reading<Member>> looks, boolean somethingIsToBePutBack) {
-        Map<String, Member> members = Member.joinedAmong(looks);
+    public static List<Finding> find(
+            Cluster cluster, String node, Map<String, Reading<Member>> readings, boolean somethingIsToBePutBack) {
+        Map<String, Member> members = Member.joinedAmong(readings);
         members.keySet()
                 .removeIf(name -> name.equals(node) || cluster.node(name).isEmpty());
         JoinFindings rules = new JoinFindings(node, members.values());
-        rules.findings.addAll(new ClusterFindings(cluster, node, false, looks).all());
+        rules.findings.addAll(new ClusterFindings(cluster, node, false, readings).all());
         if (members.isEmpty()) {
             rules.findings.add(blocks(cluster.name(), JoinCode.NO_MEMBER));
         }
-        if (looks.get(node) instanceof Reading.Read<Member> own) {
+        if (readings.get(node) instanceof Reading.Read<Member> own) {
             rules.checkNode(own.value(), somethingIsToBePutBack);
         }
         rules.findings.add(informs(cluster.name(), JoinCode.DISKS_PAUSE));
@@ -57,7 +57,7 @@ public final class JoinFindings {
     }
 
     /** Asks for consent to the restart of each group that belongs to another node. */
-    public static List<Finding> ofRestarts(List<GroupMove> moves) {
+    public static List<Finding> findGroupRestarts(List<GroupMove> moves) {
         return Stream.of(true, false)
                 .flatMap(mounts -> GroupRequest.returning(moves, "", mounts).stream())
                 .filter(request -> request.kind() == GroupRequest.Kind.STOP_FOR_RETURN)

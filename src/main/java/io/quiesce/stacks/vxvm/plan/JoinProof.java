@@ -62,7 +62,7 @@ public final class JoinProof {
      * @param others the probe results of the other members; two are needed, or one if there is only one
      * @param reasonBefore the reason that nodestate printed before the join request
      */
-    public static JoinVerdict of(
+    public static JoinVerdict judge(
             String host, Reading<Member> node, Map<String, Reading<Member>> others, String reasonBefore) {
         if (node instanceof NotRead<Member> failed) {
             return new JoinUnproven("The node could not be read: " + failed.why());
@@ -71,10 +71,10 @@ public final class JoinProof {
         String state = "the node is " + view.membership().stateText();
         Optional<String> activity = view.mode().activity().map(" (%s)"::formatted);
         return switch (view.membership().state()) {
-            case MEMBER -> ofMember(host, view, Witnesses.of(others));
+            case MEMBER -> judgeMember(host, view, Witnesses.of(others));
             case JOINING -> new JoinPending(state + activity.orElse(""));
             case ABORTING -> new JoinPending(state);
-            case OUT -> ofOut(host, view, reasonBefore);
+            case OUT -> judgeNodeThatIsOut(host, view, reasonBefore);
         };
     }
 
@@ -83,7 +83,7 @@ public final class JoinProof {
         return node.state() == MembershipState.OUT && node.reason().equals(RECOVERY_IN_PROGRESS);
     }
 
-    private static JoinVerdict ofOut(String host, Member view, String reasonBefore) {
+    private static JoinVerdict judgeNodeThatIsOut(String host, Member view, String reasonBefore) {
         String reason = view.membership().reason();
         Optional<ServiceGroup> cvm = view.cvmGroup();
         if (cvm.filter(group -> group.isMoving(host)).isPresent()) {
@@ -101,7 +101,7 @@ public final class JoinProof {
         return new NotAdmitted(reason);
     }
 
-    private static JoinVerdict ofMember(String host, Member view, Witnesses others) {
+    private static JoinVerdict judgeMember(String host, Member view, Witnesses others) {
         int members = view.membership().members().size() - 1;
         if (!others.suffice(members)) {
             return new JoinUnproven(JoinSentences.SAYS_MEMBER + ", and " + others.shortfall(members));
@@ -111,12 +111,12 @@ public final class JoinProof {
         if (seeJoining.isPresent()) {
             return new JoinPending(seeJoining.get() + " the node joining");
         }
-        Optional<String> denying = others.subjectAndVerb(witness -> !witness.counts(host), "does", "do");
+        Optional<String> denying = others.subjectAndVerb(witness -> !witness.countsAsMember(host), "does", "do");
         if (denying.isPresent()) {
             return new JoinUnproven(JoinSentences.SAYS_MEMBER + "; " + denying.get() + " not count it");
         }
-        Optional<String> delay = reasonToWait(host, view).or(others::unrest);
-        return delay.isPresent() ? new JoinPending(delay.get()) : ofSettledMember(host, view, others);
+        Optional<String> delay = reasonToWait(host, view).or(others::describeReconfiguration);
+        return delay.isPresent() ? new JoinPending(delay.get()) : judgeSettledMember(host, view, others);
     }
 
     private static Optional<String> reasonToWait(String host, Member view) {
@@ -138,8 +138,8 @@ public final class JoinProof {
                 : Optional.of("shared disk groups cannot be used on the node yet: " + CvmSentences.firstFew(unusable));
     }
 
-    private static JoinVerdict ofSettledMember(String host, Member view, Witnesses others) {
-        List<Witness> all = new ArrayList<>(others.fit());
+    private static JoinVerdict judgeSettledMember(String host, Member view, Witnesses others) {
+        List<Witness> all = new ArrayList<>(others.trusted());
         all.add(new Witness("the node", view));
         Optional<String> disagreement = Witnesses.disagreement(all);
         if (disagreement.isPresent()) {

@@ -10,10 +10,10 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.stacks.vxvm.cluster.Actor;
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,40 +23,40 @@ public final class LeaveFindings {
     /** The kind of the finding that asks for consent to a master leaving without a successor. */
     public static final String LEAVES_AS_MASTER = "leaves as master";
 
-    private final LeaveSurvey survey;
+    private final LeaveReadings preflight;
     private final LeavePlan plan;
     private final String node;
     private final List<Finding> findings = new ArrayList<>();
 
-    private LeaveFindings(LeaveSurvey survey, LeavePlan plan) {
-        this.survey = survey;
+    private LeaveFindings(LeaveReadings preflight, LeavePlan plan) {
+        this.preflight = preflight;
         this.plan = plan;
         this.node = plan.node();
     }
 
     /** All findings, the most severe first. */
-    public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
-        LeaveFindings rules = new LeaveFindings(survey, plan);
-        rules.findings.addAll(new ClusterFindings(cluster, survey.node(), true, survey.looks()).all());
-        Member.joinedAmong(survey.looks()).forEach(rules::checkSecondLook);
-        survey.leaving().asOptional().ifPresent(member -> rules.checkNode(cluster, member));
-        if (survey.leaving() instanceof NotRead<Member> node
-                && survey.openness() instanceof NotRead<Openness> volumes
+    public static List<Finding> find(Cluster cluster, LeaveReadings preflight, LeavePlan plan) {
+        LeaveFindings rules = new LeaveFindings(preflight, plan);
+        rules.findings.addAll(new ClusterFindings(cluster, preflight.node(), true, preflight.readings()).all());
+        Member.joinedAmong(preflight.readings()).forEach(rules::checkSecondProbe);
+        preflight.leaving().asOptional().ifPresent(member -> rules.checkNode(cluster, member));
+        if (preflight.leaving() instanceof NotRead<Member> node
+                && preflight.volumeUsage() instanceof NotRead<VolumeUsage> volumes
                 && !node.why().contains(volumes.why())) {
-            rules.findings.add(blocks(survey.node(), OpenVolumeCode.UNREADABLE, volumes.why()));
+            rules.findings.add(blocks(preflight.node(), OpenVolumeCode.UNREADABLE, volumes.why()));
         }
         rules.checkApplications();
         return rules.findings.stream().sorted().distinct().toList();
     }
 
     /** The findings for a node that has left already: the others must be able to spare it, and it must be able to join. */
-    static List<Finding> afterLeave(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
-        LeaveFindings rules = new LeaveFindings(survey, plan);
-        rules.findings.addAll(RemainingFindings.obstacles(cluster, List.of(survey.node()), survey.looks()));
-        JoinFindings.of(cluster, survey.node(), survey.looks(), true).stream()
+    static List<Finding> afterLeave(Cluster cluster, LeaveReadings preflight, LeavePlan plan) {
+        LeaveFindings rules = new LeaveFindings(preflight, plan);
+        rules.findings.addAll(RemainingFindings.obstacles(cluster, List.of(preflight.node()), preflight.readings()));
+        JoinFindings.find(cluster, preflight.node(), preflight.readings(), true).stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .forEach(rules.findings::add);
-        rules.findings.add(informs(survey.node(), LeaveCode.HAS_LEFT));
+        rules.findings.add(informs(preflight.node(), LeaveCode.HAS_LEFT));
         rules.checkApplications();
         return rules.findings.stream().sorted().distinct().toList();
     }
@@ -67,21 +67,21 @@ public final class LeaveFindings {
                     blocks(node, LeaveCode.NOT_A_MEMBER, member.membership().stateText()));
             return;
         }
-        findings.addAll(new RemainingFindings(cluster, List.of(node), survey.looks()).all());
+        findings.addAll(new RemainingFindings(cluster, List.of(node), preflight.readings()).all());
         findings.add(actorFinding(member));
         checkMaster(member);
-        List<String> ports = BeforeReboot.portsAfterLeave(member);
+        List<String> ports = GabPortCheck.portsAfterLeave(member);
         if (!ports.isEmpty()) {
             findings.add(needsConsent(node, LeaveCode.GAB_PORTS_STAY_OPEN, ports));
         }
-        member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(survey, plan, vcs).all()));
-        findings.addAll(new VolumeFindings(plan, StoppedPrograms.of(plan, survey.programsOfGroups()))
-                .all(member, survey.openness()));
+        member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(preflight, plan, vcs).all()));
+        findings.addAll(new VolumeFindings(plan, StoppedPrograms.of(plan, preflight.programsOfGroups()))
+                .all(member, preflight.volumeUsage()));
     }
 
     /** Blocks unless a second probe shows the same membership as the first, with no reconfiguration in between. */
-    private void checkSecondLook(String name, Member member) {
-        Reading<Membership> later = survey.later().get(name);
+    private void checkSecondProbe(String name, Member member) {
+        Reading<Membership> later = preflight.later().get(name);
         if (later == null) {
             findings.add(blocks(name, LeaveCode.NO_SECOND_PROBE));
         } else if (later instanceof NotRead<Membership> failed) {
@@ -109,7 +109,7 @@ public final class LeaveFindings {
     }
 
     private Finding findingWithoutMonitor() {
-        for (Member other : Member.answeredAmong(survey.others()).values()) {
+        for (Member other : Member.answeredAmong(preflight.others()).values()) {
             if (other.actor() != Actor.NONE) {
                 return blocks(node, LeaveCode.MONITOR_ONLY_ON, other.node());
             }
@@ -127,7 +127,7 @@ public final class LeaveFindings {
         } else if (member.isMaster() && !LeavePlan.canHandMasterOn(member)) {
             findings.add(needsConsent(
                             node, LeaveCode.PROTOCOL_TOO_OLD, member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL)
-                    .ofKind(LEAVES_AS_MASTER));
+                    .withKind(LEAVES_AS_MASTER));
         } else if (member.isMaster()) {
             findings.add(blocks(node, LeaveCode.NO_SUCCESSOR));
         }
@@ -135,6 +135,8 @@ public final class LeaveFindings {
 
     private void checkApplications() {
         plan.applications().forEach(name -> findings.add(informs(node, LeaveCode.APPLICATION_IS_HALTED, name)));
-        survey.unknown().forEach((name, why) -> findings.add(blocks(node, LeaveCode.APPLICATION_UNKNOWN, name, why)));
+        preflight
+                .unknown()
+                .forEach((name, why) -> findings.add(blocks(node, LeaveCode.APPLICATION_UNKNOWN, name, why)));
     }
 }

@@ -2,7 +2,7 @@ package io.quiesce.stacks.vxvm.plan;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Canonical;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.StackPlan;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
@@ -84,17 +84,17 @@ public record LeavePlan(
      *
      * @param switchGroups whether to switch groups to another system where possible; ClusterService is always switched
      */
-    public static LeavePlan of(Cluster cluster, LeaveSurvey survey, boolean switchGroups) {
-        List<Member> survivors = survivors(cluster, survey);
-        Optional<Member> leaving = survey.leaving().asOptional();
+    public static LeavePlan of(Cluster cluster, LeaveReadings preflight, boolean switchGroups) {
+        List<Member> survivors = survivors(cluster, preflight);
+        Optional<Member> leaving = preflight.leaving().asOptional();
         Optional<Vcs> vcs = leaving.flatMap(Member::vcs);
         String host = leaving.map(Member::host).orElse("");
-        List<ClusterMount> mounts = survey.mounts();
+        List<ClusterMount> mounts = preflight.mounts();
         boolean handsMasterOn = leaving.isPresent() && canHandMasterOn(leaving.get());
         String newMaster = handsMasterOn ? successor(survivors).orElse("") : "";
         return new LeavePlan(
                 cluster.name(),
-                survey.node(),
+                preflight.node(),
                 host,
                 leaving.map(it -> it.membership().isMember() ? it.actor() : Actor.forJoin(it, survivors))
                         .orElse(Actor.UNCLEAR),
@@ -102,14 +102,14 @@ public record LeavePlan(
                 vcs.map(it -> moves(it, host, survivors, switchGroups)).orElse(List.of()),
                 cluster.applications().stream()
                         .map(Application::name)
-                        .filter(survey.running()::contains)
+                        .filter(preflight.running()::contains)
                         .toList(),
                 mountsOutsideVcs(mounts, vcs, host),
                 primaries(mounts, vcs, host, survivors, newMaster),
                 newMaster,
                 survivors.stream().map(Member::node).toList(),
                 leaving.map(it -> it.membership().reason()).orElse(""),
-                recovering(survey),
+                recovering(preflight),
                 Member.layoutOf(survivors).currentMirrors());
     }
 
@@ -125,8 +125,8 @@ public record LeavePlan(
                 .orElse("");
     }
 
-    private static List<Member> survivors(Cluster cluster, LeaveSurvey survey) {
-        Map<String, Member> joined = Member.joinedAmong(survey.others());
+    private static List<Member> survivors(Cluster cluster, LeaveReadings preflight) {
+        Map<String, Member> joined = Member.joinedAmong(preflight.others());
         return cluster.nodes().stream()
                 .map(node -> joined.get(node.name()))
                 .filter(Objects::nonNull)
@@ -188,17 +188,18 @@ public record LeavePlan(
         return primaries;
     }
 
-    private static List<String> recovering(LeaveSurvey survey) {
+    private static List<String> recovering(LeaveReadings preflight) {
         TreeSet<String> keys = new TreeSet<>();
-        Member.answeredAmong(survey.looks())
-                .forEach((name, member) -> keys.addAll(Resync.of(member).keySet()));
+        Member.answeredAmong(preflight.readings())
+                .forEach((name, member) ->
+                        keys.addAll(Resync.statesByVolume(member).keySet()));
         return List.copyOf(keys);
     }
 
     /** Returns the plan as rows, in the order in which they run. */
     @Override
-    public List<PlannedAct> acts() {
-        return LeaveActs.of(this, List.of());
+    public List<PlannedAction> actions() {
+        return LeaveActions.list(this, List.of());
     }
 
     public Target target() {

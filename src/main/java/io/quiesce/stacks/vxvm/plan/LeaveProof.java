@@ -66,54 +66,54 @@ public final class LeaveProof {
      * @param node the probe result of the node after the leave
      * @param survivors the probe results of the survivors; two are needed, or one if the plan has only one
      */
-    public static LeaveVerdict of(LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors) {
-        return of(plan, node, survivors, () -> false);
+    public static LeaveVerdict judge(LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors) {
+        return judge(plan, node, survivors, () -> false);
     }
 
     /**
      * @param hasStayedUp whether the node has stayed up without a reboot. It is called only if the node gives no reason
      *     for its leave, to rule out a crash
      */
-    public static LeaveVerdict of(
+    public static LeaveVerdict judge(
             LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors, BooleanSupplier hasStayedUp) {
         LeaveProof proof = new LeaveProof(plan, survivors, hasStayedUp);
         if (node instanceof NotRead<Member> failed) {
-            return proof.ofSilentNode(failed.why());
+            return proof.judgeSilentNode(failed.why());
         }
         Member view = node.orElseThrow();
         return view.membership().state() == MembershipState.OUT
-                ? proof.ofNodeThatIsOut(view)
-                : proof.ofNodeThatIsIn(view);
+                ? proof.judgeNodeThatIsOut(view)
+                : proof.judgeNodeThatIsIn(view);
     }
 
-    private LeaveVerdict ofSilentNode(String why) {
+    private LeaveVerdict judgeSilentNode(String why) {
         String silence = "The node does not answer: " + why;
-        Optional<String> presenceProbe =
-                countingClause().or(this::leavingClause).or(() -> cvmRunsClause(witnesses.fit()));
-        if (presenceProbe.isPresent()) {
-            return new NotLeft(silence + "; " + presenceProbe.get());
+        Optional<String> stillPresent =
+                countingClause().or(this::leavingClause).or(() -> cvmRunsClause(witnesses.trusted()));
+        if (stillPresent.isPresent()) {
+            return new NotLeft(silence + "; " + stillPresent.get());
         }
         if (!hasEnoughWitnesses()) {
-            return ofTooFewWitnesses(silence);
+            return tooFewWitnesses(silence);
         }
-        Optional<String> unrest = witnesses.unrest();
+        Optional<String> unrest = witnesses.describeReconfiguration();
         return unrest.isPresent()
                 ? new LeaveUnproven(silence + "; " + unrest.get())
                 : new LeftUncleanly(LeaveProofSentences.goneForSurvivors(silence, witnesses));
     }
 
-    private LeaveVerdict ofNodeThatIsIn(Member view) {
+    private LeaveVerdict judgeNodeThatIsIn(Member view) {
         boolean allSayGone = hasEnoughWitnesses()
                 && countingClause().isEmpty()
                 && leavingClause().isEmpty()
-                && witnesses.unrest().isEmpty();
+                && witnesses.describeReconfiguration().isEmpty();
         String ownView = "The node says that it is " + view.membership().stateText();
         return allSayGone && view.membership().isMember()
                 ? new LeaveUnproven(LeaveProofSentences.goneForSurvivors(ownView, witnesses))
                 : new NotLeft(ownView);
     }
 
-    private LeaveVerdict ofNodeThatIsOut(Member view) {
+    private LeaveVerdict judgeNodeThatIsOut(Member view) {
         Optional<String> leaving = leavingClause();
         if (leaving.isPresent()) {
             return new NotLeft("The node is still leaving: " + leaving.get());
@@ -122,16 +122,16 @@ public final class LeaveProof {
         if (counting.isPresent()) {
             return new LeaveUnproven(LeaveProofSentences.SAYS_OUT + "; " + counting.get());
         }
-        return hasEnoughWitnesses() ? ofConfirmedLeave(view) : ofTooFewWitnesses(LeaveProofSentences.SAYS_OUT);
+        return hasEnoughWitnesses() ? judgeConfirmedLeave(view) : tooFewWitnesses(LeaveProofSentences.SAYS_OUT);
     }
 
     /** Node and survivors both report "out". Checks their other answers for an unfinished reconfiguration. */
-    private LeaveVerdict ofConfirmedLeave(Member view) {
+    private LeaveVerdict judgeConfirmedLeave(Member view) {
         Optional<String> doubt = doubtAboutNode(view);
         if (doubt.isPresent()) {
             return new LeaveUnproven(doubt.get());
         }
-        List<Witness> all = new ArrayList<>(witnesses.fit());
+        List<Witness> all = new ArrayList<>(witnesses.trusted());
         all.add(0, new Witness("the node", view));
         Optional<String> remains = openPortsClause(all).or(() -> cvmRunsClause(all));
         if (remains.isPresent()) {
@@ -141,7 +141,7 @@ public final class LeaveProof {
         return unsettled.isPresent() ? new LeaveUnproven(unsettled.get()) : cleanliness(view);
     }
 
-    private LeaveVerdict ofTooFewWitnesses(String ownView) {
+    private LeaveVerdict tooFewWitnesses(String ownView) {
         return new LeaveUnproven(
                 ownView + ", and " + witnesses.shortfall(plan.survivors().size()));
     }
@@ -165,13 +165,13 @@ public final class LeaveProof {
     }
 
     private Optional<String> doubtAboutSurvivors() {
-        Optional<String> unrest = witnesses.unrest().map(LeaveProofSentences::notAtRest);
-        return unrest.or(() -> Witnesses.disagreement(witnesses.fit()).map(LeaveProofSentences::survivorsDisagree));
+        Optional<String> unrest = witnesses.describeReconfiguration().map(LeaveProofSentences::notAtRest);
+        return unrest.or(() -> Witnesses.disagreement(witnesses.trusted()).map(LeaveProofSentences::survivorsDisagree));
     }
 
     /** Describes the CVM ports, on the node and on the survivors, that still list a node that is not joined. */
     private Optional<String> openPortsClause(List<Witness> asked) {
-        Set<Integer> joined = witnesses.fit().stream()
+        Set<Integer> joined = witnesses.trusted().stream()
                 .flatMap(witness -> witness.view().ids().joined().stream())
                 .map(MappedNode::monitorId)
                 .collect(Collectors.toSet());
@@ -196,7 +196,7 @@ public final class LeaveProof {
 
     private LeaveVerdict cleanliness(Member view) {
         Map<String, String> began = new TreeMap<>();
-        witnesses.fit().forEach(witness -> began.putAll(Resync.of(witness.view())));
+        witnesses.trusted().forEach(witness -> began.putAll(Resync.statesByVolume(witness.view())));
         began.keySet().removeAll(plan.recovering());
         if (!began.isEmpty()) {
             return new LeftUncleanly(LeaveProofSentences.recoveryBegan(began));
@@ -209,7 +209,7 @@ public final class LeaveProof {
 
     private Optional<String> countingClause() {
         return witnesses
-                .subjectAndVerb(witness -> witness.counts(plan.host()), "counts", "count")
+                .subjectAndVerb(witness -> witness.countsAsMember(plan.host()), "counts", "count")
                 .map(who -> who + " it as a member");
     }
 

@@ -7,8 +7,8 @@ import io.quiesce.stacks.vxvm.cluster.Witness;
 import io.quiesce.stacks.vxvm.vcs.CvmSentences;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
-import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.stacks.vxvm.volumes.RecoveryTask;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,9 +22,12 @@ public final class LeaveWait {
     private LeaveWait() {}
 
     public static String explanation(
-            LeavePlan plan, Reading<Member> node, Reading<Openness> openness, Map<String, Reading<Member>> survivors) {
+            LeavePlan plan,
+            Reading<Member> node,
+            Reading<VolumeUsage> volumeUsage,
+            Map<String, Reading<Member>> survivors) {
         Set<String> reasons = new LinkedHashSet<>();
-        addOpenVolumes(openness, reasons);
+        addOpenVolumes(volumeUsage, reasons);
         List<Witness> witnesses = new ArrayList<>();
         if (node instanceof NotRead<Member> failed) {
             reasons.add("the node does not answer: " + failed.why());
@@ -44,12 +47,12 @@ public final class LeaveWait {
     }
 
     /** Adds each open volume and its holders, as in {@code dg1/vol1 is open (process pid 42 (dd, user root))}. */
-    private static void addOpenVolumes(Reading<Openness> openness, Set<String> reasons) {
-        if (openness instanceof NotRead<Openness> failed) {
+    private static void addOpenVolumes(Reading<VolumeUsage> volumeUsage, Set<String> reasons) {
+        if (volumeUsage instanceof NotRead<VolumeUsage> failed) {
             reasons.add("cannot list the open shared volumes on the node: " + failed.why());
             return;
         }
-        Openness volumes = openness.orElseThrow();
+        VolumeUsage volumes = volumeUsage.orElseThrow();
         List<String> open = volumes.open().stream()
                 .map(volume -> volume.key() + " is open (" + volumes.holdersText(volume.key()) + ")")
                 .sorted()
@@ -64,7 +67,7 @@ public final class LeaveWait {
         boolean onlyThisLeave = witness.seesLeaving(plan.host())
                 && witness.view().membership().leavers().size() == 1
                 && witness.view().membership().joiners().isEmpty();
-        return onlyThisLeave ? Optional.empty() : witness.unrest();
+        return onlyThisLeave ? Optional.empty() : witness.describeReconfiguration();
     }
 
     private static void addVcsTroubles(LeavePlan plan, Vcs vcs, Set<String> reasons) {

@@ -24,15 +24,16 @@ public final class RebootFindings {
      *
      * @param hasLeft whether an earlier run has taken the node out of the cluster, and this one finishes its reboot
      */
-    public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan, boolean hasLeft) {
-        Optional<Finding> engine = survey.leaving()
+    public static List<Finding> find(Cluster cluster, LeaveReadings preflight, LeavePlan plan, boolean hasLeft) {
+        Optional<Finding> engine = preflight
+                .leaving()
                 .asOptional()
                 .flatMap(Member::vcs)
                 .filter(vcs -> !vcs.allowsLocalStop())
                 .map(vcs -> Finding.blocks(cluster.name(), VcsCode.ENGINE_MAY_NOT_STOP, vcs.engineShutdown()));
         Stream<Finding> ofLeave = (hasLeft
-                        ? LeaveFindings.afterLeave(cluster, survey, plan)
-                        : LeaveFindings.of(cluster, survey, plan))
+                        ? LeaveFindings.afterLeave(cluster, preflight, plan)
+                        : LeaveFindings.find(cluster, preflight, plan))
                 .stream().filter(finding -> !ONLY_OF_A_LEAVE.contains(finding.code()));
         return Stream.concat(engine.stream(), ofLeave.map(RebootFindings::forReboot))
                 .sorted()

@@ -25,16 +25,16 @@ public final class RemainingFindings {
 
     private final Cluster cluster;
     private final Collection<String> going;
-    private final Map<String, Reading<Member>> looks;
+    private final Map<String, Reading<Member>> readings;
     private final Map<String, Member> remaining;
     private final List<Finding> findings = new ArrayList<>();
 
-    /** @param looks the probe result of each inventory node, including those that go */
-    RemainingFindings(Cluster cluster, Collection<String> going, Map<String, Reading<Member>> looks) {
+    /** @param readings the probe result of each inventory node, including those that go */
+    RemainingFindings(Cluster cluster, Collection<String> going, Map<String, Reading<Member>> readings) {
         this.cluster = cluster;
         this.going = going;
-        this.looks = looks;
-        this.remaining = Member.joinedAmong(looks);
+        this.readings = readings;
+        this.remaining = Member.joinedAmong(readings);
         remaining.keySet().removeAll(going);
     }
 
@@ -43,11 +43,11 @@ public final class RemainingFindings {
      * count, because they may have left or be down already.
      */
     public static List<Finding> obstacles(
-            Cluster cluster, Collection<String> going, Map<String, Reading<Member>> looks) {
+            Cluster cluster, Collection<String> going, Map<String, Reading<Member>> readings) {
         Stream<Finding> ofCluster = going.stream()
-                .flatMap(node -> new ClusterFindings(cluster, node, true, looks).all().stream())
+                .flatMap(node -> new ClusterFindings(cluster, node, true, readings).all().stream())
                 .filter(finding -> !going.contains(finding.subject()));
-        return Stream.concat(ofCluster, new RemainingFindings(cluster, going, looks).all().stream())
+        return Stream.concat(ofCluster, new RemainingFindings(cluster, going, readings).all().stream())
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
                 .sorted()
                 .distinct()
@@ -85,8 +85,8 @@ public final class RemainingFindings {
     }
 
     private boolean isSilentMember(String node) {
-        return !(looks.get(node) instanceof Reading.Read<Member>)
-                && Member.joinedAmong(looks).values().stream()
+        return !(readings.get(node) instanceof Reading.Read<Member>)
+                && Member.joinedAmong(readings).values().stream()
                         .flatMap(member -> member.ids().joined().stream())
                         .anyMatch(entry -> ClusterFindings.isHostOf(cluster, entry.host(), node));
     }
@@ -110,7 +110,7 @@ public final class RemainingFindings {
                 Finding finding = plex.isCurrent()
                         ? needsConsent(volume, RemainingCode.MIRROR_GOES, plex.name())
                         : needsConsent(volume, RemainingCode.MIRROR_NOT_CURRENT, plex.name(), plex.stateText());
-                findings.add(finding.ofKind("plex " + plex.name()));
+                findings.add(finding.withKind("plex " + plex.name()));
             }
         }
     }

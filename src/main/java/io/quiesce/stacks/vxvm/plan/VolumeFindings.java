@@ -14,7 +14,7 @@ import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
 import io.quiesce.stacks.vxvm.volumes.MountObstacle;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,27 +34,27 @@ final class VolumeFindings {
         this.stopped = stopped;
     }
 
-    List<Finding> all(Member member, Reading<Openness> look) {
-        if (look instanceof NotRead<Openness> failed) {
+    List<Finding> all(Member member, Reading<VolumeUsage> reading) {
+        if (reading instanceof NotRead<VolumeUsage> failed) {
             return List.of(blocks(plan.node(), OpenVolumeCode.UNREADABLE, failed.why()));
         }
-        Openness openness = look.orElseThrow();
-        checkEveryGroupWasRead(member, openness);
-        openness.open().forEach(volume -> checkHolders(openness, volume.key()));
-        openness.mounts().forEach(mount -> checkMount(mount, openness));
+        VolumeUsage volumeUsage = reading.orElseThrow();
+        checkEveryGroupWasRead(member, volumeUsage);
+        volumeUsage.open().forEach(volume -> checkHolders(volumeUsage, volume.key()));
+        volumeUsage.mounts().forEach(mount -> checkMount(mount, volumeUsage));
         return findings;
     }
 
     /** Blocks unless every shared disk group was read. Missing output must not count as "nothing is open". */
-    private void checkEveryGroupWasRead(Member member, Openness openness) {
+    private void checkEveryGroupWasRead(Member member, VolumeUsage volumeUsage) {
         long listed = member.groups().stream().filter(DiskGroup::shared).count();
-        if (listed != openness.groups()) {
-            findings.add(blocks(plan.node(), OpenVolumeCode.GROUPS_MISSING, openness.groups(), listed));
+        if (listed != volumeUsage.groups()) {
+            findings.add(blocks(plan.node(), OpenVolumeCode.GROUPS_MISSING, volumeUsage.groups(), listed));
         }
     }
 
-    private void checkHolders(Openness openness, String volume) {
-        List<Holder> holders = openness.holders().getOrDefault(volume, List.of());
+    private void checkHolders(VolumeUsage volumeUsage, String volume) {
+        List<Holder> holders = volumeUsage.holders().getOrDefault(volume, List.of());
         if (holders.isEmpty() || holders.stream().anyMatch(holder -> holder.kind() == HolderKind.UNKNOWN)) {
             findings.add(blocks(volume, OpenVolumeCode.KERNEL_OPENER));
             return;
@@ -65,7 +65,7 @@ final class VolumeFindings {
                 .toList();
         findings.add(
                 programs.isEmpty()
-                        ? informs(volume, OpenVolumeCode.HELD_BY, openness.holdersText(volume))
+                        ? informs(volume, OpenVolumeCode.HELD_BY, volumeUsage.holdersText(volume))
                         : programsFinding(volume, programs));
         for (Holder holder : holders) {
             advice(holder).ifPresent(code -> findings.add(needsConsent(volume, code, holder.description())));
@@ -77,7 +77,7 @@ final class VolumeFindings {
      * the service groups have moved. Processes come and go, so the consent applies to the volume.
      */
     private static Finding programsFinding(String volume, List<String> programs) {
-        return needsConsent(volume, OpenVolumeCode.USED_BY_PROGRAMS, programs).ofKind("used by programs");
+        return needsConsent(volume, OpenVolumeCode.USED_BY_PROGRAMS, programs).withKind("used by programs");
     }
 
     /** Tells the operator how to release a holder; empty if the run releases it or the drain waits for it. */
@@ -95,9 +95,9 @@ final class VolumeFindings {
         };
     }
 
-    private void checkMount(ClusterMount mount, Openness openness) {
+    private void checkMount(ClusterMount mount, VolumeUsage volumeUsage) {
         boolean isUnmountedByRun = plan.mounts().contains(mount);
-        MountObstacle obstacle = openness.obstacles().get(mount.point());
+        MountObstacle obstacle = volumeUsage.obstacles().get(mount.point());
         // VCS knows the sources of its own bind mounts, but it cannot reach a covered mount either
         if (obstacle != null && (isUnmountedByRun || obstacle == MountObstacle.COVERED)) {
             Finding blocker = blocks(plan.node(), codeOf(obstacle), mount.point());

@@ -2,7 +2,7 @@ package io.quiesce.stacks.vxvm.probes;
 
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.vxvm.RecordTable;
 import io.quiesce.stacks.vxvm.volumes.Layout;
 import io.quiesce.stacks.vxvm.volumes.PlexRecords;
@@ -41,10 +41,11 @@ public record DiskGroupSections(String name, List<Section> parts) {
         TreeSet<String> missing = new TreeSet<>(listed.volumes());
         volumes.forEach(volume -> missing.remove(volume.name()));
         if (!missing.isEmpty()) {
-            throw new Unreadable("vxprint -g " + group + " -lv", String.join("\n", records), "volumes " + missing);
+            throw new UnreadableOutputException(
+                    "vxprint -g " + group + " -lv", String.join("\n", records), "volumes " + missing);
         }
         if (listed.volumes().isEmpty() && !volumes.isEmpty()) {
-            throw new Unreadable(
+            throw new UnreadableOutputException(
                     "vxprint -g " + group + " -ht", String.join("\n", table), "a 'v' record for each volume");
         }
         return volumes.stream()

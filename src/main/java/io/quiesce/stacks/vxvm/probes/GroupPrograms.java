@@ -30,7 +30,7 @@ public final class GroupPrograms {
 
     /** Returns the program names by group. Without an answer there are none, so every holder needs consent. */
     public static Map<String, Set<String>> read(CommandRunner runner, Target target) {
-        Probes probes = new Probes(runner).ask("programs", PROGRAM);
+        Probes probes = new Probes(runner).add("programs", PROGRAM);
         return Reading.readable(() -> Reading.of(probes.send(target, "group-programs"), exited -> {
                     Section section = Probes.only(Sections.read(WHAT, exited), WHAT, "programs");
                     return new Reading.Read<>(section.ok() ? parse(section.lines()) : Map.<String, Set<String>>of());

@@ -4,7 +4,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.VeritasOutput;
 import io.quiesce.stacks.vxvm.cluster.Actor;
@@ -114,7 +114,8 @@ final class MemberAnswers {
                 .map(Membership::members)
                 .orElse(Set.of());
         if (!ids.joined().stream().map(MappedNode::cvmId).toList().containsAll(members)) {
-            throw new Unreadable("vxclustadm nidmap", part("nidmap").text(), "the members " + new TreeSet<>(members));
+            throw new UnreadableOutputException(
+                    "vxclustadm nidmap", part("nidmap").text(), "the members " + new TreeSet<>(members));
         }
         return ids;
     }

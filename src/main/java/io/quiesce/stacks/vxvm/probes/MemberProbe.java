@@ -47,26 +47,26 @@ public final class MemberProbe {
 
     public MemberProbe(CommandRunner runner) {
         this.runner = runner;
-        this.membershipProbe = new Probes(runner).ask("nodestate", "vxclustadm -v nodestate");
+        this.membershipProbe = new Probes(runner).add("nodestate", "vxclustadm -v nodestate");
         this.vcsProbes = new Probes(runner).vcs();
         this.probes = new Probes(runner)
-                .ask("hostname", "uname -n")
-                .ask("nodestate", "vxclustadm -v nodestate")
-                .ask("nidmap", "vxclustadm nidmap")
-                .ask("mode", "vxdctl -c mode")
-                .sideAsk("protocol", "vxdctl protocolversion")
-                .ask("tasks", "vxtask list")
-                .ask("ports", "gabconfig -a")
-                .sideAsk("fencing", "vxfenadm -d")
+                .add("hostname", "uname -n")
+                .add("nodestate", "vxclustadm -v nodestate")
+                .add("nidmap", "vxclustadm nidmap")
+                .add("mode", "vxdctl -c mode")
+                .addSideProbe("protocol", "vxdctl protocolversion")
+                .add("tasks", "vxtask list")
+                .add("ports", "gabconfig -a")
+                .addSideProbe("fencing", "vxfenadm -d")
                 .shell("section serviceguard command -v cmviewcl\n")
                 .vcs()
                 .eachGroup()
-                .ask("records", "vxprint -g \"$g\" -ht")
-                .ask("volumes", "vxprint -g \"$g\" -lv")
+                .add("records", "vxprint -g \"$g\" -ht")
+                .add("volumes", "vxprint -g \"$g\" -lv")
                 // these matter only if a volume of the group needs recovery
                 .shell("case $out in *state=NEEDSYNC*|*state=SYNC*|*state=REPLAY*)\n")
-                .sideAsk("recovery", "vxstat -g \"$g\" -f b")
-                .sideAsk("fastresync", FastResync.QUERY)
+                .addSideProbe("recovery", "vxstat -g \"$g\" -f b")
+                .addSideProbe("fastresync", FastResync.QUERY)
                 .shell(";; esac\n")
                 .endEach();
     }
@@ -74,7 +74,7 @@ public final class MemberProbe {
     /**
      * Probes a node. Each program has its own timeout. A missing answer yields "not read", never an empty result.
      *
-     * @throws io.quiesce.core.command.Unreadable if an answer has a form that is not known
+     * @throws io.quiesce.core.command.UnreadableOutputException if an answer has a form that is not known
      */
     public Reading<Member> read(Target target) {
         return read(target, true);
@@ -98,7 +98,7 @@ public final class MemberProbe {
     /**
      * Asks only for the membership: cheap enough to ask again and again.
      *
-     * @throws io.quiesce.core.command.Unreadable if the answer has a form that is not known
+     * @throws io.quiesce.core.command.UnreadableOutputException if the answer has a form that is not known
      */
     public Reading<Membership> membership(Target target) {
         CommandResult result = membershipProbe.send(target, "membership");
@@ -109,7 +109,7 @@ public final class MemberProbe {
      * Probes only the service groups, on a node where VCS runs. This costs a quarter of a full {@link #read}.
      *
      * @return "not read" if the node or VCS does not answer
-     * @throws io.quiesce.core.command.Unreadable if an answer has a form that is not known
+     * @throws io.quiesce.core.command.UnreadableOutputException if an answer has a form that is not known
      */
     public Reading<Vcs> groups(Target target) {
         CommandResult result = vcsProbes.send(target, "service-groups");
@@ -138,7 +138,8 @@ public final class MemberProbe {
 
     /** Whether the node's last boot lies at least this far back; false if that cannot be read. */
     public boolean hasBeenUpFor(Target target, Duration time) {
-        return runner.run(target, Command.read("time-since-boot", "cat /proc/uptime", SHORT)) instanceof Exited exited
+        return runner.run(target, Command.readOnly("time-since-boot", "cat /proc/uptime", SHORT))
+                        instanceof Exited exited
                 && exited.ok()
                 && UPTIME.matcher(exited.out().text())
                         .results()

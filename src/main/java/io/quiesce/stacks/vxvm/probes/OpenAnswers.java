@@ -4,7 +4,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.cluster.ClusterMode;
 import io.quiesce.stacks.vxvm.cluster.CvmRole;
@@ -19,8 +19,8 @@ import io.quiesce.stacks.vxvm.volumes.MountObstacle;
 import io.quiesce.stacks.vxvm.volumes.MountRow;
 import io.quiesce.stacks.vxvm.volumes.MountTable;
 import io.quiesce.stacks.vxvm.volumes.OpenFiles;
-import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.stacks.vxvm.volumes.SharedVolume;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Builds an {@link Openness} from the output of {@link OpenVolumes}. A volume counts as open if it has the flag {@code
+ * Builds an {@link VolumeUsage} from the output of {@link OpenVolumes}. A volume counts as open if it has the flag {@code
  * open} or if a holder was found.
  */
 final class OpenAnswers {
@@ -66,7 +66,7 @@ final class OpenAnswers {
         this.groups = DiskGroup.resolved(rows("dgs", DiskGroup::readAll), isPrivate);
     }
 
-    Reading<Openness> read(Exited exited) {
+    Reading<VolumeUsage> read(Exited exited) {
         boolean hasBasics = reader.problems().isEmpty();
         Optional<String> doubt = hasBasics ? doubt() : Optional.empty();
         if (doubt.isPresent()) {
@@ -75,7 +75,7 @@ final class OpenAnswers {
         probes.failures(sections, runnableSections(), requiredSections()).forEach(reader::refuse);
         if (isOut) {
             return reader.result(
-                    exited, () -> new Openness(0, List.of(), possiblySharedMounts(Map.of()), Map.of(), obstacles()));
+                    exited, () -> new VolumeUsage(0, List.of(), possiblySharedMounts(Map.of()), Map.of(), obstacles()));
         }
         List<DiskGroupSections> read =
                 Probes.groups(sections, hasBasics ? Optional.of(groups) : Optional.empty(), reader);
@@ -86,7 +86,7 @@ final class OpenAnswers {
                 rows("loops", HostUses::loops),
                 rows("exports", HostUses::exports),
                 processes());
-        return reader.result(exited, () -> openness(read, volumes, uses));
+        return reader.result(exited, () -> volumeUsage(read, volumes, uses));
     }
 
     private record Uses(
@@ -171,14 +171,14 @@ final class OpenAnswers {
         return needed;
     }
 
-    private Openness openness(List<DiskGroupSections> read, List<SharedVolume> volumes, Uses uses) {
+    private VolumeUsage volumeUsage(List<DiskGroupSections> read, List<SharedVolume> volumes, Uses uses) {
         Map<String, String> primaries = new HashMap<>();
         read.forEach(group -> addPrimaries(group, primaries));
         List<ClusterMount> mounted = possiblySharedMounts(primaries);
         Map<String, Set<String>> devices = devices(read, volumes);
         for (ClusterMount mount : mounted) {
             if (!devices.containsKey(mount.volume())) {
-                throw new Unreadable(
+                throw new UnreadableOutputException(
                         MountTable.FILE, mount.volume() + " " + mount.point(), "volumes of " + devices.keySet());
             }
         }
@@ -187,7 +187,7 @@ final class OpenAnswers {
                 .map(SharedVolume::key)
                 .collect(Collectors.toSet());
         Map<String, List<Holder>> holders = holders(devices, open, uses);
-        return new Openness(read.size(), withHeldAsOpen(volumes, holders.keySet()), mounted, holders, obstacles());
+        return new VolumeUsage(read.size(), withHeldAsOpen(volumes, holders.keySet()), mounted, holders, obstacles());
     }
 
     /** The volumes behind each device that can be mounted: a volume, or a volume set under the set's own name. */
@@ -239,7 +239,8 @@ final class OpenAnswers {
                 .toList();
         List<Section> answers = group.every("primary");
         if (points.size() != answers.size()) {
-            throw new Unreadable(WHAT, points.toString(), answers.size() + " answers of fsclustadm -v showprimary");
+            throw new UnreadableOutputException(
+                    WHAT, points.toString(), answers.size() + " answers of fsclustadm -v showprimary");
         }
         for (int i = 0; i < points.size(); i++) {
             primaries.put(points.get(i), primary(answers.get(i)));

@@ -7,7 +7,7 @@ import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.vxvm.volumes.MountTable;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -56,23 +56,23 @@ public final class OpenVolumes {
 
     public OpenVolumes(CommandRunner runner) {
         this.probes = new Probes(runner)
-                .ask("nodestate", "vxclustadm -v nodestate")
-                .ask("mode", "vxdctl -c mode")
-                .sideAsk("exports", "cat /var/lib/nfs/etab")
-                .sideAsk("swaps", "cat /proc/swaps")
-                .sideAsk("loops", "losetup -a")
-                .ask("mounts", "cat " + MountTable.FILE)
+                .add("nodestate", "vxclustadm -v nodestate")
+                .add("mode", "vxdctl -c mode")
+                .addSideProbe("exports", "cat /var/lib/nfs/etab")
+                .addSideProbe("swaps", "cat /proc/swaps")
+                .addSideProbe("loops", "losetup -a")
+                .add("mounts", "cat " + MountTable.FILE)
                 .shell("table=$out\nset --\n")
                 .eachGroup()
-                .ask("records", "vxprint -g \"$g\" -ht")
-                .ask("volumes", "vxprint -g \"$g\" -lv")
+                .add("records", "vxprint -g \"$g\" -ht")
+                .add("volumes", "vxprint -g \"$g\" -lv")
                 .shell(OPEN_DEVICES)
                 .shell(EACH_MOUNT)
-                .sideAsk("primary", "fsclustadm -v showprimary \"$p\"")
+                .addSideProbe("primary", "fsclustadm -v showprimary \"$p\"")
                 .endEach()
                 .endEach()
                 .shell(IF_ANYTHING_IS_OPEN)
-                .ask("odm", "ls /dev/odm")
+                .add("odm", "ls /dev/odm")
                 .shell(ODM_DEVICES)
                 .lsof()
                 .shell("fi\n");
@@ -83,14 +83,14 @@ public final class OpenVolumes {
      * "closed". The result can be "nothing is open" in two cases only. Either the node reports that it is out, or
      * vxconfigd is enabled and lists at least one shared group, with every volume read.
      *
-     * @throws io.quiesce.core.command.Unreadable if an answer has a form that is not known
+     * @throws io.quiesce.core.command.UnreadableOutputException if an answer has a form that is not known
      */
-    public Reading<Openness> read(Target target) {
+    public Reading<VolumeUsage> read(Target target) {
         return read(target, group -> false);
     }
 
     /** @param isPrivate asked about each disabled disk group; the volumes of a private one need not be read */
-    public Reading<Openness> read(Target target, Predicate<String> isPrivate) {
+    public Reading<VolumeUsage> read(Target target, Predicate<String> isPrivate) {
         CommandResult result = probes.send(target, "open-volumes");
         return Reading.of(result, exited -> {
             Sections sections = Probes.withEmptyGroups(Sections.read(OpenAnswers.WHAT, exited));

@@ -10,7 +10,7 @@ import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.vxvm.RecordTable;
 import io.quiesce.stacks.vxvm.VeritasPath;
 import io.quiesce.stacks.vxvm.volumes.DiskGroup;
@@ -98,34 +98,34 @@ final class Probes {
     }
 
     /** Adds a probe. {@code program} is not quoted, so it may use shell variables such as {@code "$g"}. */
-    Probes ask(String part, String program) {
+    Probes add(String part, String program) {
         programs.put(part, program);
         script.append("ask ").append(part).append(' ').append(program).append('\n');
         return this;
     }
 
     /** Adds a probe that not every decision needs. If it times out, its section has failed and the script goes on. */
-    Probes sideAsk(String part, String program) {
+    Probes addSideProbe(String part, String program) {
         sideParts.add(part);
-        return shell("side_").ask(part, program);
+        return shell("side_").add(part, program);
     }
 
     /** Adds lsof for the paths in {@code "$@"}. With {@code -S 2}, a dead NFS mount delays it by 2 seconds, not 15. */
     Probes lsof() {
         return limit(timeouts.lsofTimeout())
-                .sideAsk(LSOF, "lsof -w -S 2 -F pcLn -- \"$@\"")
+                .addSideProbe(LSOF, "lsof -w -S 2 -F pcLn -- \"$@\"")
                 .limit(timeouts.timeout());
     }
 
     /** Adds the VCS probes. All but the first run only if VCS answers. */
     Probes vcs() {
-        return ask("summary", "hastatus -sum")
+        return add("summary", "hastatus -sum")
                 .shell("if [ \"$rc\" = 0 ]; then\n")
-                .ask("states", VcsAnswers.STATES)
-                .ask("attributes", VcsAnswers.GROUPS)
-                .ask("resources", VcsAnswers.RESOURCES)
-                .ask("dependencies", "hagrp -dep")
-                .sideAsk("engine", VcsAnswers.ENGINE)
+                .add("states", VcsAnswers.STATES)
+                .add("attributes", VcsAnswers.GROUPS)
+                .add("resources", VcsAnswers.RESOURCES)
+                .add("dependencies", "hagrp -dep")
+                .addSideProbe("engine", VcsAnswers.ENGINE)
                 .shell("fi\n");
     }
 
@@ -137,7 +137,7 @@ final class Probes {
 
     /** Lists the disk groups and opens a loop over the shared ones; {@link #endEach} closes the loop. */
     Probes eachGroup() {
-        return ask("dgs", "vxdg list").shell(EACH_GROUP);
+        return add("dgs", "vxdg list").shell(EACH_GROUP);
     }
 
     Probes endEach() {
@@ -147,7 +147,7 @@ final class Probes {
     /** Sends the script as one read-only command. */
     CommandResult send(Target target, String label) {
         String line = Sections.PRELUDE + BEGIN + (sideParts.isEmpty() ? "" : SIDE_ASK) + script + Sections.END;
-        return ProbeTimeouts.withSetting(runner.run(target, Command.read(label, line, deadline())));
+        return ProbeTimeouts.withSetting(runner.run(target, Command.readOnly(label, line, deadline())));
     }
 
     /** Leaves room for each side probe to time out once. */
@@ -207,7 +207,7 @@ final class Probes {
     static Section only(Sections sections, String what, String part) {
         List<Section> found = sections.every(part);
         if (found.size() != 1) {
-            throw new Unreadable(what, found.toString(), "one part '" + part + "'");
+            throw new UnreadableOutputException(what, found.toString(), "one part '" + part + "'");
         }
         return found.get(0);
     }
@@ -237,13 +237,13 @@ final class Probes {
      * Splits the sections by shared disk group.
      *
      * @param expected the readable groups according to {@code vxdg list}
-     * @throws Unreadable if the script looped over different groups
+     * @throws UnreadableOutputException if the script looped over different groups
      */
     static List<DiskGroupSections> groups(Sections sections, List<String> expected) {
         List<DiskGroupSections> groups = split(sections);
         List<String> names = groups.stream().map(DiskGroupSections::name).toList();
         if (!names.equals(expected)) {
-            throw new Unreadable("vxdg list", names.toString(), "the shared disk groups " + expected);
+            throw new UnreadableOutputException("vxdg list", names.toString(), "the shared disk groups " + expected);
         }
         return groups;
     }

@@ -30,14 +30,14 @@ public final class RecoveredBlocks {
     public RecoveredBlocks(CommandRunner runner) {
         this.probes = new Probes(runner)
                 .eachGroup()
-                .ask("recovery", "vxstat -g \"$g\" -f b")
+                .add("recovery", "vxstat -g \"$g\" -f b")
                 .endEach();
     }
 
     /**
      * Returns the blocks by shared disk group, since the counters were reset.
      *
-     * @throws io.quiesce.core.command.Unreadable if an answer has a form that is not known
+     * @throws io.quiesce.core.command.UnreadableOutputException if an answer has a form that is not known
      */
     public Reading<Map<String, Long>> read(Target target) {
         CommandResult result = probes.send(target, "recovered-blocks");

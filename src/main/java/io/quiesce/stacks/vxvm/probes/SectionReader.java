@@ -5,7 +5,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class SectionReader {
     <T> Optional<T> attempt(Supplier<T> parser) {
         try {
             return Optional.of(parser.get());
-        } catch (Unreadable unreadable) {
+        } catch (UnreadableOutputException unreadable) {
             hasUnknownForm = true;
             problems.add(String.valueOf(unreadable.getMessage()));
             return Optional.empty();
@@ -71,11 +71,11 @@ final class SectionReader {
     /**
      * Builds the result, unless a section has failed.
      *
-     * @throws Unreadable with all failures, if one of them is an unknown format
+     * @throws UnreadableOutputException with all failures, if one of them is an unknown format
      */
     <T> Reading<T> result(Exited exited, Supplier<T> value) {
         if (hasUnknownForm) {
-            throw new Unreadable(problems());
+            throw new UnreadableOutputException(problems());
         }
         return problems.isEmpty()
                 ? new Reading.Read<>(value.get())

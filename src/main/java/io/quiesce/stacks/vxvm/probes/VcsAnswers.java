@@ -1,6 +1,6 @@
 package io.quiesce.stacks.vxvm.probes;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.vxvm.AttributeTable;
 import io.quiesce.stacks.vxvm.AttributeTable.AttributeRow;
 import io.quiesce.stacks.vxvm.VeritasOutput;
@@ -86,7 +86,8 @@ final class VcsAnswers {
     /** Confirms a summary without groups. If {@code hagrp -state} lists a group, the summary was truncated. */
     private static void requireNoGroup(List<String> states) {
         if (states.stream().anyMatch(line -> STATE_OF_GROUP.matcher(line).matches())) {
-            throw new Unreadable(STATES, String.join("\n", states), "no group, since hastatus -sum shows none");
+            throw new UnreadableOutputException(
+                    STATES, String.join("\n", states), "no group, since hastatus -sum shows none");
         }
     }
 
@@ -99,7 +100,7 @@ final class VcsAnswers {
         List<String> deporting = new ArrayList<>();
         for (String resource : resources.objects()) {
             troubles.addAll(troubles(resource));
-            if (!resources.of(resource, "CVMDeportOnOffline").isEmpty()
+            if (!resources.findRows(resource, "CVMDeportOnOffline").isEmpty()
                     && resources.isOn(resource, "CVMDeportOnOffline")) {
                 deporting.add(resource);
             }
@@ -124,7 +125,8 @@ final class VcsAnswers {
         links.forEach((parent, own) -> {
             List<String> children = own.stream().map(GroupLink::child).toList();
             if (!byGroup.containsKey(parent) || !byGroup.keySet().containsAll(children)) {
-                throw new Unreadable("hagrp -dep", parent + " " + children, "groups of " + byGroup.keySet());
+                throw new UnreadableOutputException(
+                        "hagrp -dep", parent + " " + children, "groups of " + byGroup.keySet());
             }
         });
         return byGroup;
@@ -159,7 +161,7 @@ final class VcsAnswers {
         return switch (type) {
             case "CFSMount" -> Stream.of(resources.requiredValue(resource, "MountPoint"));
             case "Mount" ->
-                resources.of(resource, "MountPoint").stream()
+                resources.findRows(resource, "MountPoint").stream()
                         .map(AttributeRow::value)
                         .filter(point -> !point.isEmpty());
             default -> Stream.empty();
@@ -170,7 +172,7 @@ final class VcsAnswers {
         Map<String, Set<String>> programs = new TreeMap<>();
         ownResources.stream()
                 .filter(resource -> ServiceGroup.isProgram(resources.value(resource, "Type")))
-                .flatMap(resource -> resources.of(resource, "State").stream())
+                .flatMap(resource -> resources.findRows(resource, "State").stream())
                 .filter(row -> Collections.disjoint(resources.flags(row), Set.of("OFFLINE", "FAULTED")))
                 .forEach(row -> programs.computeIfAbsent(row.system(), system -> new TreeSet<>())
                         .add(row.object()));
@@ -179,7 +181,7 @@ final class VcsAnswers {
 
     private Map<String, Set<String>> flagsBySystem(String name, List<String> systems) {
         Map<String, Set<String>> flags = new TreeMap<>();
-        for (AttributeRow row : states.of(name, "State")) {
+        for (AttributeRow row : states.findRows(name, "State")) {
             Set<String> state = states.flags(row);
             if (state.isEmpty()) {
                 throw states.printed().refuse(row.line(), "a state");
@@ -219,8 +221,8 @@ final class VcsAnswers {
 
     /** A flag that the guide does not list counts as a trouble too. */
     private List<ResourceTrouble> troubles(String resource) {
-        List<AttributeRow> stateRows = resources.of(resource, "State");
-        List<AttributeRow> flagRows = resources.of(resource, "Flags");
+        List<AttributeRow> stateRows = resources.findRows(resource, "State");
+        List<AttributeRow> flagRows = resources.findRows(resource, "Flags");
         if (stateRows.isEmpty() || !systemsOf(stateRows).equals(systemsOf(flagRows))) {
             throw resources.printed().lacks("State and Flags of " + resource + " on the same systems");
         }

@@ -10,7 +10,7 @@ import io.quiesce.core.facts.CheckReport;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.Remedy;
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import java.util.ArrayList;
@@ -22,14 +22,14 @@ import java.util.TreeMap;
 /**
  * Judges which nodes are members.
  *
- * @param looks the probe result of each node that answers on SSH
+ * @param readings the probe result of each node that answers on SSH
  * @param isAnySilent whether another node is silent without being known to be off; it may still be a member
  * @param notPutBack the nodes from which a leave took something that no rejoin has put back
  * @param rejoin the id of the runbook that brings a node back
  */
 public record MembershipResults(
         String cluster,
-        Map<String, Reading<Member>> looks,
+        Map<String, Reading<Member>> readings,
         boolean isAnySilent,
         Set<String> notPutBack,
         String rejoin) {
@@ -37,59 +37,59 @@ public record MembershipResults(
     private static final String MEMBERSHIP = "CVM membership";
 
     public List<CheckResult> all() {
-        Map<String, Member> members = Member.joinedAmong(looks);
-        List<CheckResult> results = new ArrayList<>(List.of(ofCluster(List.copyOf(members.keySet()))));
-        new TreeMap<>(looks).forEach((node, look) -> {
-            if (look instanceof Reading.NotRead<Member> failed) {
+        Map<String, Member> members = Member.joinedAmong(readings);
+        List<CheckResult> results = new ArrayList<>(List.of(checkCluster(List.copyOf(members.keySet()))));
+        new TreeMap<>(readings).forEach((node, reading) -> {
+            if (reading instanceof Reading.NotRead<Member> failed) {
                 results.add(new CheckReport(MEMBERSHIP + " of " + node, node)
                         .node(node, "CVM unknown")
                         .line(failed.why())
                         .advice("Run vxclustadm -v nodestate there.")
-                        .as(WARNING, "The state of CVM on %s cannot be read.".formatted(node)));
+                        .build(WARNING, "The state of CVM on %s cannot be read.".formatted(node)));
             } else if (!members.containsKey(node)) {
-                results.addAll(ofOutsider(look.orElseThrow(), !members.isEmpty()));
+                results.addAll(checkOutsider(reading.orElseThrow(), !members.isEmpty()));
             } else if (notPutBack.contains(node)) {
                 results.add(new CheckReport(MEMBERSHIP + " of " + node, node)
                         .node(node, "not restored")
                         .remedy(new Remedy(rejoin, node))
                         .advice("Restore the groups, mounts and applications that were stopped or moved for its leave.")
-                        .as(WARNING, "%s is a member, but its services have not been restored.".formatted(node)));
+                        .build(WARNING, "%s is a member, but its services have not been restored.".formatted(node)));
             }
         });
         return results;
     }
 
-    private CheckResult ofCluster(List<String> members) {
+    private CheckResult checkCluster(List<String> members) {
         CheckReport report = new CheckReport(MEMBERSHIP, cluster);
         if (!members.isEmpty()) {
             int count = members.size();
-            return report.as(
+            return report.build(
                     OK, Naming.counted(count, "node") + Naming.verb(count, " is a CVM member.", " are CVM members."));
         }
-        boolean isSure = !isAnySilent && Member.answeredAmong(looks).size() == looks.size();
+        boolean isSure = !isAnySilent && Member.answeredAmong(readings).size() == readings.size();
         return isSure
                 ? report.advice("Start CVM on one node by hand. A rejoin needs a member.")
-                        .as(CRITICAL, "No node is a CVM member.")
-                : report.as(UNKNOWN, "No node that could be read is a CVM member.");
+                        .build(CRITICAL, "No node is a CVM member.")
+                : report.build(UNKNOWN, "No node that could be read is a CVM member.");
     }
 
-    private List<CheckResult> ofOutsider(Member outsider, boolean canRejoin) {
+    private List<CheckResult> checkOutsider(Member outsider, boolean canRejoin) {
         String node = outsider.node();
         CheckReport report = new CheckReport(MEMBERSHIP + " of " + node, node);
         if (outsider.membership().state() != MembershipState.OUT) {
             String state = outsider.membership().stateText();
-            return List.of(report.node(node, state).as(WARNING, "%s is %s.".formatted(node, state)));
+            return List.of(report.node(node, state).build(WARNING, "%s is %s.".formatted(node, state)));
         }
         if (canRejoin) {
             report.remedy(new Remedy(rejoin, node)).advice("Bring it back into the cluster.");
         }
         List<CheckResult> results = new ArrayList<>();
-        results.add(report.node(node, "left the cluster").as(WARNING, node + " has left the cluster."));
-        BeforeReboot.warning(outsider)
+        results.add(report.node(node, "left the cluster").build(WARNING, node + " has left the cluster."));
+        GabPortCheck.warning(outsider)
                 .map(warning -> new CheckReport("GAB ports of " + node, node)
                         .node(node, "GAB ports open")
                         .advice(warning)
-                        .as(WARNING, node + " still has GAB ports open."))
+                        .build(WARNING, node + " still has GAB ports open."))
                 .ifPresent(results::add);
         return results;
     }

@@ -25,27 +25,27 @@ import java.util.stream.Stream;
  *
  * @param mounts the points at which each node has a cluster file system
  */
-public record ServicesOfMembers(Map<String, Reading<Member>> looks, Map<String, Reading<List<String>>> mounts) {
+public record ServicesOfMembers(Map<String, Reading<Member>> readings, Map<String, Reading<List<String>>> mounts) {
 
     private static final String START_GROUP =
             "Find the cause with hastatus -sum, then start the group with hagrp -online.";
 
-    public Snapshot with(StorageResults storage) {
+    public Snapshot toSnapshot(StorageResults storage) {
         return new Snapshot(
                 List.of(failoverGroups(), parallelGroups(), members(), mountsOutsideVcs()), asOneCheck(storage));
     }
 
     private Services members() {
         Map<String, Reading<List<String>>> joined = new TreeMap<>();
-        looks.forEach((node, look) ->
-                joined.put(node, look.map(member -> member.membership().isMember() ? List.of(node) : List.of())));
+        readings.forEach((node, probed) ->
+                joined.put(node, probed.map(member -> member.membership().isMember() ? List.of(node) : List.of())));
         return Services.of("CVM member", Placement.FIXED, "Bring the node back into the cluster.", joined);
     }
 
     /** Omits the CVM group, which would only repeat the list of members. */
     private Services parallelGroups() {
         Map<String, Reading<List<String>>> online = new TreeMap<>();
-        looks.forEach((node, look) -> online.put(node, look.map(member -> member.vcs().stream()
+        readings.forEach((node, probed) -> online.put(node, probed.map(member -> member.vcs().stream()
                 .flatMap(vcs -> vcs.groups().stream())
                 .filter(group -> group.parallel() && !group.isCvm() && group.isOnline(member.host()))
                 .map(ServiceGroup::name)
@@ -64,7 +64,7 @@ public record ServicesOfMembers(Map<String, Reading<Member>> looks, Map<String, 
                 .toList();
         Map<String, String> unread = new TreeMap<>();
         if (views().findAny().isEmpty()) {
-            looks.keySet().forEach(node -> unread.put(node, "VCS cannot be read on any node"));
+            readings.keySet().forEach(node -> unread.put(node, "VCS cannot be read on any node"));
         }
         return new Services("service group", Placement.ANYWHERE, START_GROUP, online, unread);
     }
@@ -81,7 +81,7 @@ public record ServicesOfMembers(Map<String, Reading<Member>> looks, Map<String, 
     }
 
     private Stream<Vcs> views() {
-        return Member.answeredAmong(looks).values().stream().flatMap(member -> member.vcs().stream());
+        return Member.answeredAmong(readings).values().stream().flatMap(member -> member.vcs().stream());
     }
 
     /**
@@ -105,7 +105,7 @@ public record ServicesOfMembers(Map<String, Reading<Member>> looks, Map<String, 
         return results.stream()
                 .map(CheckResult::status)
                 .max(Comparator.naturalOrder())
-                .map(worst -> report.as(worst, sentences))
+                .map(worst -> report.build(worst, sentences))
                 .stream()
                 .toList();
     }

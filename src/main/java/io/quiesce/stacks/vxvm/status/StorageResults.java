@@ -26,48 +26,48 @@ import java.util.TreeSet;
 /**
  * Judges the shared volumes and service groups, as the members see them.
  *
- * @param looks the probe result of each node that answers on SSH
+ * @param readings the probe result of each node that answers on SSH
  * @param assessRecovery the id of the runbook that watches a resynchronisation
  */
-public record StorageResults(String cluster, Map<String, Reading<Member>> looks, String assessRecovery) {
+public record StorageResults(String cluster, Map<String, Reading<Member>> readings, String assessRecovery) {
 
     private static final int NAMED = 3;
 
     /** Returns no results if the cluster has no member. {@link MembershipResults} reports that case. */
     public List<CheckResult> all() {
-        Collection<Member> members = Member.joinedAmong(looks).values();
+        Collection<Member> members = Member.joinedAmong(readings).values();
         if (members.isEmpty()) {
             return List.of();
         }
-        Recovery recovery = Recovery.of(looks);
-        List<CheckResult> results = new ArrayList<>(List.of(ofVolumes(members)));
+        Recovery recovery = Recovery.of(readings);
+        List<CheckResult> results = new ArrayList<>(List.of(checkVolumes(members)));
         for (Member member : members) {
             String node = member.node();
             if (member.actor() == Actor.UNCLEAR && !member.unread().isEmpty()) {
                 CheckReport report = new CheckReport("Service groups of " + node, node).node(node, "VCS unknown");
                 member.unread().forEach(report::line);
-                results.add(report.as(WARNING, "The state of VCS on %s cannot be read.".formatted(node)));
+                results.add(report.build(WARNING, "The state of VCS on %s cannot be read.".formatted(node)));
             }
             Optional.ofNullable(recovery.silentNodes().get(node))
                     .map(why -> new CheckReport("Disk groups of " + node, node)
                             .node(node, "disk groups unusable")
                             .line(why)
                             .advice("Run vxdctl -c mode and vxdg list there.")
-                            .as(WARNING, node + " does not report all shared disk groups."))
+                            .build(WARNING, node + " does not report all shared disk groups."))
                     .ifPresent(results::add);
         }
-        ofRecovery(recovery).ifPresent(results::add);
-        ofMirrors(members).ifPresent(results::add);
-        ofFaultedGroups(members).ifPresent(results::add);
+        checkRecovery(recovery).ifPresent(results::add);
+        checkMirrors(members).ifPresent(results::add);
+        checkFaultedGroups(members).ifPresent(results::add);
         if (members.stream().anyMatch(member -> member.ports().jeopardy())) {
             results.add(new CheckReport("Heartbeat links", cluster)
                     .advice("Find the link with lltstat -nvv.")
-                    .as(WARNING, "A node has only one heartbeat link left."));
+                    .build(WARNING, "A node has only one heartbeat link left."));
         }
         return results;
     }
 
-    private CheckResult ofVolumes(Collection<Member> members) {
+    private CheckResult checkVolumes(Collection<Member> members) {
         Set<String> usable = new TreeSet<>();
         Set<String> detached = new TreeSet<>();
         CheckReport report = new CheckReport("Shared volumes", cluster);
@@ -79,17 +79,18 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
         }
         if (!detached.isEmpty()) {
             return report.advice("Check the disks with vxprint -ht.")
-                    .as(usable.isEmpty() ? CRITICAL : WARNING, named(detached) + " detached or disabled.");
+                    .build(usable.isEmpty() ? CRITICAL : WARNING, named(detached) + " detached or disabled.");
         }
         if (usable.isEmpty()) {
             boolean isSure = members.stream().allMatch(member -> member.mode().configd());
-            return report.as(isSure ? CRITICAL : UNKNOWN, "No member reports a shared volume.");
+            return report.build(isSure ? CRITICAL : UNKNOWN, "No member reports a shared volume.");
         }
         int count = usable.size();
-        return report.as(OK, Naming.counted(count, "shared volume") + Naming.verb(count, " is", " are") + " enabled.");
+        return report.build(
+                OK, Naming.counted(count, "shared volume") + Naming.verb(count, " is", " are") + " enabled.");
     }
 
-    private Optional<CheckResult> ofRecovery(Recovery recovery) {
+    private Optional<CheckResult> checkRecovery(Recovery recovery) {
         List<String> volumes =
                 recovery.volumes().stream().map(Recovery.Recovering::key).toList();
         return volumes.isEmpty()
@@ -97,10 +98,10 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
                 : Optional.of(new CheckReport("Resynchronisation", cluster)
                         .remedy(new Remedy(assessRecovery, null))
                         .advice("Wait until the mirrors are in sync.")
-                        .as(WARNING, named(volumes) + " waiting for a resynchronisation to end."));
+                        .build(WARNING, named(volumes) + " waiting for a resynchronisation to end."));
     }
 
-    private Optional<CheckResult> ofMirrors(Collection<Member> members) {
+    private Optional<CheckResult> checkMirrors(Collection<Member> members) {
         List<Plex> stale = Member.layoutOf(members).stalePlexes();
         if (stale.isEmpty()) {
             return Optional.empty();
@@ -109,13 +110,13 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
         stale.forEach(plex -> report.line(plex.key() + " is " + plex.stateText()));
         return Optional.of(report.advice(
                         "Bring back its node or its disk. If the plex is not reattached by itself, run vxreattach -r.")
-                .as(
+                .build(
                         WARNING,
                         named(stale.stream().map(Plex::key).toList())
                                 + " detached or out of date, so a volume has lost a mirror."));
     }
 
-    private Optional<CheckResult> ofFaultedGroups(Collection<Member> members) {
+    private Optional<CheckResult> checkFaultedGroups(Collection<Member> members) {
         CheckReport report = new CheckReport("Service groups", cluster);
         Set<String> faulted = new TreeSet<>();
         for (Member member : members) {
@@ -130,7 +131,7 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
         return faulted.isEmpty()
                 ? Optional.empty()
                 : Optional.of(report.advice("Fix the cause, then run hagrp -clear.")
-                        .as(WARNING, named(faulted) + " faulted in VCS."));
+                        .build(WARNING, named(faulted) + " faulted in VCS."));
     }
 
     private static String named(Collection<String> names) {

@@ -15,12 +15,12 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.RemainingFindings;
 import io.quiesce.stacks.vxvm.steps.reboot.RebootVeto;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
 import io.quiesce.stacks.vxvm.steps.status.CheckMembers;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.StackSupport;
@@ -48,11 +48,11 @@ public final class VxvmSupport implements StackSupport {
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.of(
             "vxvm-clean-leave",
             OF_LEAVE,
-            SurveyedLeave.REBOOT,
+            LeavePreflightResult.REBOOT,
             OF_LEAVE,
             "vxvm-rolling-reboot",
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "serviceGroups", SERVICE_GROUPS),
-            SurveyedRejoin.REJOIN,
+            RejoinPreflightResult.REJOIN,
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE),
             Vxvm.STACK.statusRunbook(),
             Map.of(),
@@ -84,7 +84,7 @@ public final class VxvmSupport implements StackSupport {
         if (!context.cluster().stack().equals(Vxvm.STACK)) {
             return Optional.empty();
         }
-        LeaveRecord record = records.getObject().of(context.runId());
+        LeaveRecord record = records.getObject().findByRun(context.runId());
         Map<Target, String> members = new TreeMap<>();
         going.stream()
                 .filter(target ->
@@ -109,20 +109,20 @@ public final class VxvmSupport implements StackSupport {
     private Optional<Failure> veto(StepContext context, Target node) {
         Reading<Member> member = new ClusterMembers(context).probe(node);
         member.asOptional().ifPresent(now -> changes.getObject().closeIfJoined(context, now.membership()));
-        return RebootVeto.of(node, member);
+        return RebootVeto.check(node, member);
     }
 
     @Override
     public StopObstacles findObstaclesToStopping(StepContext context, Collection<Target> going) {
         List<String> names = going.stream().map(Target::node).toList();
-        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
+        Map<String, Reading<Member>> readings = new ClusterMembers(context).probeAll();
         Map<String, String> unreadable = new TreeMap<>();
-        looks.forEach((node, look) -> {
-            if (look instanceof Reading.NotRead<Member> failed && failed.result() instanceof Exited) {
+        readings.forEach((node, reading) -> {
+            if (reading instanceof Reading.NotRead<Member> failed && failed.result() instanceof Exited) {
                 unreadable.put(node, failed.why());
             }
         });
-        return new StopObstacles(RemainingFindings.obstacles(context.cluster(), names, looks), unreadable);
+        return new StopObstacles(RemainingFindings.obstacles(context.cluster(), names, readings), unreadable);
     }
 
     /**
@@ -149,7 +149,7 @@ public final class VxvmSupport implements StackSupport {
 
     @Override
     public Optional<String> pointOfNoReturnOf(String runId) {
-        LeaveRecord record = records.getObject().of(runId);
+        LeaveRecord record = records.getObject().findByRun(runId);
         return record.isPastReturn()
                 ? Optional.of(record.node() + " had been asked to leave the cluster, and may still be leaving")
                 : Optional.empty();

@@ -1,8 +1,8 @@
 package io.quiesce.stacks.vxvm.vcs;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandLine;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.Sends;
 import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.VeritasPath;
@@ -40,7 +40,8 @@ public record GroupCommand(Verb verb, String group, String system) {
     /** @throws IllegalArgumentException for an invalid group or system name */
     public String line() {
         String where = verb == Verb.SWITCH ? "-to" : "-sys";
-        return CommandLine.of("hagrp", "-" + option(), VeritasNames.group(group), where, VeritasNames.system(system));
+        return CommandLine.build(
+                "hagrp", "-" + option(), VeritasNames.group(group), where, VeritasNames.system(system));
     }
 
     public Command toCommand() {
@@ -50,7 +51,10 @@ public record GroupCommand(Verb verb, String group, String system) {
                     case ONLINE -> "Bring the service group %s online on %s";
                     case SWITCH -> "Switch the service group %s to %s";
                 };
-        return Command.act(Label.of("group-" + option(), group + " " + system), VeritasPath.with(line()), DEADLINE)
+        return Command.change(
+                        CommandLabel.build("group-" + option(), group + " " + system),
+                        VeritasPath.prependTo(line()),
+                        DEADLINE)
                 .describedAs(purpose.formatted(group, system));
     }
 

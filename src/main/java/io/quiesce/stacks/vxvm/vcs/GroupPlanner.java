@@ -67,12 +67,12 @@ public final class GroupPlanner {
      */
     private Optional<String> bestTarget(Instance instance, Placement online, Collection<Instance> later) {
         String best = null;
-        int most = -1;
+        int maxPlaced = -1;
         for (String system : targets(instance, online).toList()) {
             int placed = countPlaced(later, online.with(instance.name(), system));
-            if (placed > most) {
+            if (placed > maxPlaced) {
                 best = system;
-                most = placed;
+                maxPlaced = placed;
             }
         }
         return Optional.ofNullable(best);

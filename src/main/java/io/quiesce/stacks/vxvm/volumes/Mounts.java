@@ -1,13 +1,13 @@
 package io.quiesce.stacks.vxvm.volumes;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.VeritasPath;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import java.util.List;
 public final class Mounts {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(15);
+    private static final Duration PROBE_DEADLINE = Duration.ofSeconds(15);
 
     private final CommandRunner runner;
 
@@ -35,16 +35,18 @@ public final class Mounts {
     }
 
     /** Makes the target node the CFS primary of a mount point: {@code fsclustadm -v setprimary POINT}. */
-    public Reading<ActReceipt> makePrimary(Target on, String point) {
+    public Reading<ChangeReceipt> makePrimary(Target on, String point) {
         String line = primaryLine(point);
-        return ActReceipt.by(
-                runner, on, act("make-primary", point, line).describedAs("Make this node the primary of " + point));
+        return ChangeReceipt.send(
+                runner,
+                on,
+                changeCommand("make-primary", point, line).describedAs("Make this node the primary of " + point));
     }
 
     /**
      * Whether a cluster file system is mounted on a node: only such a node can become its CFS primary.
      *
-     * @throws io.quiesce.core.command.Unreadable if the mount table has a form that is not known
+     * @throws io.quiesce.core.command.UnreadableOutputException if the mount table has a form that is not known
      */
     public Reading<Boolean> isMounted(Target on, String point) {
         return clusterPoints(on).map(points -> points.contains(point));
@@ -53,7 +55,7 @@ public final class Mounts {
     /** Like {@link #isMounted}, for all cluster file systems of the node. */
     public Reading<List<String>> clusterPoints(Target on) {
         return Reading.of(
-                runner.runProbe(on, Command.read("mounts", "cat " + MountTable.FILE, LOOK_DEADLINE)),
+                runner.runProbe(on, Command.readOnly("mounts", "cat " + MountTable.FILE, PROBE_DEADLINE)),
                 exited -> exited.ok()
                         ? new Reading.Read<>(MountTable.read(exited.out().lines()).rows().stream()
                                 .filter(row -> row.isCluster())
@@ -69,18 +71,18 @@ public final class Mounts {
      * @throws IllegalArgumentException if {@link #canUnmount} returns false
      */
     public static Command unmount(ClusterMount mount) {
-        return act("unmount", mount.point(), unmountLine(mount)).describedAs("Unmount " + mount.point());
+        return changeCommand("unmount", mount.point(), unmountLine(mount)).describedAs("Unmount " + mount.point());
     }
 
     public static String primaryLine(String point) {
-        return CommandLine.of("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
+        return CommandLine.build("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
     }
 
     public static String unmountLine(ClusterMount mount) {
         String point = VeritasNames.mountPoint(mount.point());
         return mount.lock()
-                ? CommandLine.of("vxumount", "-o", "mntunlock=" + VeritasNames.lockKey(mount.lockKey()), point)
-                : CommandLine.of("umount", point);
+                ? CommandLine.build("vxumount", "-o", "mntunlock=" + VeritasNames.lockKey(mount.lockKey()), point)
+                : CommandLine.build("umount", point);
     }
 
     /**
@@ -89,7 +91,7 @@ public final class Mounts {
      */
     public static Command mount(ClusterMount mount) {
         String line = (mount.isBind() ? requireMounted(device(mount)) : "") + mountLine(mount);
-        return act("mount", mount.point(), line).describedAs("Mount " + mount.point());
+        return changeCommand("mount", mount.point(), line).describedAs("Mount " + mount.point());
     }
 
     /**
@@ -99,8 +101,8 @@ public final class Mounts {
     private static String requireMounted(String device) {
         return "%s || { %s >&2; exit 1; }\n"
                 .formatted(
-                        CommandLine.of("grep", "-qF", " " + device + " ", MountTable.FILE),
-                        CommandLine.of("echo", "The source of the bind mount, " + device + ", is not mounted."));
+                        CommandLine.build("grep", "-qF", " " + device + " ", MountTable.FILE),
+                        CommandLine.build("echo", "The source of the bind mount, " + device + ", is not mounted."));
     }
 
     public static String mountLine(ClusterMount mount) {
@@ -110,7 +112,7 @@ public final class Mounts {
         String usual = mount.isCheckpoint() ? "cluster,ckpt=" + mount.checkpoint() : "cluster";
         String options = mount.options().isEmpty() ? usual : VeritasNames.mountOptions(mount.options());
         String point = VeritasNames.mountPoint(mount.point());
-        return CommandLine.of("mount", "-t", "vxfs", "-o", options, device(mount), point);
+        return CommandLine.build("mount", "-t", "vxfs", "-o", options, device(mount), point);
     }
 
     /**
@@ -119,12 +121,12 @@ public final class Mounts {
      */
     private static String bindLine(ClusterMount mount) {
         String point = VeritasNames.mountPoint(mount.point());
-        String bind = CommandLine.of("mount", "--bind", VeritasNames.mountPoint(mount.bindSource()), point);
+        String bind = CommandLine.build("mount", "--bind", VeritasNames.mountPoint(mount.bindSource()), point);
         if (mount.options().isEmpty()) {
             return bind;
         }
         String remount =
-                CommandLine.of("mount", "-o", "remount,bind," + VeritasNames.mountOptions(mount.options()), point);
+                CommandLine.build("mount", "-o", "remount,bind," + VeritasNames.mountOptions(mount.options()), point);
         return "%s && { %s || { %s; false; }; }".formatted(bind, remount, unmountLine(mount));
     }
 
@@ -138,7 +140,7 @@ public final class Mounts {
         return !mount.lock() || VeritasNames.isLockKey(mount.lockKey());
     }
 
-    private static Command act(String verb, String point, String line) {
-        return Command.act(Label.of(verb, point), VeritasPath.with(line), DEADLINE);
+    private static Command changeCommand(String verb, String point, String line) {
+        return Command.change(CommandLabel.build(verb, point), VeritasPath.prependTo(line), DEADLINE);
     }
 }

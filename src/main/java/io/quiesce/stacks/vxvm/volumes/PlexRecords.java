@@ -37,7 +37,7 @@ public final class PlexRecords {
         printed.filledLines().forEach(line -> rows.add(List.of(line.strip().split("\\s+"))));
     }
 
-    /** @throws io.quiesce.core.command.Unreadable if the record of a disk, volume, plex or subdisk has an unknown form */
+    /** @throws io.quiesce.core.command.UnreadableOutputException if the record of a disk, volume, plex or subdisk has an unknown form */
     public static Layout read(String group, List<String> lines) {
         return new PlexRecords(group, lines).layout();
     }

@@ -218,7 +218,7 @@ class RemoteCommandsTest {
         assertThatThrownBy(() ->
                         Session.capture(Map.of(), "", false, console -> new Polling(console, Duration.ofMillis(60))
                                 .<Integer>read(() -> {
-                                    throw new RequestFailed(RequestFailed.NO_ANSWER, "away");
+                                    throw new RequestFailedException(RequestFailedException.NO_ANSWER, "away");
                                 })))
                 .hasMessage("away");
     }

@@ -36,7 +36,7 @@ class NodeProberTest {
 
         @Override
         public CommandResult run(Target target, Command command) {
-            assertThat(command.kind().isAct() || Power.isChange(command)).isFalse();
+            assertThat(command.kind().isChange() || Power.isChange(command)).isFalse();
             if (command.kind() == Command.Kind.POWER) {
                 return power;
             }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.app.cli.inventory.NodeHealth.Probe;
 import io.quiesce.app.cli.inventory.NodeHealth.Status;
-import io.quiesce.core.command.PretendedHost;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Stack;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
@@ -26,7 +26,7 @@ class StackProgramsTest {
 
     @Test
     void aVeritasNodeFailsUntilItHasLsof() {
-        PretendedHost host = new PretendedHost(root);
+        SimulatedHost host = new SimulatedHost(root);
         List.of("losetup", "vxclustadm", "vxdctl", "vxdg", "vxprint", "vxtask")
                 .forEach(name -> host.program(name, ":"));
         StackPrograms programs = StackPrograms.of(Vxvm.STACK, Set.of(Vxvm.MEMBER));
@@ -50,7 +50,7 @@ class StackProgramsTest {
     @ParameterizedTest
     @CsvSource({"ceph, WARNING, Install python3.", "patroni, WARNING, Install python3.", "hosts, OK, ''"})
     void aStackFromScriptsNeedsTheirInterpreter(String stack, Status status, String remedy) {
-        Probe probe = StackPrograms.of(Stack.called(stack), Set.of()).check(NODE, new PretendedHost(root));
+        Probe probe = StackPrograms.of(Stack.called(stack), Set.of()).check(NODE, new SimulatedHost(root));
 
         assertThat(probe).extracting(Probe::status, Probe::remedy).containsExactly(status, remedy);
     }

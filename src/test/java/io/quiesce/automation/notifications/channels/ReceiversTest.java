@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.automation.notifications.message.NoticeChannel;
-import io.quiesce.automation.notifications.message.NoticeRoute;
+import io.quiesce.automation.notifications.message.NotificationChannel;
+import io.quiesce.automation.notifications.message.NotificationRoute;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,9 +20,9 @@ public class ReceiversTest {
 
     private static final String SECRET = "https://hooks.example.org/T0PS3CRET";
 
-    public static NoticeSettings settings(Map<String, String> values) {
+    public static NotificationSettings settings(Map<String, String> values) {
         return new Binder(new MapConfigurationPropertySource(values))
-                .bindOrCreate("quiesce.notices", NoticeSettings.class);
+                .bindOrCreate("quiesce.notices", NotificationSettings.class);
     }
 
     public static Receivers receivers(Map<String, String> values) {
@@ -46,7 +46,7 @@ public class ReceiversTest {
             })
     void refusesAProxyThatItCannotUseWithoutShowingIt(String proxy) {
         assertThatCode(() -> receivers(Map.of("quiesce.notices.proxy", proxy)))
-                .isInstanceOf(NoticeFaults.class)
+                .isInstanceOf(NotificationSettingsException.class)
                 .hasMessageContaining("quiesce.notices.proxy is invalid")
                 .hasMessageNotContaining("hunter2");
     }
@@ -73,9 +73,9 @@ public class ReceiversTest {
 
         assertThat(receivers.routes(List.of("operator", "approver", "managers", "unknown")))
                 .containsExactly(
-                        new NoticeRoute(NoticeChannel.MAIL, List.of("approver", "operator")),
-                        new NoticeRoute(NoticeChannel.WEBHOOK, List.of("approver", "operator")),
-                        new NoticeRoute(NoticeChannel.WEBHOOK, List.of("managers")));
+                        new NotificationRoute(NotificationChannel.MAIL, List.of("approver", "operator")),
+                        new NotificationRoute(NotificationChannel.WEBHOOK, List.of("approver", "operator")),
+                        new NotificationRoute(NotificationChannel.WEBHOOK, List.of("managers")));
         assertThat(receivers.mail(List.of("approver", "operator")))
                 .containsExactly("omar@example.org", "olga@example.org");
     }
@@ -92,14 +92,14 @@ public class ReceiversTest {
 
     @Test
     void listsAllFaultsAtOnceAndShowsNoWebhook() {
-        NoticeSettings wrong = settings(Map.of(
+        NotificationSettings wrong = settings(Map.of(
                 "quiesce.notices.remind-after", "0s",
                 "quiesce.notices.groups.operator.mail", "olga",
                 "quiesce.notices.groups.operator.webhook", "hooks.example.org/T0PS3CRET",
                 "quiesce.notices.groups.operator.deputy", "nobody"));
 
         assertThatThrownBy(() -> new Receivers(wrong, ""))
-                .isInstanceOf(NoticeFaults.class)
+                .isInstanceOf(NotificationSettingsException.class)
                 .hasMessageContaining("quiesce.notices.remind-after is PT0S, expected more than 0")
                 .hasMessageContaining("spring.mail.host is not set")
                 .hasMessageContaining("quiesce.notices.from is ''")
@@ -112,13 +112,13 @@ public class ReceiversTest {
 
     @Test
     void theLinkToARunBeginsWithTheAddressOfQuiesce() {
-        assertThat(new HomeAddress("https://quiesce.example.org/q/").ofRun("r1"))
+        assertThat(new HomeAddress("https://quiesce.example.org/q/").runUrl("r1"))
                 .isEqualTo("https://quiesce.example.org/q/runs/r1");
     }
 
     @Test
     void withoutAnAddressOfQuiesceARunHasNoLink() {
-        assertThat(new HomeAddress("").ofRun("r1")).isEmpty();
+        assertThat(new HomeAddress("").runUrl("r1")).isEmpty();
     }
 
     @Test

@@ -1,13 +1,13 @@
 package io.quiesce.automation.notifications.channels;
 
-import static io.quiesce.automation.notifications.message.Notices.THREE;
+import static io.quiesce.automation.notifications.message.SampleNotifications.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.automation.notifications.message.Notice;
-import io.quiesce.automation.notifications.message.NoticeKind;
-import io.quiesce.automation.notifications.message.NoticeStage;
-import io.quiesce.automation.notifications.message.Notices;
+import io.quiesce.automation.notifications.message.Notification;
+import io.quiesce.automation.notifications.message.NotificationKind;
+import io.quiesce.automation.notifications.message.NotificationStage;
+import io.quiesce.automation.notifications.message.SampleNotifications;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,12 +18,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the body for each kind of receiver. A user's text must never act as markup or as a mention. */
 class WebhookFormTest {
 
-    private static final Notice NASTY =
-            Notices.of(NoticeKind.QUESTION, NoticeStage.FIRST, "Ask <!channel> & @channel **now**");
+    private static final Notification NASTY = SampleNotifications.of(
+            NotificationKind.QUESTION, NotificationStage.FIRST, "Ask <!channel> & @channel **now**");
 
     @Test
     void plainJsonHasEachFactAsAField() {
-        JsonNode body = WebhookForm.PLAIN.body(Notices.question(), THREE);
+        JsonNode body = WebhookForm.PLAIN.body(SampleNotifications.question(), THREE);
 
         assertThat(body.get("kind").asText()).isEqualTo("question");
         assertThat(body.get("stage").asText()).isEqualTo("first");
@@ -81,12 +81,12 @@ class WebhookFormTest {
     }
 
     @ParameterizedTest
-    @EnumSource(NoticeKind.class)
-    void aLateNoticeDoesNotReachAlertmanagerExpired(NoticeKind kind) {
+    @EnumSource(NotificationKind.class)
+    void aLateNoticeDoesNotReachAlertmanagerExpired(NotificationKind kind) {
         Instant sentAt = THREE.plus(Duration.ofDays(3));
 
         JsonNode alert = WebhookForm.ALERTMANAGER
-                .body(Notices.of(kind, NoticeStage.FIRST, "Late"), sentAt)
+                .body(SampleNotifications.of(kind, NotificationStage.FIRST, "Late"), sentAt)
                 .get(0);
 
         assertThat(Instant.parse(alert.get("endsAt").asText())).isAfterOrEqualTo(sentAt.plus(Duration.ofMinutes(15)));
@@ -94,9 +94,9 @@ class WebhookFormTest {
 
     @Test
     void withoutTheAddressOfQuiesceThereAreNoLinks() {
-        Notice bare = new Notice(
-                NoticeKind.END,
-                NoticeStage.FIRST,
+        Notification bare = new Notification(
+                NotificationKind.END,
+                NotificationStage.FIRST,
                 "r1",
                 "r1",
                 "c",

@@ -11,12 +11,12 @@ class EngineRowsTest extends StoreFixture {
     @Test
     void aNewIncarnationLocksOutTheOldOne() {
         EngineRows rows = new EngineRows(jdbc);
-        rows.enter("one", "old", "here");
-        rows.enter("one", "new", "there");
-        rows.leave("one", "old");
+        rows.register("one", "old", "here");
+        rows.register("one", "new", "there");
+        rows.deregister("one", "old");
 
         assertThat(rows.beat("one", "old")).isFalse();
-        assertThat(rows.of("one").stream())
+        assertThat(rows.find("one").stream())
                 .extracting(EngineRows.SignOfLife::incarnation, EngineRows.SignOfLife::place)
                 .containsExactly(tuple("new", "there"));
     }

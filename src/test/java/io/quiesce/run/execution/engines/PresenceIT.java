@@ -44,8 +44,8 @@ class PresenceIT {
     void aSecondLivingEngineOfANameIsRefused() {
         living(engine("engine-1"));
 
-        assertThatThrownBy(() -> engine("engine-1").enter(() -> {}))
-                .isInstanceOf(EngineNameTaken.class)
+        assertThatThrownBy(() -> engine("engine-1").register(() -> {}))
+                .isInstanceOf(EngineNameTakenException.class)
                 .hasMessageContaining("The engine name 'engine-1' (quiesce.work.engine) is taken")
                 .hasMessageContaining("process " + ProcessHandle.current().pid());
     }
@@ -57,10 +57,10 @@ class PresenceIT {
         NameGuard shared = new NameGuard(one, "engine-1");
         NameGuard whole = new NameGuard(new DriverManagerDataSource(database.url()), "engine-1");
 
-        assertThatThrownBy(shared::mustHaveWholeSessions)
-                .isInstanceOf(SharedSessions.class)
+        assertThatThrownBy(shared::requireSessionMode)
+                .isInstanceOf(SharedSessionsException.class)
                 .hasMessageContaining("in transaction mode");
-        assertThatCode(whole::mustHaveWholeSessions).doesNotThrowAnyException();
+        assertThatCode(whole::requireSessionMode).doesNotThrowAnyException();
         whole.close();
         one.destroy();
     }
@@ -79,11 +79,11 @@ class PresenceIT {
         Presence engine = entered(engine("engine-1"));
         await().until(() -> {
             engine.beat();
-            return engine.isHeard() && engine.mayAct();
+            return engine.isHeard() && engine.maySendChanges();
         });
 
         await().until(() -> !engine.isHeard());
-        assertThat(engine.mayAct()).isFalse();
+        assertThat(engine.maySendChanges()).isFalse();
 
         // retries after each silence, in case the test machine stalled in between
         await("heard, and not yet sure of what others have taken over").until(() -> {
@@ -91,11 +91,11 @@ class PresenceIT {
                 return false;
             }
             engine.beat();
-            return engine.isHeard() && !engine.mayAct();
+            return engine.isHeard() && !engine.maySendChanges();
         });
         await().until(() -> {
             engine.beat();
-            return engine.mayAct();
+            return engine.maySendChanges();
         });
     }
 
@@ -131,7 +131,7 @@ class PresenceIT {
     @Test
     void enginesStartOneAfterTheOther() {
         Presence first = engine("engine-1");
-        first.enter(this::migrate);
+        first.register(this::migrate);
 
         CompletableFuture<Presence> second = CompletableFuture.supplyAsync(() -> entered(engine("engine-2")));
         await().during(Duration.ofMillis(500)).until(() -> !second.isDone());
@@ -143,7 +143,7 @@ class PresenceIT {
     @Test
     void anEngineThatFailsToStartHoldsUpNobody() {
         Presence failing = engine("engine-1");
-        assertThatThrownBy(() -> failing.enter(() -> {
+        assertThatThrownBy(() -> failing.register(() -> {
                     throw new IllegalStateException("the tables are broken");
                 }))
                 .hasMessage("the tables are broken");
@@ -157,10 +157,10 @@ class PresenceIT {
         Presence engine = living(engine("engine-1"));
         end(guards());
 
-        engine.keepName();
+        engine.restoreNameLock();
 
         assertThat(guards()).hasSize(1);
-        assertThatThrownBy(() -> engine("engine-1").enter(() -> {})).isInstanceOf(EngineNameTaken.class);
+        assertThatThrownBy(() -> engine("engine-1").register(() -> {})).isInstanceOf(EngineNameTakenException.class);
         assertThat(engine.beat()).isTrue();
     }
 
@@ -170,13 +170,13 @@ class PresenceIT {
             Presence engine = entered(engine("engine-1", database.url(wire.port()), database.url(), TAKE_OVER));
             List<Integer> torn = guards();
             wire.meets(Wire.Trouble.TORN);
-            assertThatThrownBy(engine::keepName).hasMessageContaining("guards this engine's name");
+            assertThatThrownBy(engine::restoreNameLock).hasMessageContaining("guards this engine's name");
             assertThat(guards()).hasSize(1);
-            wire.mend();
+            wire.fix();
 
             // the server ends a session a moment after it was told to
             await().untilAsserted(() -> {
-                engine.keepName();
+                engine.restoreNameLock();
                 assertThat(guards()).hasSize(1).doesNotContainAnyElementsOf(torn);
             });
         }
@@ -188,11 +188,11 @@ class PresenceIT {
         endSessions();
         Presence successor = entered(engine("engine-1"));
 
-        replaced.keepName();
-        replaced.keepName();
+        replaced.restoreNameLock();
+        replaced.restoreNameLock();
 
         assertThat(guards()).hasSize(1);
-        successor.keepName();
+        successor.restoreNameLock();
         assertThat(guards()).hasSize(1);
         assertThat(successor.beat()).isTrue();
         assertThat(replaced.beat()).isFalse();
@@ -212,7 +212,7 @@ class PresenceIT {
     }
 
     private Presence entered(Presence engine) {
-        engine.enter(this::migrate);
+        engine.register(this::migrate);
         engine.started();
         return engine;
     }

@@ -23,7 +23,7 @@ public final class PresenceInMemory {
                 source,
                 new NoServer(),
                 new WorkSettings("one", 1, 1, Duration.ofSeconds(1), Duration.ofSeconds(9), List.of()));
-        presence.enter(() -> {});
+        presence.register(() -> {});
         return presence;
     }
 }

@@ -29,7 +29,7 @@ class ShellWordsTest {
                 "LANG=C virsh destroy vm1"
             })
     void aChangingCommandIsRecognisedAsAnAct(String line) {
-        assertThat(ShellWords.act(line)).isPresent();
+        assertThat(ShellWords.findChangingProgram(line)).isPresent();
     }
 
     @ParameterizedTest
@@ -56,6 +56,6 @@ class ShellWordsTest {
                 "hagrp -state"
             })
     void aReadOnlyCommandIsNotAnAct(String line) {
-        assertThat(ShellWords.act(line)).isEmpty();
+        assertThat(ShellWords.findChangingProgram(line)).isEmpty();
     }
 }

@@ -78,7 +78,7 @@ class StoredTextKindTest {
             assertThat(widths).as(column).isNotEmpty();
             all.addAll(widths);
         }
-        assertThat(text.longest() + beside).isEqualTo(Collections.min(all));
+        assertThat(text.maxLength() + beside).isEqualTo(Collections.min(all));
     }
 
     @ParameterizedTest

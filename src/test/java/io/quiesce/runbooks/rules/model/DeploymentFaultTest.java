@@ -9,7 +9,7 @@ class DeploymentFaultTest {
 
     @Test
     void isOneIfTheSameThingIsMissedInSeveralPlaces() {
-        List<DeploymentFault> faults = DeploymentFault.behind(
+        List<DeploymentFault> faults = DeploymentFault.groupByCause(
                 List.of(missed("a.bpmn", "Task_1"), missed("a.bpmn", "Task_2"), missed("b.bpmn", "Task_3")));
 
         assertThat(faults)
@@ -23,7 +23,7 @@ class DeploymentFaultTest {
         Violation other =
                 new Violation("a.bpmn", "Task_1", Rule.UNKNOWN_STEP, "There is no step named 'y'.", "Correct it.");
 
-        assertThat(DeploymentFault.behind(List.of(missed("a.bpmn", "Task_1"), other)))
+        assertThat(DeploymentFault.groupByCause(List.of(missed("a.bpmn", "Task_1"), other)))
                 .hasSize(2);
     }
 
@@ -32,7 +32,7 @@ class DeploymentFaultTest {
         Violation unreadable =
                 new Violation("a.bpmn", "", Rule.UNREADABLE_FILE, "This is no diagram.", "Save it again.");
 
-        assertThat(DeploymentFault.behind(List.of(unreadable)))
+        assertThat(DeploymentFault.groupByCause(List.of(unreadable)))
                 .extracting(DeploymentFault::sentence)
                 .containsExactly("a.bpmn [unreadable-file]: This is no diagram. Save it again.");
     }

@@ -13,7 +13,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.stacks.openvstorage.node.ArakoonPeer;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
-import io.quiesce.stacks.openvstorage.node.Framework;
+import io.quiesce.stacks.openvstorage.node.FrameworkConfiguration;
 import io.quiesce.stacks.openvstorage.node.MemberState;
 import io.quiesce.stacks.openvstorage.node.MemberState.PaxosStanding;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
@@ -131,7 +131,9 @@ class ArakoonCensusTest {
     private void configured(String cluster, String... ids) {
         List<ArakoonPeer> peers =
                 Stream.of(ids).map(id -> new ArakoonPeer(id, "")).toList();
-        nodes.values().forEach(node -> node.framework = new Framework(Map.of(cluster, peers), Set.of()));
+        nodes.values()
+                .forEach(node ->
+                        node.frameworkConfiguration = new FrameworkConfiguration(Map.of(cluster, peers), Set.of()));
     }
 
     @Test
@@ -322,7 +324,7 @@ class ArakoonCensusTest {
                 new ArakoonPeer("m2", ""),
                 new ArakoonPeer("x3", address),
                 new ArakoonPeer("x4", "10.0.0.4"));
-        nodes.get("m1").framework = new Framework(Map.of("ovsdb", peers), Set.of());
+        nodes.get("m1").frameworkConfiguration = new FrameworkConfiguration(Map.of("ovsdb", peers), Set.of());
         readings.put(at(silent), unreachable());
 
         assertThat(members("ovsdb")).containsExactly("m1", "m2", member, "x4");

@@ -61,7 +61,7 @@ class DiagnosisTest {
     }
 
     private static Problem toBeStarted(String node, String service, String state) {
-        return Problem.fault(node, Subject.of(service), state, "running", Repair.start(at(node), service));
+        return Problem.fault(node, ProblemSubject.of(service), state, "running", Repair.start(at(node), service));
     }
 
     private boolean healthy() {
@@ -110,7 +110,7 @@ class DiagnosisTest {
     void aServiceThatWasNeverInstalledIsAFaultThatNobodyRepairs() {
         cluster.without("e2", "ovs-workers");
 
-        assertThat(only()).isEqualTo(Problem.fault("e2", Subject.of("ovs-workers"), "not installed", "running"));
+        assertThat(only()).isEqualTo(Problem.fault("e2", ProblemSubject.of("ovs-workers"), "not installed", "running"));
     }
 
     @Test
@@ -500,7 +500,8 @@ class DiagnosisTest {
         cluster.listing = Optional.of(unreachable());
         MASTERS.forEach(m -> cluster.rabbit.put(m, read(new Down("nodedown"))));
 
-        assertThat(cluster.problems()).hasSize(3).allMatch(p -> p.subject().equals(Subject.of("rabbitmq-server")));
+        assertThat(cluster.problems()).hasSize(3).allMatch(p -> p.subject()
+                .equals(ProblemSubject.of("rabbitmq-server")));
     }
 
     // Arakoon
@@ -684,14 +685,15 @@ class DiagnosisTest {
     @Test
     void aKnownWatcherFaultIsANoticeButBlocksDependentRepairs() {
         cluster.service("m2", "ovs-watcher-framework", "failed").service("m2", "ovs-workers", "failed");
-        Diagnosis health = Diagnosis.of(cluster.build(), Set.of()).excusing(Set.of("m2/ovs-watcher-framework"));
+        Diagnosis health =
+                Diagnosis.of(cluster.build(), Set.of()).withKnownProblems(Set.of("m2/ovs-watcher-framework"));
 
         assertThat(health.problems())
                 .extracting(Problem::severity)
                 .containsExactly(ProblemSeverity.FAULT, ProblemSeverity.NOTICE);
         assertThat(RepairOrder.next(health.problems(), Map.of()).batch()).isEmpty();
         assertThat(health.healthy()).isFalse();
-        assertThat(health.excusing(Set.of("m2/ovs-workers")).healthy()).isTrue();
+        assertThat(health.withKnownProblems(Set.of("m2/ovs-workers")).healthy()).isTrue();
     }
 
     @ParameterizedTest
@@ -703,23 +705,23 @@ class DiagnosisTest {
         "RabbitMQ, rabbitmq-server"
     })
     void aProblemNamesTheServiceWhoseLogMayTellMore(String subject, String service) {
-        assertThat(Problem.fault("m1", Subject.of(subject), "x", "y").services())
+        assertThat(Problem.fault("m1", ProblemSubject.of(subject), "x", "y").services())
                 .containsExactly(service);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"clock", "root disk", "node", "disk x1", "services behind x", "Celery worker"})
     void aProblemThatIsNoServicesNamesThoseOfItsRepairs(String subject) {
-        assertThat(Problem.fault("m1", Subject.of(subject), "x", "y").services())
+        assertThat(Problem.fault("m1", ProblemSubject.of(subject), "x", "y").services())
                 .isEmpty();
-        assertThat(Problem.fault("m1", Subject.of(subject), "x", "y", Repair.start(at("m1"), "ovs-workers"))
+        assertThat(Problem.fault("m1", ProblemSubject.of(subject), "x", "y", Repair.start(at("m1"), "ovs-workers"))
                         .services())
                 .containsExactly("ovs-workers");
     }
 
     @Test
     void aProblemRefusesABlankText() {
-        assertThatThrownBy(() -> Problem.fault("m1", Subject.of("x"), " ", "running"))
+        assertThatThrownBy(() -> Problem.fault("m1", ProblemSubject.of("x"), " ", "running"))
                 .hasMessageContaining("three texts");
     }
 

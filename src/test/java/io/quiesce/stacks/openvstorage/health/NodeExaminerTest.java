@@ -5,12 +5,12 @@ import static io.quiesce.stacks.openvstorage.node.Fixtures.whyNotRead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLabel;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.Label;
 import io.quiesce.core.command.Output;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.CommandRecorder;
@@ -41,7 +41,7 @@ class NodeExaminerTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void aMaster() {
@@ -216,7 +216,7 @@ class NodeExaminerTest {
     @Test
     void aLineThatIsCutBetweenTheLooksIsNoStaleMount() {
         CommandResult lost = new CommandResult.ConnectionLost("reset", Output.EMPTY, Output.EMPTY);
-        CommandResult basics = host.run(M1, Command.read("x", NodeExaminer.script(), Duration.ofSeconds(30)));
+        CommandResult basics = host.run(M1, Command.readOnly("x", NodeExaminer.script(), Duration.ofSeconds(30)));
         NodeExaminer look = new NodeExaminer(ScriptedRunner.answering(basics, lost), Clock.systemUTC());
 
         assertThat(look.basics(M1, POOLS))
@@ -232,7 +232,7 @@ class NodeExaminerTest {
                 .extracting(Command::id)
                 .containsExactly(
                         "health-look",
-                        Label.of("mount", "vp1"),
+                        CommandLabel.build("mount", "vp1"),
                         "framework-look",
                         "rabbitmq-queues",
                         "rabbitmq-status",

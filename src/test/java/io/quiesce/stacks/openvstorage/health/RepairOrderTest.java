@@ -203,8 +203,8 @@ class RepairOrderTest {
 
     @Test
     void aServiceThatIsToBeStartedAndRestartedIsRestarted() {
-        Problem one = Problem.fault("m1", Subject.of("a"), "x", "y", Repair.start(at("m1"), "ovs-workers"));
-        Problem two = Problem.fault("m1", Subject.of("b"), "x", "y", Repair.restart(at("m1"), "ovs-workers"));
+        Problem one = Problem.fault("m1", ProblemSubject.of("a"), "x", "y", Repair.start(at("m1"), "ovs-workers"));
+        Problem two = Problem.fault("m1", ProblemSubject.of("b"), "x", "y", Repair.restart(at("m1"), "ovs-workers"));
 
         assertThat(RepairOrder.next(List.of(one, two), Map.of()).batch())
                 .containsExactly(Repair.restart(at("m1"), "ovs-workers"));
@@ -235,7 +235,7 @@ class RepairOrderTest {
                     next = RepairOrder.next(broken.problems(), counts)) {
                 List<Problem> problems = broken.problems();
                 for (Repair repair : next.batch()) {
-                    assertThat(Layer.gateOf(repair.service())).satisfies(gate -> assertThat(problems)
+                    assertThat(Layer.prerequisiteOf(repair.service())).satisfies(gate -> assertThat(problems)
                             .noneMatch(p -> p.where().equals(repair.target().node())
                                     && Optional.of(p.subject().toString()).equals(gate)));
                     assertThat(counts.merge(repair, 1, Integer::sum)).isLessThanOrEqualTo(RepairOrder.TRIES);

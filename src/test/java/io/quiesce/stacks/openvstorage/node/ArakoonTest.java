@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.core.command.CommandResult.Exited;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.ProbeTimeouts;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.RecordedOutputs;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import io.quiesce.stacks.openvstorage.node.MemberState.PaxosStanding;
@@ -36,11 +36,11 @@ class ArakoonTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void anEmptyHost() {
-        host = new PretendedHost(directory);
+        host = new SimulatedHost(directory);
     }
 
     private MemberState ovsdb() {
@@ -133,7 +133,8 @@ class ArakoonTest {
     void asksForTheMemberByTheNameThatTheConfigurationGivesIt() {
         Fixtures.NodeBuilder node = Fixtures.node("M1").services("ovs-arakoon-ovsdb");
         node.hostname = "pilot";
-        node.framework = new Framework(Map.of("ovsdb", List.of(new ArakoonPeer("pilot", "10.0.0.1"))), Set.of());
+        node.frameworkConfiguration =
+                new FrameworkConfiguration(Map.of("ovsdb", List.of(new ArakoonPeer("pilot", "10.0.0.1"))), Set.of());
         host.program("arakoon", "[ \"$2\" = pilot ] && echo Stable_master || exit 2");
 
         assertThat(new Arakoon(host).members(M1, node.build()).asOptional()).contains(Map.of("ovsdb", Fixtures.LEADS));
@@ -154,7 +155,7 @@ class ArakoonTest {
         assertThatThrownBy(() -> Arakoon.members(
                         ScriptedRunner.exited(0, "@member 0\n|Stable_master\n@end 0\n", ""),
                         List.of("ovsdb", "voldrv")))
-                .isInstanceOf(Unreadable.class);
+                .isInstanceOf(UnreadableOutputException.class);
     }
 
     @Test

@@ -21,7 +21,7 @@ class ExpectedServicesTest {
     }
 
     private List<String> expected(String... backends) {
-        return ExpectedServices.of(node.build(), POOLS, Set.of(backends), node.framework);
+        return ExpectedServices.listFor(node.build(), POOLS, Set.of(backends), node.frameworkConfiguration);
     }
 
     @Test
@@ -79,7 +79,7 @@ class ExpectedServicesTest {
     void theConfigurationSaysWhichMembersOfArakoonAMasterHas() {
         ArakoonPeer here = new ArakoonPeer("M1", "10.0.0.1");
         ArakoonPeer elsewhere = new ArakoonPeer("M9", "10.0.0.9");
-        node.framework = new Framework(
+        node.frameworkConfiguration = new FrameworkConfiguration(
                 Map.of("my-db", List.of(here, elsewhere), "voldrv", List.of(elsewhere)), Set.of("rabbitmq-server"));
 
         assertThat(expected("be1"))
@@ -119,7 +119,8 @@ class ExpectedServicesTest {
     void theProxyOfAPoolWhoseNameEndsInANumberIsNotTakenForAnothers() {
         node.services("ovs-volumedriver_vp", "ovs-albaproxy_vp_1");
 
-        assertThat(ExpectedServices.of(node.build(), List.of("vp", "vp_1"), Set.of(), Framework.UNKNOWN))
+        assertThat(ExpectedServices.listFor(
+                        node.build(), List.of("vp", "vp_1"), Set.of(), FrameworkConfiguration.UNKNOWN))
                 .contains("ovs-albaproxy_vp_1", "ovs-volumedriver_vp", "ovs-volumedriver_vp_1");
     }
 

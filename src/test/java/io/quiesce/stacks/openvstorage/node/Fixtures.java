@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
@@ -17,7 +17,7 @@ import io.quiesce.stacks.openvstorage.health.NodeBasics;
 import io.quiesce.stacks.openvstorage.node.MemberState.PaxosStanding;
 import io.quiesce.stacks.openvstorage.node.NodeFacts.Init;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
@@ -86,8 +86,8 @@ public final class Fixtures {
     }
 
     /** The host m1, a master of release 2.6 under upstart. The test adds its units. */
-    public static PretendedHost oldMaster(Path directory, String machineId) {
-        return new PretendedHost(directory)
+    public static SimulatedHost oldMaster(Path directory, String machineId) {
+        return new SimulatedHost(directory)
                 .file("/etc/openvstorage_id", machineId + "\n")
                 .file("/proc/1/comm", "init\n")
                 .file("/proc/uptime", "3600.51 7000.00\n")
@@ -120,7 +120,7 @@ public final class Fixtures {
         public Map<String, MountStatus> vpools = Map.of("vp1", MountStatus.MOUNTED, "vp2", MountStatus.MOUNTED);
         public String hostname = "";
         public Optional<Duration> up = Optional.empty();
-        public Framework framework = Framework.UNKNOWN;
+        public FrameworkConfiguration frameworkConfiguration = FrameworkConfiguration.UNKNOWN;
         public Map<String, String> unreadable = Map.of();
         public final List<ServiceUnit> services = new ArrayList<>();
 
@@ -157,13 +157,13 @@ public final class Fixtures {
                     Optional.of(rootFree),
                     vpools,
                     up,
-                    framework,
+                    frameworkConfiguration,
                     unreadable);
         }
     }
 
     /** Three masters, two extras and two backend nodes, all well; masters and extras serve both vPools. */
-    public static final class SurveyBuilder {
+    public static final class PreflightBuilder {
         public final Map<String, NodeBuilder> nodes = new LinkedHashMap<>();
         public final Map<Target, Reading<NodeFacts>> readings = new LinkedHashMap<>();
         public final Map<Target, Reading<VolumeReport>> volumes = new LinkedHashMap<>();
@@ -174,7 +174,7 @@ public final class Fixtures {
         public final Map<Target, Map<String, MountStatus>> disks = new LinkedHashMap<>();
         public final Set<Target> off = new LinkedHashSet<>();
 
-        public SurveyBuilder() {
+        public PreflightBuilder() {
             for (String name : List.of("m1", "m2", "m3", "e1", "e2")) {
                 NodeBuilder node = node("id-" + name).services("ovs-volumedriver_vp1", "ovs-volumedriver_vp2");
                 nodes.put(name, node.role(name.startsWith("m") ? OpenVStorage.MASTER : OpenVStorage.EXTRA));
@@ -191,7 +191,7 @@ public final class Fixtures {
             }
         }
 
-        public SurveyBuilder machines(String node, VirtualMachine... all) {
+        public PreflightBuilder machines(String node, VirtualMachine... all) {
             machines.put(at(node), read(new MachineListing(true, List.of(all), new Reading.Read<>(Set.of()))));
             return this;
         }
@@ -200,13 +200,13 @@ public final class Fixtures {
             volumes.put(at(node), read(seen(all)));
         }
 
-        public Survey build() {
+        public PreflightReadings build() {
             Map<Target, Reading<NodeFacts>> all = new LinkedHashMap<>();
             nodes.forEach((name, node) -> all.put(at(name), read(node.build())));
             all.putAll(readings);
             // a node that does not answer gets no further probes
             arakoon.keySet().removeIf(target -> all.get(target) instanceof Reading.NotRead<NodeFacts>);
-            return new Survey(cluster(), all, volumes, machines, arakoon, rabbit, daemons, disks, off);
+            return new PreflightReadings(cluster(), all, volumes, machines, arakoon, rabbit, daemons, disks, off);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Exited;
-import io.quiesce.core.command.PretendedHost;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.node.Fixtures.NodeBuilder;
 import java.nio.file.Path;
@@ -42,39 +42,39 @@ class FrameworkProbeTest {
         return node;
     }
 
-    private PretendedHost host(String answers) {
-        return new PretendedHost(directory)
+    private SimulatedHost host(String answers) {
+        return new SimulatedHost(directory)
                 .file("/opt/OpenvStorage/config/arakoon_cacc.ini", MEMBERS.formatted("my-store"))
                 .file("/members", MEMBERS.formatted("any"))
                 .program("ovs", "case $3 in\n" + answers + "\nesac");
     }
 
-    private Framework read(PretendedHost host, NodeBuilder node) {
+    private FrameworkConfiguration read(SimulatedHost host, NodeBuilder node) {
         return new FrameworkProbe(host).read(M1, node.build()).framework();
     }
 
     @Test
     void readsTheMembersOfEachClusterWhateverItIsCalled() {
-        Framework framework = read(
+        FrameworkConfiguration frameworkConfiguration = read(
                 host(
                         """
                         ovs/framework/arakoon_clusters) echo '{"ovsdb": "my-db", "voldrv": "voldrv"}' ;;
                         ovs/arakoon/my-db/config|ovs/arakoon/be1-abm/config) cat /members ;;"""),
                 node("ovs-arakoon-be1-abm"));
 
-        assertThat(framework.clusters()).isEqualTo(Map.of("config", BOTH, "my-db", BOTH, "be1-abm", BOTH));
-        assertThat(framework.outside()).isEmpty();
+        assertThat(frameworkConfiguration.clusters()).isEqualTo(Map.of("config", BOTH, "my-db", BOTH, "be1-abm", BOTH));
+        assertThat(frameworkConfiguration.outside()).isEmpty();
     }
 
     @Test
     void knowsWhatRunsOnOtherMachinesAndTakesNoPasswordAlong() {
-        PretendedHost host = host(
+        SimulatedHost host = host(
                 """
                 ovs/framework/messagequeue) printf '{"password": "secret",\\n "metadata": {"internal": false}}' ;;
                 ovs/framework/memcache) echo '{"metadata": {"internal": true}}' ;;""");
 
         assertThat(read(host, node()).outside()).isEqualTo(Set.of("rabbitmq-server"));
-        Command command = Command.read("look", FrameworkProbe.script(node().build()), Duration.ofSeconds(9));
+        Command command = Command.readOnly("look", FrameworkProbe.script(node().build()), Duration.ofSeconds(9));
         assertThat(((Exited) host.run(M1, command)).out().text())
                 .contains("@rabbitmq-server")
                 .doesNotContain("secret");
@@ -84,7 +84,7 @@ class FrameworkProbeTest {
     void readsTheFilesOfTheOldEra() {
         NodeBuilder node = node("ovs-arakoon-ovsdb");
         node.era = ReleaseEra.CONFIG_FILES;
-        PretendedHost host = new PretendedHost(directory)
+        SimulatedHost host = new SimulatedHost(directory)
                 .file("/opt/OpenvStorage/config/arakoon/ovsdb/ovsdb.cfg", MEMBERS.formatted("ovsdb"));
 
         assertThat(read(host, node).clusters()).isEqualTo(Map.of("ovsdb", BOTH));
@@ -92,8 +92,8 @@ class FrameworkProbeTest {
 
     @Test
     void knowsNothingWhereTheStoreDoesNotAnswer() {
-        PretendedHost host = host("*) echo 'No Master' >&2; exit 1 ;;");
+        SimulatedHost host = host("*) echo 'No Master' >&2; exit 1 ;;");
 
-        assertThat(read(host, node("ovs-arakoon-ovsdb"))).isEqualTo(Framework.UNKNOWN);
+        assertThat(read(host, node("ovs-arakoon-ovsdb"))).isEqualTo(FrameworkConfiguration.UNKNOWN);
     }
 }

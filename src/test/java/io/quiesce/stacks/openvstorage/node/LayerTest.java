@@ -54,7 +54,7 @@ class LayerTest {
         "alba-asd-x1, asd-watcher"
     })
     void knowsWhatEachServiceWaitsFor(String service, String gate) {
-        assertThat(Layer.gateOf(service)).contains(gate);
+        assertThat(Layer.prerequisiteOf(service)).contains(gate);
     }
 
     @ParameterizedTest
@@ -67,6 +67,6 @@ class LayerTest {
         "asd-watcher"
     })
     void independentServicesHaveNoGate(String service) {
-        assertThat(Layer.gateOf(service)).isEmpty();
+        assertThat(Layer.prerequisiteOf(service)).isEmpty();
     }
 }

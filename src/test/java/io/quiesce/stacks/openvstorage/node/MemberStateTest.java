@@ -30,7 +30,7 @@ class MemberStateTest {
         MemberState state = MemberState.of(new Section("ovsdb", exitCode, List.of(line)));
 
         assertThat(state)
-                .extracting(MemberState::standing, MemberState::proved, MemberState::inStep, MemberState::mayPass)
+                .extracting(MemberState::standing, MemberState::proved, MemberState::isInSync, MemberState::mayRecover)
                 .containsExactly(standing, proved, votes, mayPass);
     }
 
@@ -45,7 +45,7 @@ class MemberStateTest {
     void aMemberWithoutAStateHasNoVoteAndTheCauseIsKept(int exitCode, String line, String cause) {
         MemberState state = MemberState.of(new Section("ovsdb", exitCode, List.of(line)));
 
-        assertThat(state.inStep()).isFalse();
+        assertThat(state.isInSync()).isFalse();
         assertThat(state.said()).contains(cause);
     }
 }

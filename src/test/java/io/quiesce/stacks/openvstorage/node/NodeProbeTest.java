@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.core.command.CommandResult;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import io.quiesce.stacks.openvstorage.node.NodeFacts.Init;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class NodeProbeTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void aMasterOfTheOldEra() {
@@ -167,14 +167,18 @@ class NodeProbeTest {
     void refusesAnInitSystemItDoesNotKnow() {
         host.file("/proc/1/comm", "runit\n");
 
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class).hasMessageContaining("runit");
+        assertThatThrownBy(this::look)
+                .isInstanceOf(UnreadableOutputException.class)
+                .hasMessageContaining("runit");
     }
 
     @Test
     void neverReadsAFailedListOfUnitsAsNoUnits() {
         host.program("initctl", "echo 'initctl: Unable to connect to Upstart' >&2; exit 1");
 
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class).hasMessageContaining("Unable to connect");
+        assertThatThrownBy(this::look)
+                .isInstanceOf(UnreadableOutputException.class)
+                .hasMessageContaining("Unable to connect");
     }
 
     @Test
@@ -184,7 +188,9 @@ class NodeProbeTest {
                         "systemctl",
                         "case $1 in list-unit-files) echo ovs-a.service x; echo ovs-b.service x;; is-active) echo active;; esac");
 
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class).hasMessageContaining("2 units, 1 states");
+        assertThatThrownBy(this::look)
+                .isInstanceOf(UnreadableOutputException.class)
+                .hasMessageContaining("2 units, 1 states");
     }
 
     @Test
@@ -209,7 +215,7 @@ class NodeProbeTest {
         ScriptedRunner cutOff = ScriptedRunner.answering(ScriptedRunner.exited(0, "@clock 0\n|1.0\n", ""));
 
         assertThatThrownBy(() -> new NodeProbe(cutOff, Clock.systemUTC()).read(M1))
-                .isInstanceOf(Unreadable.class)
+                .isInstanceOf(UnreadableOutputException.class)
                 .hasMessageContaining("@end");
     }
 }

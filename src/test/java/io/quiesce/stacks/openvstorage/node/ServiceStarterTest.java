@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Output;
-import io.quiesce.core.command.PretendedHost;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import java.nio.file.Path;
@@ -44,11 +44,11 @@ class ServiceStarterTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void aNodeWithUpstart() {
-        host = new PretendedHost(directory)
+        host = new SimulatedHost(directory)
                 .file("/proc/1/comm", "init\n")
                 .file("/effects", "")
                 .file("/state", "stop/waiting\n")

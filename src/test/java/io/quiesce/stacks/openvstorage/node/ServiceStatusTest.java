@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.core.command.CommandResult.Exited;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.RecordedOutputs;
 import io.quiesce.stacks.openvstorage.node.ServiceStatus.ServiceState;
 import org.junit.jupiter.api.Test;
@@ -126,7 +126,7 @@ class ServiceStatusTest {
                 "memcached-stats"
             })
     void takesNothingElseForAStatus(String name) {
-        assertThatThrownBy(() -> recorded(name)).isInstanceOf(Unreadable.class);
+        assertThatThrownBy(() -> recorded(name)).isInstanceOf(UnreadableOutputException.class);
     }
 
     @ParameterizedTest
@@ -213,7 +213,7 @@ class ServiceStatusTest {
     @ValueSource(strings = {"", "\n", "hello", "memcached is walking", "Active: dreaming (rem)"})
     void refusesWhatItDoesNotKnowAndShowsTheLine(String text) {
         assertThatThrownBy(() -> parse(5, text))
-                .isInstanceOf(Unreadable.class)
+                .isInstanceOf(UnreadableOutputException.class)
                 .hasMessageContaining(text.isBlank() ? "exit code 5" : text);
     }
 }

@@ -32,8 +32,8 @@ class BrokerProbeTest {
 
         assertThat(broker.runs()).isTrue();
         assertThat(broker.description()).isEqualTo("runs, and sees 2 of 3 members running");
-        assertThat(broker.isYoung(Duration.ofSeconds(126))).isTrue();
-        assertThat(broker.isYoung(Duration.ofSeconds(125))).isFalse();
+        assertThat(broker.hasUptimeBelow(Duration.ofSeconds(126))).isTrue();
+        assertThat(broker.hasUptimeBelow(Duration.ofSeconds(125))).isFalse();
     }
 
     @Test
@@ -83,7 +83,7 @@ class BrokerProbeTest {
         Broker broker = look(answering(exited(0, "@up 1\n|cat: /proc/uptime: no\n@end 0\n", ""), exited(0, WHOLE, "")));
 
         assertThat(broker.up()).isEmpty();
-        assertThat(broker.isYoung(Duration.ofDays(1))).isFalse();
+        assertThat(broker.hasUptimeBelow(Duration.ofDays(1))).isFalse();
         assertThat(broker.runs()).isTrue();
     }
 }

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 /** The masters are m3, m2, m1 in the order of start: m3 went down last. */
 class BrokerStartTest {
 
-    private static final BrokerPatience PATIENCE =
-            new BrokerPatience(Duration.ofMinutes(1), Duration.ofMinutes(6), Duration.ofSeconds(15));
+    private static final BrokerTimeouts PATIENCE =
+            new BrokerTimeouts(Duration.ofMinutes(1), Duration.ofMinutes(6), Duration.ofSeconds(15));
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration LONG = Duration.ofHours(1);
 
@@ -269,7 +269,7 @@ class BrokerStartTest {
 
     @Test
     void refusesAWaitingTimeOfZero() {
-        assertThatThrownBy(() -> new BrokerPatience(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(1)))
+        assertThatThrownBy(() -> new BrokerTimeouts(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("PT0S");
     }

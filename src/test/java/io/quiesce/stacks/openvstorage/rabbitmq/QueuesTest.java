@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,7 @@ class QueuesTest {
     @Test
     void refusesAnErrorItDoesNotKnow() {
         assertThatThrownBy(() -> Queues.read(exited("rabbit-list_queues-some-cols")))
-                .isInstanceOf(Unreadable.class)
+                .isInstanceOf(UnreadableOutputException.class)
                 .hasMessageContaining("list_queues");
     }
 
@@ -155,7 +155,7 @@ class QueuesTest {
                 "[{"
             })
     void refusesWhatItDoesNotKnow(String out) {
-        assertThatThrownBy(() -> printed(out)).isInstanceOf(Unreadable.class);
+        assertThatThrownBy(() -> printed(out)).isInstanceOf(UnreadableOutputException.class);
     }
 
     @Test

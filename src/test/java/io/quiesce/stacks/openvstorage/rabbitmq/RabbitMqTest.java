@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.core.command.CommandResult.Exited;
-import io.quiesce.core.command.PretendedHost;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.RecordedOutputs;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState.Answering;
@@ -247,13 +247,13 @@ class RabbitMqTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "...done.\n", "{}", "{\"disk_nodes\":[", "[{nodes,[{disc,[rabbit@a]}", "hello\n"})
     void refusesWhatItDoesNotKnow(String out) {
-        assertThatThrownBy(() -> printed(out)).isInstanceOf(Unreadable.class);
+        assertThatThrownBy(() -> printed(out)).isInstanceOf(UnreadableOutputException.class);
     }
 
     @Test
     void refusesAnErrorItDoesNotKnow() {
         assertThatThrownBy(() -> read(ScriptedRunner.exited(70, "", "Stack trace: boom\n")))
-                .isInstanceOf(Unreadable.class)
+                .isInstanceOf(UnreadableOutputException.class)
                 .hasMessageContaining("boom");
     }
 
@@ -265,7 +265,7 @@ class RabbitMqTest {
 
     @Test
     void fallsBackToThePlainFormWhereJsonIsNotKnown(@TempDir Path directory) {
-        PretendedHost host = new PretendedHost(directory)
+        SimulatedHost host = new SimulatedHost(directory)
                 .program(
                         "rabbitmqctl",
                         "case \"$*\" in *formatter*) echo usage; echo 'Error: invalid command' >&2; exit 1;; esac\n"

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
-import io.quiesce.core.command.PretendedHost;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import io.quiesce.stacks.openvstorage.health.Problem;
-import io.quiesce.stacks.openvstorage.health.Subject;
+import io.quiesce.stacks.openvstorage.health.ProblemSubject;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.report.BugReportProbe.NodeDossier;
 import io.quiesce.stacks.openvstorage.report.BugReportProbe.WantedLogs;
@@ -28,7 +28,7 @@ class BugReportProbeTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void aMasterOfTheOldEra() {
@@ -43,7 +43,7 @@ class BugReportProbeTest {
 
     private NodeDossier ask(Problem... problems) {
         return new BugReportProbe(host, Clock.systemUTC())
-                .ask(at("m1"), List.of(), WantedLogs.of("m1", List.of(problems), NODES), 64);
+                .collect(at("m1"), List.of(), WantedLogs.of("m1", List.of(problems), NODES), 64);
     }
 
     private static Node inventoried() {
@@ -64,7 +64,7 @@ class BugReportProbeTest {
 
     @Test
     void aNodeInTroubleGivesTheLogsOfItsServices() {
-        NodeDossier answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
+        NodeDossier answers = ask(Problem.fault("m1", ProblemSubject.of("ovs-workers"), "stop/waiting", "running"));
 
         assertThat(answers.logs())
                 .containsEntry("logs/m1/upstart/ovs-workers.log", "the end of /var/log/upstart/ovs-workers.log");
@@ -73,9 +73,9 @@ class BugReportProbeTest {
     @Test
     void collectsLogsOfInstalledServicesForClusterWideProblems() {
         NodeDossier answers = ask(
-                Problem.fault("ovs", Subject.of("Arakoon ovsdb"), "without a master", "led by a master"),
-                Problem.fault("ovs", Subject.of("Arakoon voldrv"), "without a master", "led by a master"),
-                Problem.fault("ovs", Subject.of("RabbitMQ"), "split", "one cluster"));
+                Problem.fault("ovs", ProblemSubject.of("Arakoon ovsdb"), "without a master", "led by a master"),
+                Problem.fault("ovs", ProblemSubject.of("Arakoon voldrv"), "without a master", "led by a master"),
+                Problem.fault("ovs", ProblemSubject.of("RabbitMQ"), "split", "one cluster"));
 
         assertThat(answers.logs().keySet())
                 .containsExactlyInAnyOrder("logs/m1/rabbitmq/rabbit@m1.log", "logs/m1/upstart/ovs-arakoon-ovsdb.log");
@@ -88,7 +88,7 @@ class BugReportProbeTest {
                 "case $3 in *workers.log) exit 0;; esac; echo \"tail: cannot open '$3' for reading: No such file or"
                         + " directory\" >&2; exit 1");
 
-        NodeDossier answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
+        NodeDossier answers = ask(Problem.fault("m1", ProblemSubject.of("ovs-workers"), "stop/waiting", "running"));
 
         assertThat(answers.logs()).isEmpty();
         assertThat(answers.missing())
@@ -99,8 +99,8 @@ class BugReportProbeTest {
     @Test
     void noticesAndTheTroubleOfOthersAskForNoLogs() {
         NodeDossier answers = ask(
-                Problem.notice("m1", Subject.of("ovs-workers"), "stop/waiting", "running if it is needed"),
-                Problem.fault("m2", Subject.of("ovs-workers"), "stop/waiting", "running"));
+                Problem.notice("m1", ProblemSubject.of("ovs-workers"), "stop/waiting", "running if it is needed"),
+                Problem.fault("m2", ProblemSubject.of("ovs-workers"), "stop/waiting", "running"));
 
         assertThat(answers.logs()).isEmpty();
     }
@@ -109,9 +109,9 @@ class BugReportProbeTest {
     void aSilentNodeIsAskedOnceAndItsSilenceIsSaid() {
         ScriptedRunner asked = ScriptedRunner.answering(new NotStarted(Reason.UNREACHABLE, "no route"));
 
-        Problem silence = Problem.unknown("m1", Subject.of("node"), "silent", "an answer");
+        Problem silence = Problem.unknown("m1", ProblemSubject.of("node"), "silent", "an answer");
         NodeDossier answers = new BugReportProbe(asked, Clock.systemUTC())
-                .ask(at("m1"), List.of(), WantedLogs.of("m1", List.of(silence), NODES), 64);
+                .collect(at("m1"), List.of(), WantedLogs.of("m1", List.of(silence), NODES), 64);
 
         assertThat(asked.sent).hasSize(1);
         assertThat(answers.missing().get("logs/m1")).contains("no route");
@@ -124,7 +124,7 @@ class BugReportProbeTest {
     void anAnswerThatNobodyUnderstandsIsSaidToo() {
         host.file("/proc/1/comm", "launchd\n");
 
-        NodeDossier answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
+        NodeDossier answers = ask(Problem.fault("m1", ProblemSubject.of("ovs-workers"), "stop/waiting", "running"));
 
         assertThat(answers.missing().get("logs/m1")).contains("launchd");
     }

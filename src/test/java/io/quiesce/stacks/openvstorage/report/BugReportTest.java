@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Sections;
 import io.quiesce.record.mask.Mask;
 import io.quiesce.stacks.openvstorage.health.Problem;
-import io.quiesce.stacks.openvstorage.health.Subject;
+import io.quiesce.stacks.openvstorage.health.ProblemSubject;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.node.Repair;
 import java.time.Instant;
@@ -38,7 +38,8 @@ class BugReportTest {
                         new BugReportHost("m1", "master", "files", "upstart", core),
                         new BugReportHost("m2", "master", "files", "upstart", core),
                         new BugReportHost("e1", "extra", "files", "upstart", unread)),
-                List.of(Problem.fault("m1", Subject.of("nginx"), state, "running", Repair.start(at("m1"), "nginx"))),
+                List.of(Problem.fault(
+                        "m1", ProblemSubject.of("nginx"), state, "running", Repair.start(at("m1"), "nginx"))),
                 List.of(new BugReportDecision(NOON, "olga", "accept", "m1 is replaced tomorrow")),
                 List.of(new BugReportCommand(NOON, "m1", "service nginx start", "exit code 1", output)),
                 Map.of("logs/m1/nginx/error.log", "2026 [emerg] m1 10.0.0.1\n"),
@@ -50,7 +51,7 @@ class BugReportTest {
     }
 
     private static Problem fault(String where, String subject, String state, String expected) {
-        return Problem.fault(where, Subject.of(subject), state, expected);
+        return Problem.fault(where, ProblemSubject.of(subject), state, expected);
     }
 
     @Test
@@ -183,7 +184,8 @@ class BugReportTest {
             String node = "a-node-with-a-long-name-" + i;
             hosts.add(new BugReportHost(
                     node, "extra", "files", "upstart", installed(Map.of("package-" + i % 60, "2.6." + i))));
-            problems.add(Problem.fault(node, Subject.of("ovs-workers"), "down: " + "x".repeat(2_000), "running"));
+            problems.add(
+                    Problem.fault(node, ProblemSubject.of("ovs-workers"), "down: " + "x".repeat(2_000), "running"));
             String output = "z".repeat(i < 10 ? 90_000 : 2_000);
             commands.add(new BugReportCommand(NOON, node, "y".repeat(i < 10 ? 9_000 : 500), "exit code 1", output));
             logs.put("logs/" + node + "/upstart/ovs-workers.log", "text");

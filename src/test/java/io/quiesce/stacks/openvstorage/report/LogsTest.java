@@ -4,8 +4,8 @@ import static io.quiesce.stacks.openvstorage.node.Fixtures.answerOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Command;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.CommandRecorder;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
@@ -33,14 +33,14 @@ class LogsTest {
     Path directory;
 
     private final NodeBuilder node = Fixtures.node("M1");
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void aNodeOfTheOldEraThatServesOnePool() {
         node.vpools = Map.of("vp1", MountStatus.MOUNTED);
         node.services("ovs-volumedriver_vp1", "ovs-volumerouter-consumer");
         // this tail passes a pipe on to the real one, and looks for a named file below the simulated root
-        host = new PretendedHost(directory)
+        host = new SimulatedHost(directory)
                 .program(
                         "tail",
                         "if [ $# = 2 ]; then exec /usr/bin/tail \"$@\"; fi; [ -e \"$root$3\" ] || { echo \"tail: cannot open"
@@ -150,11 +150,11 @@ class LogsTest {
     void knowsWhereEachProgramWrites() {
         node.hostname = "ctl01.example.com";
 
-        assertThat(Logs.of(node.build(), "rabbitmq-server"))
+        assertThat(Logs.findSources(node.build(), "rabbitmq-server"))
                 .containsExactly(Source.file("/var/log/rabbitmq/rabbit@ctl01.log"));
-        assertThat(Logs.of(node.build(), "nginx")).containsExactly(Source.file("/var/log/nginx/error.log"));
+        assertThat(Logs.findSources(node.build(), "nginx")).containsExactly(Source.file("/var/log/nginx/error.log"));
         node.init = Init.SYSTEMD;
-        assertThat(Logs.of(node.build(), "nginx")).containsExactly(Source.journal("nginx"));
+        assertThat(Logs.findSources(node.build(), "nginx")).containsExactly(Source.journal("nginx"));
     }
 
     @Test

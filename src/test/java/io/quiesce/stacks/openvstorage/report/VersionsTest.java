@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.report;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.answerOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.command.PretendedHost;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,11 +17,11 @@ class VersionsTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void aNodeWithPackagesOfDebian() {
-        host = new PretendedHost(directory)
+        host = new SimulatedHost(directory)
                 .program("uname", "echo 3.13.0-71-generic")
                 .file("/etc/os-release", "NAME=\"Ubuntu\"\nPRETTY_NAME=\"Ubuntu 14.04.3 LTS\"\n")
                 .program(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
@@ -48,7 +48,7 @@ class RestartPlanTest {
 
     private List<Finding> findings(
             Optional<PastShutdown> before, Optional<String> usedBy, Map<String, PresenceBeforeRestart> states) {
-        return RestartFindings.of(cluster, planAfter(before), before, usedBy, states);
+        return RestartFindings.find(cluster, planAfter(before), before, usedBy, states);
     }
 
     private Optional<PastShutdown> allMastersStopped() {
@@ -156,9 +156,9 @@ class RestartPlanTest {
         RestartPlan plan =
                 plain.withUnflushed(List.of(new UnflushedWrites("m1", List.of("vp1/a"), List.of("db01.raw"), 1 << 20)));
 
-        assertThat(RestartFindings.of(cluster, plan, before, Optional.empty(), Map.of()))
+        assertThat(RestartFindings.find(cluster, plan, before, Optional.empty(), Map.of()))
                 .containsExactly(Finding.needsConsent("m1", RestartCode.UNFLUSHED, "m1", "up to 1 MiB of db01.raw"));
-        assertThat(plan.acts()).endsWith(new PlannedAct("m1", RestartPlan.VERIFY_FLUSH));
+        assertThat(plan.actions()).endsWith(new PlannedAction("m1", RestartPlan.VERIFY_FLUSH));
         assertThat(plan.hash()).isNotEqualTo(plain.hash());
     }
 
@@ -191,7 +191,7 @@ class RestartPlanTest {
         Optional<PastShutdown> before = Optional.of(before(List.of()));
         RestartPlan plan = RestartPlan.of(cluster, before, Set.of("m1", "m2", "m3"), Set.of());
 
-        assertThat(RestartFindings.of(cluster, plan, before, Optional.empty(), Map.of()))
+        assertThat(RestartFindings.find(cluster, plan, before, Optional.empty(), Map.of()))
                 .anyMatch(finding -> finding.severity() == FindingSeverity.BLOCKS);
     }
 

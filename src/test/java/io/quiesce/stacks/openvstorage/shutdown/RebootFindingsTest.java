@@ -12,7 +12,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.stacks.openvstorage.arakoon.Quorum;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
-import io.quiesce.stacks.openvstorage.node.Fixtures.SurveyBuilder;
+import io.quiesce.stacks.openvstorage.node.Fixtures.PreflightBuilder;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
@@ -25,10 +25,10 @@ class RebootFindingsTest {
 
     private static final QuorumVerdict ALLOWED = new QuorumVerdict.Allowed(Map.of("ovsdb", new Quorum(3, 2)), Set.of());
 
-    private final SurveyBuilder survey = new SurveyBuilder();
+    private final PreflightBuilder preflight = new PreflightBuilder();
 
     private RebootFindings rules(String node) {
-        return new RebootFindings(survey.build(), at(node));
+        return new RebootFindings(preflight.build(), at(node));
     }
 
     private List<Finding> all(String node) {
@@ -43,29 +43,29 @@ class RebootFindingsTest {
 
     @Test
     void aNodeWithDisksNeedsConsentWhateverItsRole() {
-        survey.disks.put(at("m1"), Map.of("asd1", MountStatus.MOUNTED));
-        survey.disks.put(at("b1"), Map.of("asd2", MountStatus.MOUNTED));
+        preflight.disks.put(at("m1"), Map.of("asd1", MountStatus.MOUNTED));
+        preflight.disks.put(at("b1"), Map.of("asd2", MountStatus.MOUNTED));
 
         assertThat(all("m1")).contains(needsConsent("m1", RebootCode.HOLDS_DISKS));
         assertThat(all("b1"))
                 .contains(needsConsent("b1", RebootCode.HOLDS_DISKS))
-                .doesNotContain(blocks("b1", ServerCode.BACKEND_NODE));
+                .doesNotContain(blocks("b1", NodeStopCode.BACKEND_NODE));
         assertThat(blocking("b1")).isEmpty();
         assertThat(all("m2")).extracting(Finding::code).doesNotContain(RebootCode.HOLDS_DISKS.id());
     }
 
     @Test
     void theLastNodeWithMountedDisksIsNeeded() {
-        survey.disks.put(at("b1"), Map.of("asd1", MountStatus.MOUNTED));
-        survey.disks.put(at("b2"), Map.of("asd2", MountStatus.NOT_MOUNTED));
+        preflight.disks.put(at("b1"), Map.of("asd1", MountStatus.MOUNTED));
+        preflight.disks.put(at("b2"), Map.of("asd2", MountStatus.NOT_MOUNTED));
 
         assertThat(blocking("b1")).containsExactly(blocks("b1", RebootCode.LAST_BACKEND));
     }
 
     @Test
     void aBackendNodeIsNeededWhileAnotherIsSilent() {
-        survey.disks.put(at("m1"), Map.of("asd1", MountStatus.MOUNTED));
-        survey.readings.put(at("b2"), unreachable());
+        preflight.disks.put(at("m1"), Map.of("asd1", MountStatus.MOUNTED));
+        preflight.readings.put(at("b2"), unreachable());
 
         assertThat(blocking("b1")).containsExactly(blocks("b1", RebootCode.BACKEND_MISSING, List.of("b2")));
         assertThat(blocking("e1")).isEmpty();
@@ -73,17 +73,17 @@ class RebootFindingsTest {
 
     @Test
     void theLastBrokerThatAnswersIsNeeded() {
-        survey.rabbit.put(at("m2"), unreachable());
+        preflight.rabbit.put(at("m2"), unreachable());
         assertThat(blocking("m1")).isEmpty();
 
-        survey.rabbit.put(at("m3"), unreachable());
+        preflight.rabbit.put(at("m3"), unreachable());
         assertThat(blocking("m1")).containsExactly(blocks("m1", RebootCode.LAST_BROKER));
         assertThat(blocking("m2")).isEmpty();
     }
 
     @Test
     void aFaultNeedsConsentOnlyOnAnotherNode() {
-        survey.nodes.get("e1").service("ovs-workers", "stop/waiting");
+        preflight.nodes.get("e1").service("ovs-workers", "stop/waiting");
         Finding fault = needsConsent("e1", RebootCode.OLD_FAULT, "ovs-workers");
 
         assertThat(all("m1")).contains(fault);
@@ -92,7 +92,7 @@ class RebootFindingsTest {
 
     @Test
     void onlyAGuestThatExistsAndIsOffWasLeftOff() {
-        survey.machines(
+        preflight.machines(
                 "e1",
                 machine("off", DomainState.SHUT_OFF),
                 machine("never-stopped", DomainState.SHUT_OFF),
@@ -103,7 +103,7 @@ class RebootFindingsTest {
 
     @Test
     void aStoppedBrokerReplacesNoOther() {
-        survey.rabbit.replaceAll((node, state) -> read(new RabbitState.BrokerStopped("stop_app")));
+        preflight.rabbit.replaceAll((node, state) -> read(new RabbitState.BrokerStopped("stop_app")));
 
         assertThat(blocking("m1")).containsExactly(blocks("m1", RebootCode.LAST_BROKER));
         assertThat(blocking("e1")).isEmpty();

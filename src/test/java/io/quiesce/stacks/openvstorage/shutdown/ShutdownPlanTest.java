@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
-import io.quiesce.stacks.openvstorage.node.Fixtures.SurveyBuilder;
+import io.quiesce.stacks.openvstorage.node.Fixtures.PreflightBuilder;
 import io.quiesce.stacks.openvstorage.node.MemberState;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan.Unflushed;
@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 
 class ShutdownPlanTest {
 
-    private final SurveyBuilder survey = new SurveyBuilder();
+    private final PreflightBuilder preflight = new PreflightBuilder();
 
     private ShutdownPlan plan() {
-        return ShutdownPlan.of(survey.build(), false);
+        return ShutdownPlan.of(preflight.build(), false);
     }
 
     private void leads(String... leaders) {
@@ -37,7 +37,7 @@ class ShutdownPlanTest {
             for (int i = 0; i < leaders.length; i++) {
                 all.put("db" + i, Fixtures.led(node, leaders[i]));
             }
-            survey.arakoon.put(at(node), read(all));
+            preflight.arakoon.put(at(node), read(all));
         }
     }
 
@@ -58,15 +58,15 @@ class ShutdownPlanTest {
 
     @Test
     void keepsTheInventorysOrderWhenNobodyLeads() {
-        survey.arakoon.clear();
+        preflight.arakoon.clear();
 
         assertThat(plan().masters()).extracting(NodeToPowerOff::node).containsExactly("m1", "m2", "m3");
     }
 
     @Test
     void followsTheRoleThatTheNodeHasNotTheInventorys() {
-        survey.nodes.get("m3").role(OpenVStorage.EXTRA);
-        survey.nodes.get("e1").role(OpenVStorage.MASTER);
+        preflight.nodes.get("m3").role(OpenVStorage.EXTRA);
+        preflight.nodes.get("e1").role(OpenVStorage.MASTER);
 
         assertThat(plan().extras()).extracting(NodeToPowerOff::node).containsExactly("m3", "e2");
         assertThat(plan().masters()).extracting(NodeToPowerOff::node).containsExactly("m2", "e1", "m1");
@@ -74,18 +74,18 @@ class ShutdownPlanTest {
 
     @Test
     void addsBackendsOnlyWhenAsked() {
-        assertThat(ShutdownPlan.of(survey.build(), true).backends())
+        assertThat(ShutdownPlan.of(preflight.build(), true).backends())
                 .containsExactly(new NodeToPowerOff("b1", "id-b1"), new NodeToPowerOff("b2", "id-b2"));
     }
 
     @Test
     void recordsMachinesThatRunWithWhatTheRestartNeeds() {
-        survey.machines(
+        preflight.machines(
                 "e1",
                 machine("web", DomainState.RUNNING),
                 machine("off", DomainState.SHUT_OFF),
                 machine("db", DomainState.PAUSED));
-        survey.machines("m1", new VirtualMachine("a", Optional.empty(), DomainState.RUNNING, false, false, false));
+        preflight.machines("m1", new VirtualMachine("a", Optional.empty(), DomainState.RUNNING, false, false, false));
 
         assertThat(plan().machines())
                 .containsExactly(
@@ -96,7 +96,7 @@ class ShutdownPlanTest {
 
     @Test
     void flushesEachVolumeAtItsOwnerAndNamesTheOthers() {
-        survey.volumes(
+        preflight.volumes(
                 "m1",
                 volume("vp1", "b", "vp1id-m1", VolumeState.PRESENT),
                 volume("vp1", "a", "vp1id-m1", VolumeState.PRESENT),
@@ -115,8 +115,8 @@ class ShutdownPlanTest {
 
     @Test
     void namesNodesItCannotPlanFor() {
-        survey.readings.put(at("e1"), unreachable());
-        survey.nodes.get("m2").machineId = Optional.empty();
+        preflight.readings.put(at("e1"), unreachable());
+        preflight.nodes.get("m2").machineId = Optional.empty();
 
         assertThat(plan().unknown()).containsExactly("m2", "e1");
         assertThat(plan().extras()).extracting(NodeToPowerOff::node).containsExactly("e2");
@@ -131,7 +131,7 @@ class ShutdownPlanTest {
 
     @Test
     void survivesJsonWithTheSameHash() {
-        survey.machines("e1", machine("it's \"odd\" ü", DomainState.RUNNING));
+        preflight.machines("e1", machine("it's \"odd\" ü", DomainState.RUNNING));
         ShutdownPlan plan = plan();
 
         ShutdownPlan again = Json.read("the plan", Json.write(plan), ShutdownPlan.class);
@@ -145,10 +145,10 @@ class ShutdownPlanTest {
         String before = plan().hash();
         assertThat(plan().hash()).isEqualTo(before);
 
-        assertThat(ShutdownPlan.of(survey.build(), true).hash()).isNotEqualTo(before);
+        assertThat(ShutdownPlan.of(preflight.build(), true).hash()).isNotEqualTo(before);
         leads("id-m3");
         assertThat(plan().hash()).isNotEqualTo(before);
-        survey.nodes.get("m1").machineId = Optional.of("other");
+        preflight.nodes.get("m1").machineId = Optional.of("other");
         assertThat(plan().hash()).isNotEqualTo(before);
     }
 
@@ -177,14 +177,15 @@ class ShutdownPlanTest {
 
     @Test
     void aPlanForOneServerIsAboutNoOtherNode() {
-        survey.machines("e1", machine("web01", DomainState.RUNNING))
+        preflight
+                .machines("e1", machine("web01", DomainState.RUNNING))
                 .machines("e2", machine("web02", DomainState.RUNNING));
-        survey.volumes("e1", volume("vp1", "v1", "vp1id-e1", VolumeState.PRESENT));
-        survey.volumes("e2", volume("vp1", "v2", "vp1id-e2", VolumeState.HALTED));
+        preflight.volumes("e1", volume("vp1", "v1", "vp1id-e1", VolumeState.PRESENT));
+        preflight.volumes("e2", volume("vp1", "v2", "vp1id-e2", VolumeState.HALTED));
 
-        ShutdownPlan plan = ShutdownPlan.ofServer(survey.build(), at("e1"));
+        ShutdownPlan plan = ShutdownPlan.ofNode(preflight.build(), at("e1"));
 
-        assertThat(plan.ofOneServer()).isTrue();
+        assertThat(plan.coversOneNode()).isTrue();
         assertThat(plan.machines()).extracting(MachineToStop::name).containsExactly("web01");
         assertThat(plan.pools()).allSatisfy(pool -> assertThat(pool.node()).isEqualTo("e1"));
         assertThat(plan.notFlushed()).isEmpty();
@@ -196,7 +197,7 @@ class ShutdownPlanTest {
 
     @Test
     void aBackendNodeIsNeverPoweredOffByAPlanForOneServer() {
-        ShutdownPlan plan = ShutdownPlan.ofServer(survey.build(), at("b1"));
+        ShutdownPlan plan = ShutdownPlan.ofNode(preflight.build(), at("b1"));
 
         assertThat(plan.extras()).isEmpty();
         assertThat(plan.masters()).isEmpty();

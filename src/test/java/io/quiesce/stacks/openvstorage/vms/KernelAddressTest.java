@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.vms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,12 +17,12 @@ class KernelAddressTest {
         "B80D0120000000000000000001000000:0801, 2001:db8:0:0:0:0:0:1"
     })
     void readsWhatTheKernelShows(String shown, String address) {
-        assertThat(KernelAddress.of(shown)).isEqualTo(address);
+        assertThat(KernelAddress.parse(shown)).isEqualTo(address);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "07:0801", "xyz"})
     void refusesWhatIsNoAddress(String shown) {
-        assertThatThrownBy(() -> KernelAddress.of(shown)).isInstanceOf(Unreadable.class);
+        assertThatThrownBy(() -> KernelAddress.parse(shown)).isInstanceOf(UnreadableOutputException.class);
     }
 }

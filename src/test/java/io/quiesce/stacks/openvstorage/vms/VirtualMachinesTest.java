@@ -12,10 +12,10 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Output;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines.MachineStopOutcome;
 import java.nio.file.Path;
@@ -62,12 +62,12 @@ class VirtualMachinesTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
     private VirtualMachines machines;
 
     @BeforeEach
     void aNode() {
-        host = new PretendedHost(directory).program("virsh", VIRSH).file("/effects", "");
+        host = new SimulatedHost(directory).program("virsh", VIRSH).file("/effects", "");
         host.file("/refused", text("virsh-shutdown-paused.stderr")).file("/vms/web01", "running|enable|no\n");
         machines = new VirtualMachines(host);
     }
@@ -115,7 +115,7 @@ class VirtualMachinesTest {
             @Override
             public CommandResult run(Target target, Command command) {
                 String line = command.line().replace("/proc/", host.root + "/proc/");
-                return host.run(target, Command.read(command.id(), line, command.deadline()));
+                return host.run(target, Command.readOnly(command.id(), line, command.deadline()));
             }
 
             @Override
@@ -181,7 +181,9 @@ class VirtualMachinesTest {
     void refusesAStateItDoesNotKnow() {
         host.file("/vms/web01", "dreaming|enable|no\n");
 
-        assertThatThrownBy(this::list).isInstanceOf(Unreadable.class).hasMessageContaining("dreaming");
+        assertThatThrownBy(this::list)
+                .isInstanceOf(UnreadableOutputException.class)
+                .hasMessageContaining("dreaming");
     }
 
     @Test
@@ -367,7 +369,7 @@ class VirtualMachinesTest {
     void seesThatAMachineDidNotSurviveItsStart() {
         startLeadsTo(0, DomainState.CRASHED, text("virsh-start.stdout"));
 
-        assertThat(start("web01")).isEqualTo(new MachineStart.Fell(DomainState.CRASHED));
+        assertThat(start("web01")).isEqualTo(new MachineStart.StoppedAgain(DomainState.CRASHED));
         host.file("/vms/web01", "shut off|enable|no\n");
         assertThat(start("web01").obstacle()).contains("was started and is crashed again");
     }
@@ -417,7 +419,7 @@ class VirtualMachinesTest {
         for (String odd : List.of("", "hello", "tried", "tried 0\n", "tried x\nrunning\n", "tried 0\ndreaming\n")) {
             assertThatThrownBy(() -> MachineStartScript.read(exited(0, odd, "")))
                     .as(odd)
-                    .isInstanceOf(Unreadable.class);
+                    .isInstanceOf(UnreadableOutputException.class);
         }
     }
 

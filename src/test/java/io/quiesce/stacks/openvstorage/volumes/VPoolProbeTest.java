@@ -11,10 +11,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Output;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.CommandRecorder;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
@@ -52,11 +52,11 @@ class VPoolProbeTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
 
     @BeforeEach
     void aNodeWithTheVPoolMounted() {
-        host = new PretendedHost(directory)
+        host = new SimulatedHost(directory)
                 .file("/effects", "")
                 .file("/mnt/vp1/vm.raw", "")
                 .program("mountpoint", "exit 0");
@@ -303,6 +303,6 @@ class VPoolProbeTest {
     void refusesAnAnswerThatIsCutOff() {
         assertThatThrownBy(
                         () -> new VPoolProbe(answering(exited(0, "@mount 0\n@truncate 0\n", ""))).probe(M1, VP, "r1"))
-                .isInstanceOf(Unreadable.class);
+                .isInstanceOf(UnreadableOutputException.class);
     }
 }

@@ -12,10 +12,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
-import io.quiesce.core.command.PretendedHost;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
 import io.quiesce.stacks.openvstorage.volumes.VolumeDependencies.GuestDisk;
@@ -54,12 +54,12 @@ class VolumesTest {
     @TempDir
     Path directory;
 
-    private PretendedHost host;
+    private SimulatedHost host;
     private Volumes volumes;
 
     @BeforeEach
     void aNodeWithAClient() throws IOException {
-        host = new PretendedHost(directory)
+        host = new SimulatedHost(directory)
                 .program("python2.7", "exec " + python() + " \"$@\"")
                 .file("/volumedriver/__init__.py", "")
                 .file("/volumedriver/storagerouter/__init__.py", "");
@@ -105,7 +105,8 @@ class VolumesTest {
     void forgetsAnAnsweredActSoThatItCanBeRepeated() {
         ScriptedRunner runner = answering(exited(137, "", ""), exited(137, "", ""));
 
-        assertThat(new Volumes(runner).end(N1, List.of(VP1), SNAPSHOT)).isInstanceOf(Reading.NotRead.class);
+        assertThat(new Volumes(runner).deleteSnapshots(N1, List.of(VP1), SNAPSHOT))
+                .isInstanceOf(Reading.NotRead.class);
         new Volumes(runner).list(N1, List.of(VP1));
 
         assertThat(runner.forgotten).containsExactly("volumes-end");
@@ -122,7 +123,7 @@ class VolumesTest {
                 + " 'b': {'owner': 'vp1M1', 'snapshots': []}");
 
         Reading<VolumeReport> seen =
-                new Volumes(host, Duration.ofSeconds(5), List.of()).begin(N1, List.of(VP1), SNAPSHOT);
+                new Volumes(host, Duration.ofSeconds(5), List.of()).createSnapshots(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(seen)).isEqualTo(Map.of("a", VolumeState.ERROR, "b", VolumeState.BEGUN));
         assertThat(seen.orElseThrow().volumes().get(0).why())
@@ -280,8 +281,8 @@ class VolumesTest {
     void flushesFromBeginToEnd() throws IOException {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'old', 'in_backend': true}]}");
 
-        assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
-        assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
+        assertThat(states(volumes.createSnapshots(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
+        assertThat(states(volumes.createSnapshots(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
         assertThat(stored().path("a").path("snapshots")).hasSize(2);
 
         VolumeReport pending = answerOf(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT));
@@ -290,8 +291,8 @@ class VolumesTest {
 
         host.file("/volumes.json", host.read("/volumes.json").replace("false", "true"));
         assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.FLUSHED);
-        assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
-        assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
+        assertThat(states(volumes.deleteSnapshots(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
+        assertThat(states(volumes.deleteSnapshots(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
         assertThat(stored().path("a").path("snapshots")).hasSize(1);
     }
 
@@ -302,7 +303,7 @@ class VolumesTest {
                         .formatted(SNAPSHOT));
 
         assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
-        assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
+        assertThat(states(volumes.deleteSnapshots(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
         assertThat(stored().findValuesAsText("name")).containsExactly(SNAPSHOT + "0");
     }
 
@@ -310,7 +311,7 @@ class VolumesTest {
     void triesAgainLaterWhileAnEarlierSnapshotIsOnItsWay() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'hourly', 'in_backend': false}]}");
 
-        assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.RETRY);
+        assertThat(states(volumes.createSnapshots(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.RETRY);
         assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.RETRY);
 
         host.file("/volumes.json", host.read("/volumes.json").replace("false", "true"));
@@ -334,7 +335,7 @@ class VolumesTest {
                 "'a': {'owner': 'vp1M1', 'snapshots': [], 'faults': {'%s': ['%s', '%s']}}, 'b': {'owner': 'vp1M1', 'snapshots': []}"
                         .formatted(call, exception, text));
 
-        Reading<VolumeReport> reading = volumes.begin(N1, List.of(VP1), SNAPSHOT);
+        Reading<VolumeReport> reading = volumes.createSnapshots(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(reading)).containsEntry("a", state).containsEntry("b", VolumeState.BEGUN);
         assertThat(reading.orElseThrow().volumes().get(0).why())
@@ -349,7 +350,7 @@ class VolumesTest {
                         .formatted(hung, hung, hung));
 
         Reading<VolumeReport> reading =
-                new Volumes(host, Duration.ofSeconds(1), List.of()).begin(N1, List.of(VP1), SNAPSHOT);
+                new Volumes(host, Duration.ofSeconds(1), List.of()).createSnapshots(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(reading))
                 .isEqualTo(Map.of(
@@ -371,7 +372,8 @@ class VolumesTest {
                   "a": {"owner": "vp1M2", "snapshots": [], "faults": {"info": "hangs"}},
                   "b": {"owner": "vp1M1", "snapshots": []}}}""");
 
-        assertThat(states(new Volumes(host, Duration.ofSeconds(1), List.of()).begin(N1, List.of(VP1), SNAPSHOT)))
+        assertThat(states(new Volumes(host, Duration.ofSeconds(1), List.of())
+                        .createSnapshots(N1, List.of(VP1), SNAPSHOT)))
                 .isEqualTo(Map.of("a", VolumeState.OWNER_DOWN, "b", VolumeState.BEGUN));
     }
 
@@ -385,7 +387,7 @@ class VolumesTest {
                   "b": {"owner": "vp1M2", "snapshots": [], "faults": {"info": ["RuntimeError", "it was asked"]}}}}
                 """);
 
-        VolumeReport seen = answerOf(volumes.begin(N1, List.of(VP1), SNAPSHOT));
+        VolumeReport seen = answerOf(volumes.createSnapshots(N1, List.of(VP1), SNAPSHOT));
 
         assertThat(states(new Reading.Read<>(seen)))
                 .isEqualTo(Map.of("a", VolumeState.BEGUN, "b", VolumeState.NOT_LOCAL));
@@ -406,7 +408,7 @@ class VolumesTest {
                         IntStream.range(0, further).mapToObj("deleted-%d"::formatted), Stream.of("moved", "stopped"))
                 .toList();
 
-        assertThat(states(volumes.expecting(planned).begin(N1, List.of(VP1), SNAPSHOT)))
+        assertThat(states(volumes.expecting(planned).createSnapshots(N1, List.of(VP1), SNAPSHOT)))
                 .isEqualTo(Map.of("moved", VolumeState.NOT_LOCAL, "stopped", VolumeState.UNREACHABLE));
     }
 
@@ -415,8 +417,8 @@ class VolumesTest {
         String request =
                 "{\"patience\": %d, \"seconds\": %d, \"longest\": %d, \"pools\": [{\"vpool\": \"vp1\", \"config\": \"/conf/vp1.json\", \"storagedriver\": \"vp1M1\", \"mount\": \"\"}]}"
                         .formatted(patience, seconds, longest);
-        Command command = Command.read(
-                        "volumes", CommandLine.of("python2.7", "-", "list", request), Duration.ofMinutes(1))
+        Command command = Command.readOnly(
+                        "volumes", CommandLine.build("python2.7", "-", "list", request), Duration.ofMinutes(1))
                 .withInput(Volumes.SCRIPT);
         return Reading.of(host.run(N1, command), Volumes::parse);
     }
@@ -450,7 +452,7 @@ class VolumesTest {
         vp1(
                 "'a': {'owner': 'vp1M1', 'snapshots': [], 'halted': true}, 't': {'owner': 'x', 'snapshots': [], 'type': 'TEMPLATE'}");
 
-        assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT)))
+        assertThat(states(volumes.createSnapshots(N1, List.of(VP1), SNAPSHOT)))
                 .containsEntry("a", VolumeState.HALTED)
                 .containsEntry("t", VolumeState.TEMPLATE);
         assertThat(states(volumes.snapshotAndPoll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.HALTED);
@@ -464,7 +466,7 @@ class VolumesTest {
                       'faults': {'create': ['RuntimeError', 'got fault response snapshotCreate']}}
                 """);
 
-        assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
+        assertThat(states(volumes.createSnapshots(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
     }
 
     @Test
@@ -476,7 +478,7 @@ class VolumesTest {
                       'faults': {'delete': ['RuntimeError', 'clones']}}
                 """);
 
-        assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT)))
+        assertThat(states(volumes.deleteSnapshots(N1, List.of(VP1), SNAPSHOT)))
                 .containsEntry("a", VolumeState.LEFT)
                 .containsEntry("b", VolumeState.LEFT);
     }
@@ -608,7 +610,7 @@ class VolumesTest {
     void refusesWhatItDoesNotKnow(String out) {
         Volumes scripted = new Volumes(answering(exited(0, out, "")));
 
-        assertThatThrownBy(() -> scripted.list(N1, List.of(VP1))).isInstanceOf(Unreadable.class);
+        assertThatThrownBy(() -> scripted.list(N1, List.of(VP1))).isInstanceOf(UnreadableOutputException.class);
     }
 
     @Test
@@ -631,8 +633,8 @@ class VolumesTest {
         new Volumes(all).list(N1, List.of(VP1));
         new Volumes(all).leftovers(N1, List.of(VP1), SNAPSHOT, Set.of());
         new Volumes(all).snapshotAndPoll(N1, List.of(VP1), SNAPSHOT);
-        new Volumes(all).begin(N1, List.of(VP1), SNAPSHOT);
-        new Volumes(all).end(N1, List.of(VP1), SNAPSHOT);
+        new Volumes(all).createSnapshots(N1, List.of(VP1), SNAPSHOT);
+        new Volumes(all).deleteSnapshots(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(all.sent)
                 .extracting(Command::kind)
@@ -647,7 +649,8 @@ class VolumesTest {
 
     @Test
     void refusesToRemoveAForeignSnapshot() {
-        assertThatThrownBy(() -> volumes.end(N1, List.of(VP1), "hourly")).hasMessageContaining("no snapshot of ours");
+        assertThatThrownBy(() -> volumes.deleteSnapshots(N1, List.of(VP1), "hourly"))
+                .hasMessageContaining("no snapshot of ours");
     }
 
     @Test

@@ -20,8 +20,8 @@ class ClusterTablesTest {
     void readsTheIdsOfNodes() {
         IdMap ids = IdMap.read(lines(Samples.NIDMAP));
 
-        assertThat(ids.of("serverC")).contains(new MappedNode("serverC", 2, 3, "Joined: Slave"));
-        assertThat(ids.of("serverA").orElseThrow().state()).isEqualTo("Joined: Master");
+        assertThat(ids.findByHost("serverC")).contains(new MappedNode("serverC", 2, 3, "Joined: Slave"));
+        assertThat(ids.findByHost("serverA").orElseThrow().state()).isEqualTo("Joined: Master");
         assertThat(IdMap.read(lines(Samples.NIDMAP_OUT)).entries()).isEmpty();
     }
 
@@ -31,8 +31,8 @@ class ClusterTablesTest {
                 .replaceFirst("Joined: Slave", "Out of Cluster")
                 .replace("Joined: Master", "Joined: Primary")));
 
-        assertThat(ids.of("serverB").orElseThrow().isJoined()).isFalse();
-        assertThat(ids.of("serverA").orElseThrow().isJoined()).isTrue();
+        assertThat(ids.findByHost("serverB").orElseThrow().isJoined()).isFalse();
+        assertThat(ids.findByHost("serverA").orElseThrow().isJoined()).isTrue();
     }
 
     @ParameterizedTest

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.Reading;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.plan.LeaveSurvey;
+import io.quiesce.stacks.vxvm.plan.LeaveReadings;
 import io.quiesce.stacks.vxvm.vcs.GroupLink;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
@@ -22,10 +22,10 @@ import io.quiesce.stacks.vxvm.volumes.DiskGroup;
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
 import io.quiesce.stacks.vxvm.volumes.Layout;
-import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.stacks.vxvm.volumes.RecoveryTask;
 import io.quiesce.stacks.vxvm.volumes.SharedVolume;
 import io.quiesce.stacks.vxvm.volumes.VolumeLog;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class Fixtures {
     private Fixtures() {}
 
     public static AbstractThrowableAssert<?, ?> assertUnreadable(ThrowingCallable parsing) {
-        return assertThatThrownBy(parsing).isInstanceOf(Unreadable.class);
+        return assertThatThrownBy(parsing).isInstanceOf(UnreadableOutputException.class);
     }
 
     public static <T> Reading<T> read(T value) {
@@ -220,7 +220,7 @@ public final class Fixtures {
         public List<String> deporting = List.of();
         public final List<Application> applications = new ArrayList<>();
         public Set<String> running = Set.of();
-        public Reading<Openness> openness;
+        public Reading<VolumeUsage> openness;
         public final Map<String, List<Holder>> holders = new TreeMap<>();
         public final List<SharedVolume> volumes =
                 new ArrayList<>(List.of(volume("dg1/vol1", true), volume("dg1/vol2", false)));
@@ -378,17 +378,17 @@ public final class Fixtures {
             return looks(nodes.keySet().toArray(String[]::new));
         }
 
-        public Reading<Openness> opened() {
-            return openness != null ? openness : read(new Openness(groupsRead, volumes, mounts, holders));
+        public Reading<VolumeUsage> opened() {
+            return openness != null ? openness : read(new VolumeUsage(groupsRead, volumes, mounts, holders));
         }
 
-        public LeaveSurvey survey() {
+        public LeaveReadings survey() {
             Map<String, Reading<Membership>> again = new TreeMap<>();
             nodes.values().stream()
                     .filter(node -> !silent.contains(node.name) && !notLookedAtAgain.contains(node.name))
                     .forEach(node -> again.put(node.name, read(node.membership())));
             again.putAll(later);
-            return new LeaveSurvey(
+            return new LeaveReadings(
                     leaving, look(leaving), opened(), others(), again, running, Map.of(), programsOfGroups);
         }
 

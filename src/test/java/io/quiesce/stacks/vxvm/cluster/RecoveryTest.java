@@ -35,7 +35,7 @@ class RecoveryTest {
     void ofAClusterInGoodHealthHasNothing() {
         assertThat(recovery().volumes()).isEmpty();
         assertThat(recovery().silentNodes()).isEmpty();
-        assertThat(recovery().isWhole(ALL)).isTrue();
+        assertThat(recovery().isKnownInSync(ALL)).isTrue();
     }
 
     @Test
@@ -49,7 +49,7 @@ class RecoveryTest {
                 .containsExactly(
                         new Recovering("dg1/a", "REPLAY", VolumeLog.FAST_RESYNC, OptionalDouble.empty(), 0),
                         new Recovering("dg1/b", "NEEDSYNC", VolumeLog.NONE, OptionalDouble.empty(), 0));
-        assertThat(recovery().isWhole(ALL)).isFalse();
+        assertThat(recovery().isKnownInSync(ALL)).isFalse();
     }
 
     @Test
@@ -138,7 +138,7 @@ class RecoveryTest {
         cvm.nodes.values().forEach(node -> node.groups = List.of(new DiskGroup("oradg", false, true)));
 
         assertThat(recovery().silentNodes()).containsEntry("vx1", "disabled there, with all their volumes: oradg");
-        assertThat(recovery().isWhole(ALL)).isFalse();
+        assertThat(recovery().isKnownInSync(ALL)).isFalse();
 
         everybodySees(ill("dg2/vol1", "SYNC"));
         assertThat(recovery().volumes()).as("what the others need").hasSize(1);
@@ -154,8 +154,8 @@ class RecoveryTest {
                         Map.entry("vx2", "it is out of the cluster"),
                         Map.entry("vx3", "vxconfigd is disabled there"),
                         Map.entry("vx4", "nothing was sent: no route"));
-        assertThat(recovery().isWhole(ALL)).isTrue();
-        assertThat(recovery().isWhole(Set.of("vx2", "vx3", "vx4"))).isFalse();
-        assertThat(recovery().isWhole(Set.of())).isFalse();
+        assertThat(recovery().isKnownInSync(ALL)).isTrue();
+        assertThat(recovery().isKnownInSync(Set.of("vx2", "vx3", "vx4"))).isFalse();
+        assertThat(recovery().isKnownInSync(Set.of())).isFalse();
     }
 }

@@ -7,7 +7,7 @@ import static io.quiesce.stacks.vxvm.cluster.Fixtures.mounted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.stacks.vxvm.vcs.GroupLink.Location;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
@@ -24,11 +24,11 @@ class GroupLayoutsTest {
     private final Cvm cvm = Cvm.ofFour();
 
     private List<Finding> findings() {
-        return LeaveFindings.of(cvm.cluster(), cvm.survey(), cvm.plan());
+        return LeaveFindings.find(cvm.cluster(), cvm.survey(), cvm.plan());
     }
 
     private List<String> steps() {
-        return cvm.plan().acts().stream().map(PlannedAct::what).toList();
+        return cvm.plan().actions().stream().map(PlannedAction::what).toList();
     }
 
     private static List<String> names(List<MountStep> steps) {
@@ -81,7 +81,7 @@ class GroupLayoutsTest {
         cvm.group("web").types("Application").onlyOn("vx1").link("app_sg", Location.GLOBAL);
         LeavePlan plan = LeavePlan.of(cvm.cluster(), cvm.survey(), false);
 
-        assertThat(LeaveFindings.of(cvm.cluster(), cvm.survey(), plan))
+        assertThat(LeaveFindings.find(cvm.cluster(), cvm.survey(), plan))
                 .contains(
                         needsConsent("app_sg", VcsCode.OFFLINE_AS_ASKED),
                         needsConsent("web", VcsCode.STOPPED_FOR_CHILDREN, List.of("app_sg"), "vx1.lab"),

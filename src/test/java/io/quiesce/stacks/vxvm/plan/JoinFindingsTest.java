@@ -27,7 +27,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
 
     @Override
     public List<Finding> findings() {
-        return JoinFindings.of(cvm.cluster(), "vx2", cvm.all(), false);
+        return JoinFindings.find(cvm.cluster(), "vx2", cvm.all(), false);
     }
 
     @Test
@@ -92,7 +92,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
 
     @Test
     void blocksWhenTheInventoryDoesNotHaveIt() {
-        assertThat(JoinFindings.of(cvm.cluster(), "vx9", cvm.all(), false))
+        assertThat(JoinFindings.find(cvm.cluster(), "vx9", cvm.all(), false))
                 .contains(blocks("vx9", CvmCode.NOT_IN_INVENTORY));
     }
 
@@ -159,7 +159,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
 
         assertThat(graver())
                 .containsExactly(needsConsent("vx3", CvmCode.MEMBER_IS_SILENT, "nothing was sent: no route")
-                        .ofKind("silent"));
+                        .withKind("silent"));
     }
 
     @Test
@@ -179,9 +179,9 @@ class JoinFindingsTest extends VxvmFindingAssertions {
         assertThat(graver())
                 .containsExactly(
                         needsConsent("dg1/vol1", CvmCode.RECOVERY_DELAYS_JOIN, List.of("SYNC"))
-                                .ofKind("recovery"),
+                                .withKind("recovery"),
                         needsConsent("vx1", CvmCode.TASK_DELAYS_JOIN, "RDWRBACK 58% (vol1)")
-                                .ofKind("task 198"));
+                                .withKind("task 198"));
     }
 
     @Test

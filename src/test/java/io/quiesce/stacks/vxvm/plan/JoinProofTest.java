@@ -28,7 +28,7 @@ class JoinProofTest {
     private Cvm cvm = Cvm.ofFour();
 
     private JoinVerdict verdict() {
-        return JoinProof.of(host("vx2"), cvm.look("vx2"), cvm.others(), STOPPED);
+        return JoinProof.judge(host("vx2"), cvm.look("vx2"), cvm.others(), STOPPED);
     }
 
     @Test
@@ -55,7 +55,7 @@ class JoinProofTest {
         cvm.left("vx2").node("vx2").reason = "recovery in progress";
 
         assertThat(verdict()).isEqualTo(new JoinPending("recovery in progress"));
-        assertThat(JoinProof.of(host("vx2"), cvm.look("vx2"), cvm.others(), "recovery in progress"))
+        assertThat(JoinProof.judge(host("vx2"), cvm.look("vx2"), cvm.others(), "recovery in progress"))
                 .isEqualTo(new JoinPending("recovery in progress"));
     }
 
@@ -123,7 +123,7 @@ class JoinProofTest {
     void isRefusedWhenSomebodyStoppedItMeanwhile() {
         cvm.left("vx2");
 
-        assertThat(JoinProof.of(host("vx2"), cvm.look("vx2"), cvm.others(), "recovery in progress"))
+        assertThat(JoinProof.judge(host("vx2"), cvm.look("vx2"), cvm.others(), "recovery in progress"))
                 .isEqualTo(new NotAdmitted(STOPPED));
     }
 

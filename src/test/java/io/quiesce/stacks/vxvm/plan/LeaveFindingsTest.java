@@ -48,7 +48,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
     @Override
     public List<Finding> findings() {
-        return LeaveFindings.of(cvm.cluster(), cvm.survey(), cvm.plan());
+        return LeaveFindings.find(cvm.cluster(), cvm.survey(), cvm.plan());
     }
 
     @Test
@@ -89,7 +89,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
     @Test
     void blocksWhenItIsUnknownWhetherAnApplicationRuns() {
-        LeaveSurvey survey = new LeaveSurvey(
+        LeaveReadings preflight = new LeaveReadings(
                 "vx2",
                 cvm.look("vx2"),
                 cvm.opened(),
@@ -100,8 +100,9 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
                 Map.of());
         Finding unknown = blocks("vx2", LeaveCode.APPLICATION_UNKNOWN, "reporting", "exit code 127");
 
-        assertThat(LeaveFindings.of(cvm.cluster(), survey, cvm.plan())).contains(unknown);
-        assertThat(LeaveFindings.afterLeave(cvm.cluster(), survey, cvm.plan())).contains(unknown);
+        assertThat(LeaveFindings.find(cvm.cluster(), preflight, cvm.plan())).contains(unknown);
+        assertThat(LeaveFindings.afterLeave(cvm.cluster(), preflight, cvm.plan()))
+                .contains(unknown);
     }
 
     @Test
@@ -144,7 +145,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhenTheInventoryDoesNotHaveIt() {
             Cvm onlyVx1 = new Cvm(1);
 
-            assertThat(LeaveFindings.of(onlyVx1.cluster(), cvm.survey(), cvm.plan()))
+            assertThat(LeaveFindings.find(onlyVx1.cluster(), cvm.survey(), cvm.plan()))
                     .contains(blocks("vx2", CvmCode.NOT_IN_INVENTORY));
         }
 
@@ -331,7 +332,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
         assertThat(graver())
                 .containsExactly(needsConsent("vx3", CvmCode.NO_CLUSTER_MANAGER, List.of("vx1", "vx2", "vx4"))
-                        .ofKind("no cluster manager"));
+                        .withKind("no cluster manager"));
     }
 
     @Nested
@@ -485,7 +486,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
             assertThat(graver())
                     .containsExactly(needsConsent("vx1", LeaveCode.PROTOCOL_TOO_OLD, 90, 100)
-                            .ofKind(LeaveFindings.LEAVES_AS_MASTER));
+                            .withKind(LeaveFindings.LEAVES_AS_MASTER));
         }
 
         @Test

@@ -46,7 +46,7 @@ class LeaveProofTest {
     private LeavePlan plan = cvm.plan();
 
     private LeaveVerdict verdict() {
-        return LeaveProof.of(plan, cvm.look("vx2"), cvm.others());
+        return LeaveProof.judge(plan, cvm.look("vx2"), cvm.others());
     }
 
     private void planAgain() {
@@ -276,7 +276,7 @@ class LeaveProofTest {
             planAgain();
             cvm.left("vx1");
 
-            assertThat(LeaveProof.of(plan, cvm.look("vx1"), cvm.others()))
+            assertThat(LeaveProof.judge(plan, cvm.look("vx1"), cvm.others()))
                     .isEqualTo(new LeaveUnproven(
                             "The node says that it is out of the cluster, and 0 of the 1 required members can confirm"
                                     + " it"));

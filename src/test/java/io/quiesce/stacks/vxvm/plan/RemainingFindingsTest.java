@@ -28,7 +28,7 @@ class RemainingFindingsTest {
     }
 
     private List<Finding> planned() {
-        return LeaveFindings.of(cvm.cluster(), cvm.survey(), cvm.plan());
+        return LeaveFindings.find(cvm.cluster(), cvm.survey(), cvm.plan());
     }
 
     private static Plex on(String... nodes) {
@@ -95,7 +95,7 @@ class RemainingFindingsTest {
         assertThat(obstacles())
                 .containsExactly(
                         needsConsent("dg1/vol1", RemainingCode.MIRROR_NOT_CURRENT, "p-other", "DISABLED NODEVICE")
-                                .ofKind("plex p-other"));
+                                .withKind("plex p-other"));
     }
 
     @Test
@@ -179,7 +179,7 @@ class RemainingFindingsTest {
         cvm.node("vx3").jeopardy = true;
 
         assertThat(obstacles())
-                .containsExactly(needsConsent("vx", CvmCode.JEOPARDY, "vx3").ofKind("jeopardy"));
+                .containsExactly(needsConsent("vx", CvmCode.JEOPARDY, "vx3").withKind("jeopardy"));
     }
 
     @Test
@@ -188,7 +188,7 @@ class RemainingFindingsTest {
 
         assertThat(obstacles())
                 .containsExactly(needsConsent("dg1/vol1", RemainingCode.MIRROR_GOES, "p-vx2")
-                        .ofKind("plex p-vx2"));
+                        .withKind("plex p-vx2"));
     }
 
     @Test

@@ -60,7 +60,7 @@ class SiteOutputsTest {
     void noGroupIsSwitchedToAFrozenSystem() {
         cvm.frozenSystems.add("vx1.lab");
 
-        assertThat(LeaveFindings.of(cvm.cluster(), cvm.survey(), cvm.plan()))
+        assertThat(LeaveFindings.find(cvm.cluster(), cvm.survey(), cvm.plan()))
                 .contains(
                         informs("vx1.lab", VcsCode.OTHER_SYSTEM_FROZEN),
                         informs("app_sg", VcsCode.SWITCHED_TO, "vx3.lab"));
@@ -70,11 +70,11 @@ class SiteOutputsTest {
     void aFrozenSystemMayLeaveButNeitherRebootNorJoin() {
         cvm.frozenSystems.add("vx2.lab");
 
-        assertThat(LeaveFindings.of(cvm.cluster(), cvm.survey(), cvm.plan()))
+        assertThat(LeaveFindings.find(cvm.cluster(), cvm.survey(), cvm.plan()))
                 .contains(needsConsent("vx2", VcsCode.SYSTEM_FROZEN));
-        assertThat(RebootFindings.of(cvm.cluster(), cvm.survey(), cvm.plan(), false))
+        assertThat(RebootFindings.find(cvm.cluster(), cvm.survey(), cvm.plan(), false))
                 .contains(blocks("vx2", VcsCode.SYSTEM_FROZEN));
-        assertThat(JoinFindings.of(cvm.cluster(), "vx2", cvm.left("vx2").all(), true))
+        assertThat(JoinFindings.find(cvm.cluster(), "vx2", cvm.left("vx2").all(), true))
                 .contains(blocks("vx2", VcsCode.SYSTEM_FROZEN));
     }
 
@@ -94,6 +94,6 @@ class SiteOutputsTest {
     private List<String> disabledSharedGroups() {
         Map<String, Member> all = Member.answeredAmong(cvm.all());
         return DiskGroup.disabledSharedNames(
-                all.get("vx2").comparedWith(all.values()).groups());
+                all.get("vx2").withDiskGroupsResolved(all.values()).groups());
     }
 }

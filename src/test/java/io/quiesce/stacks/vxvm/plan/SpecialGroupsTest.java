@@ -21,7 +21,7 @@ class SpecialGroupsTest {
     private final Cvm cvm = Cvm.ofFour();
 
     private List<Finding> findings() {
-        return LeaveFindings.of(cvm.cluster(), cvm.survey(), cvm.plan());
+        return LeaveFindings.find(cvm.cluster(), cvm.survey(), cvm.plan());
     }
 
     private Group clusterService() {

@@ -101,7 +101,7 @@ public class MemberProbeTest {
         assertThat(member.host()).isEqualTo("serverA");
         assertThat(member.membership().isMember()).isTrue();
         assertThat(member.membership().members()).containsExactlyInAnyOrder(0, 1, 2, 3);
-        assertThat(member.ids().of("serverA")).map(MappedNode::state).contains("Joined: Master");
+        assertThat(member.ids().findByHost("serverA")).map(MappedNode::state).contains("Joined: Master");
         assertThat(member.mode())
                 .isEqualTo(new ClusterMode(true, CvmRole.SLAVE, Optional.of("mozart"), Optional.empty()));
         assertThat(member.protocol()).hasValue(60);

@@ -13,9 +13,9 @@ import io.quiesce.stacks.vxvm.Samples;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
-import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.stacks.vxvm.volumes.SharedVolume;
 import io.quiesce.stacks.vxvm.volumes.VolumeLog;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -63,32 +63,32 @@ public class OpenVolumesTest {
         return nothingMounted().part("dgs", list).without("group", "records", "volumes");
     }
 
-    private Reading<Openness> look() {
+    private Reading<VolumeUsage> look() {
         return new OpenVolumes(node.runner()).read(N1);
     }
 
-    private Openness read() {
-        Reading<Openness> look = look();
+    private VolumeUsage read() {
+        Reading<VolumeUsage> look = look();
         assertThat(look).isInstanceOf(Reading.Read.class);
         return look.orElseThrow();
     }
 
     private String whyNot() {
-        Reading<Openness> look = look();
+        Reading<VolumeUsage> look = look();
         assertThat(look).isInstanceOf(NotRead.class);
-        return ((NotRead<Openness>) look).why();
+        return ((NotRead<VolumeUsage>) look).why();
     }
 
     @Test
     void readsEachVolumeOfEachSharedGroup() {
-        Openness openness = read();
+        VolumeUsage volumeUsage = read();
 
-        assertThat(openness.groups()).isEqualTo(1);
-        assertThat(openness.volumes())
+        assertThat(volumeUsage.groups()).isEqualTo(1);
+        assertThat(volumeUsage.volumes())
                 .containsExactly(
                         new SharedVolume("mysharedg", "drlvol", false, "ENABLED", "ACTIVE", VolumeLog.DRL),
                         new SharedVolume("mysharedg", "oravol", true, "ENABLED", "NEEDSYNC", VolumeLog.DCO));
-        assertThat(openness.allClosed()).isFalse();
+        assertThat(volumeUsage.allClosed()).isFalse();
     }
 
     @Test
@@ -210,7 +210,7 @@ public class OpenVolumesTest {
     void nothingIsOpenOnANodeThatSaysItIsOut() {
         noGroup(PRIVATE).part("nodestate", Samples.NODESTATE_OUT).part("mode", Samples.MODE_OUT);
 
-        assertThat(read()).isEqualTo(new Openness(0, List.of(), List.of(), Map.of()));
+        assertThat(read()).isEqualTo(new VolumeUsage(0, List.of(), List.of(), Map.of()));
         assertThat(read().allClosed()).isTrue();
     }
 
@@ -341,7 +341,7 @@ public class OpenVolumesTest {
     void aNodeThatCannotBeReachedIsNotRead() {
         var away = new ScriptedCommandRunner().when(".*").isNotStarted(Reason.UNREACHABLE);
 
-        NotRead<Openness> look = (NotRead<Openness>) new OpenVolumes(away).read(N1);
+        NotRead<VolumeUsage> look = (NotRead<VolumeUsage>) new OpenVolumes(away).read(N1);
 
         assertThat(look.why()).startsWith("nothing was sent");
         assertThat(look.result()).isInstanceOf(CommandResult.NotStarted.class);

@@ -58,7 +58,7 @@ class VcsAnswersTest {
                         kc_sg        State                 xha239195  |OFFLINE|
                         """));
 
-        assertThat(table.flags(table.of("kc_sg", "State").get(1))).containsExactly("OFFLINE");
+        assertThat(table.flags(table.findRows("kc_sg", "State").get(1))).containsExactly("OFFLINE");
     }
 
     @Test
@@ -72,7 +72,7 @@ class VcsAnswersTest {
                         payroll    State      localclus:birch  |OFFLINE|
                         """));
 
-        assertThat(table.of("payroll", "State"))
+        assertThat(table.findRows("payroll", "State"))
                 .extracting(row -> row.system() + "=" + row.value())
                 .containsExactly("ash=|ONLINE|", "birch=|OFFLINE|");
     }

@@ -18,7 +18,7 @@ import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Layout;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class Leaving {
 
     public static final ClusterMount DATA = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx1.lab", "");
     public static final ClusterMount MONDAY = new ClusterMount("oradg/oravol", "/monday", "monday", false, "", "", "");
-    public static final Openness CLOSED = new Openness(1, List.of(), List.of(), Map.of());
+    public static final VolumeUsage CLOSED = new VolumeUsage(1, List.of(), List.of(), Map.of());
 
     private Leaving() {}
 
@@ -56,8 +56,8 @@ public final class Leaving {
         return plan(List.of(), List.of(), "");
     }
 
-    public static Openness mounted(ClusterMount... mounts) {
-        return new Openness(1, List.of(), List.of(mounts), Map.of());
+    public static VolumeUsage mounted(ClusterMount... mounts) {
+        return new VolumeUsage(1, List.of(), List.of(mounts), Map.of());
     }
 
     public static Membership membership(MembershipState state, Integer... leavers) {

@@ -33,7 +33,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
     @Override
     public List<Finding> findings() {
-        return LeaveFindings.of(cvm.cluster(), cvm.survey(), cvm.plan());
+        return LeaveFindings.find(cvm.cluster(), cvm.survey(), cvm.plan());
     }
 
     @Nested
@@ -212,7 +212,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             assertThat(graver())
                     .containsExactly(needsConsent(
                                     "dg1/vol1", OpenVolumeCode.USED_BY_PROGRAMS, List.of("pid 4242 (vi, user root)"))
-                            .ofKind("used by programs"));
+                            .withKind("used by programs"));
         }
 
         @Test

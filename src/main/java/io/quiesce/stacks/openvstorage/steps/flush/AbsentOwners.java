@@ -4,7 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.FlushedVolumes;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lock.Battery;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
@@ -50,7 +50,7 @@ public final class AbsentOwners {
         if (absent.isEmpty() || sample.withoutOwner().isEmpty()) {
             return AbsentVolumes.NONE;
         }
-        Set<String> shutDown = seen.shutDown(cluster.name());
+        Set<String> shutDown = seen.findShutDown(cluster.name());
         Map<String, Away> away = new HashMap<>();
         presence.ask(absent, context.runner())
                 .forEach((node, now) ->

@@ -51,7 +51,7 @@ public record AbsentVolumes(Map<String, String> flushed, Map<String, String> unv
     }
 
     /** Returns the volumes whose last owner was lost during the run and is still silent, unless they have failed over. */
-    static Set<String> ofLostNodes(VolumeSample sample, Map<String, String> owners, Set<String> lost) {
+    static Set<String> findOnLostNodes(VolumeSample sample, Map<String, String> owners, Set<String> lost) {
         Set<String> silent = sample.notRead().keySet().stream()
                 .map(Target::node)
                 .filter(lost::contains)

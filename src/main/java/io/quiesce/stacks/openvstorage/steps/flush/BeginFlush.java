@@ -42,17 +42,17 @@ public final class BeginFlush implements Step {
     public Outcome run(StepContext context) {
         String runId = context.runId();
         String lastAnswer = decisions
-                .latestAbout(runId, FlushRequests.STEPS)
+                .findLatestAbout(runId, FlushRequests.STEPS)
                 .map(Decision::choice)
                 .orElse("");
-        if (FlushValidity.hasOutdatedSnapshots(records.of(runId), lastAnswer)) {
+        if (FlushValidity.hasOutdatedSnapshots(records.findByRun(runId), lastAnswer)) {
             Outcome removed = requests.end(context).unlessSilent(name(), ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
             }
         }
         records.change(runId, record -> record.withFlushed(true));
-        return requests.flush(context, Volumes::begin).unlessSilent(name(), begun -> {
+        return requests.flush(context, Volumes::createSnapshots).unlessSilent(name(), begun -> {
             // a guest that runs now writes after the snapshot; record that here, because the guest may be off again by
             // the time the power-off checks
             if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, context)

@@ -38,7 +38,7 @@ public final class DeleteSnapshots implements Step {
             List<Volume> left = ended.unfinished();
             if (!left.isEmpty()) {
                 // another try may delete them
-                return Outcome.disturbed(FlushSentences.undeleted(name(), ended, left));
+                return Outcome.transientFailure(FlushSentences.undeleted(name(), ended, left));
             }
             // a node can be silent here only if people left it out
             FlushSentences.snapshotsOnSilentNodes(ended.sample(), LeftoverNames.snapshot(context.runId()))

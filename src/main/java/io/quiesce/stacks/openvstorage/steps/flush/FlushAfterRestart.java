@@ -3,10 +3,10 @@ package io.quiesce.stacks.openvstorage.steps.flush;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Caution;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.record.transcript.Debts;
+import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
@@ -38,13 +38,13 @@ public final class FlushAfterRestart {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Cautions cautions;
-    private final Debts debts;
+    private final OutstandingItems outstandingItems;
     private final Waits waits;
     private final FlushResults results;
 
-    FlushAfterRestart(Cautions cautions, Debts debts, Waits waits, FlushResults results) {
+    FlushAfterRestart(Cautions cautions, OutstandingItems outstandingItems, Waits waits, FlushResults results) {
         this.cautions = cautions;
-        this.debts = debts;
+        this.outstandingItems = outstandingItems;
         this.waits = waits;
         this.results = results;
     }
@@ -60,9 +60,9 @@ public final class FlushAfterRestart {
             return Optional.of(Map.of());
         }
         // stored first, so that the clean-up after an abort finds the snapshots
-        debts.keep(
+        outstandingItems.save(
                 context.runId(),
-                DebtKind.SNAPSHOTS,
+                OutstandingKind.SNAPSHOTS,
                 plan.toVerify().stream().flatMap(data -> data.disks().stream()).toList());
         VolumeSample sample = ask(context, plan, Volumes::snapshotAndPoll);
         results.record(
@@ -73,7 +73,7 @@ public final class FlushAfterRestart {
                 ? List.of()
                 : plan.toVerify().stream()
                         .filter(data -> FlushProof.isUploading(data, sample))
-                        .map(data -> "Not in the backend yet: " + data.what())
+                        .map(data -> "Not in the backend yet: " + data.description())
                         .toList();
         waits.show(context, "uploads", uploading);
         if (!uploading.isEmpty()) {
@@ -102,30 +102,30 @@ public final class FlushAfterRestart {
                         data.node(),
                         topic,
                         "The data that the shutdown left%s has reached the backend: %s."
-                                .formatted(data.node().isEmpty() ? "" : " on " + data.node(), data.what())));
+                                .formatted(data.node().isEmpty() ? "" : " on " + data.node(), data.description())));
         if (doubt.isEmpty()) {
             cautions.clear(cluster, data.node(), topic, context.now());
         }
-        cautions.keep(context.runId(), statement);
+        cautions.save(context.runId(), statement);
         context.note(statement.text());
     }
 
     boolean mayHaveSnapshots(String runId) {
-        return debts.of(List.of(runId)).getOrDefault(runId, List.of()).stream()
-                .anyMatch(debt -> debt.kind() == DebtKind.SNAPSHOTS);
+        return outstandingItems.findByRuns(List.of(runId)).getOrDefault(runId, List.of()).stream()
+                .anyMatch(outstandingItem -> outstandingItem.kind() == OutstandingKind.SNAPSHOTS);
     }
 
     /** Returns a sentence for each place where a snapshot may be left. */
     List<String> removeSnapshots(StepContext context, RestartPlan plan) {
         String snapshot = LeftoverNames.snapshot(context.runId());
-        VolumeSample ended = ask(context, plan, Volumes::end);
+        VolumeSample ended = ask(context, plan, Volumes::deleteSnapshots);
         List<String> places = new ArrayList<>();
         ended.notRead().keySet().forEach(node -> places.add(node.node()));
         ended.faults().keySet().forEach(node -> places.add(node.node()));
         ended.volumes().stream()
                 .filter(volume -> volume.state().local() && !volume.state().atRest())
                 .forEach(volume -> places.add(volume.key()));
-        debts.keep(context.runId(), DebtKind.SNAPSHOTS, places);
+        outstandingItems.save(context.runId(), OutstandingKind.SNAPSHOTS, places);
         return places.stream()
                 .map(place -> "%s: a snapshot named %s may be left".formatted(place, snapshot))
                 .toList();
@@ -143,7 +143,7 @@ public final class FlushAfterRestart {
         }
         NodeProbe probe = new NodeProbe(context.runner(), context.clock());
         Map<Target, Reading<NodeFacts>> facts = context.fanOut()
-                .over(Target.listOf(plan.cluster(), nodes), node -> Reading.readable(() -> probe.read(node)));
+                .runOnEach(Target.listOf(plan.cluster(), nodes), node -> Reading.readable(() -> probe.read(node)));
         Map<Target, List<VPoolAccess>> pools = Flush.accessesByNode(
                 NodeReadings.answers(facts), cluster.orElseThrow().vpools());
         Map<Target, Reading<VolumeReport>> reports = new TreeMap<>();
@@ -156,7 +156,7 @@ public final class FlushAfterRestart {
             Volumes volumes = new Volumes(context.runner());
             String snapshot = LeftoverNames.snapshot(context.runId());
             reports.putAll(context.fanOut()
-                    .over(
+                    .runOnEach(
                             pools.keySet(),
                             node -> Reading.readable(
                                     () -> request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot))));

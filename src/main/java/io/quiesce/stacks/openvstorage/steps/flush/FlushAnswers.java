@@ -30,14 +30,14 @@ import java.util.function.Function;
 record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut, Set<String> silent) {
 
     /** Returns a failure if a node or a vPool stayed silent. Callers treat that failure as temporary. */
-    Optional<Failure> silence(String step) {
-        return PlannedFlush.silence(step, sample, leftOut).map(failure -> failure.withSilent(silent));
+    Optional<Failure> findSilenceFailure(String step) {
+        return PlannedFlush.findSilenceFailure(step, sample, leftOut).map(failure -> failure.withSilent(silent));
     }
 
     /** @param then gives the outcome of the step, unless a node or a vPool was silent */
     Outcome unlessSilent(String step, Function<FlushAnswers, Outcome> then) {
-        Optional<Failure> silence = silence(step);
-        return silence.isPresent() ? Outcome.disturbed(silence.get()) : then.apply(this);
+        Optional<Failure> silence = findSilenceFailure(step);
+        return silence.isPresent() ? Outcome.transientFailure(silence.get()) : then.apply(this);
     }
 
     /** Returns the volumes for which the request has not had its effect. */
@@ -59,7 +59,7 @@ record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut,
      * Whether only stuck volumes remain, all of which a person has skipped. Waiting cannot help then, so the run asks
      * at once whether to continue without them.
      */
-    boolean isHopeless(Set<String> excused) {
+    boolean isWaitingUseless(Set<String> excused) {
         return PlannedFlush.rows(plan, sample, excused).stream()
                         .map(DrainRow::key)
                         .allMatch(leftOut::contains)
@@ -100,7 +100,7 @@ record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut,
                 .filter(volume -> !excused.contains(volume.vpool()))
                 .filter(volume -> goesDown(volume, planned))
                 .toList();
-        return answers.silence(step)
+        return answers.findSilenceFailure(step)
                 .or(() -> left.isEmpty()
                         ? Optional.empty()
                         : Optional.of(Failure.of(reason, step, text.formatted(FlushSentences.listing(answers, left)))));

@@ -31,12 +31,12 @@ public final class FlushConsents {
     }
 
     /** @param samples the samples of the run's flush, oldest first */
-    public FlushConsent of(String runId, List<Sample> samples) {
+    public FlushConsent find(String runId, List<Sample> samples) {
         if (samples.isEmpty()) {
             return FlushConsent.NONE;
         }
         // an earlier release stored no list beside its samples
-        Stream<String> unflushed = lists.latest(runId, SampleFlush.DRAIN)
+        Stream<String> unflushed = lists.findLatest(runId, SampleFlush.DRAIN)
                 .map(list -> list.objects().stream().map(ListedObject::key))
                 .orElseGet(() ->
                         drains.read(samples.get(samples.size() - 1)).stream().map(row -> row.what()));
@@ -55,9 +55,9 @@ public final class FlushConsents {
     boolean isCutShortBeyondConsent(String runId) {
         List<Sample> samples = transcript.samples(runId, SampleFlush.DRAIN);
         return decisions
-                        .latest(runId, any -> true)
+                        .findLatest(runId, any -> true)
                         .filter(decision -> decision.isConfirmed(Decision.PROCEED))
                         .isPresent()
-                && (samples.isEmpty() || of(runId, samples).uncovered(samples.get(samples.size() - 1)) > 0);
+                && (samples.isEmpty() || find(runId, samples).uncovered(samples.get(samples.size() - 1)) > 0);
     }
 }

@@ -10,8 +10,8 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.steps.state.EarlyFlush;
 import io.quiesce.stacks.openvstorage.steps.state.FlushProgress;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
@@ -60,7 +60,7 @@ final class FlushEarly implements Step {
             return Outcome.done();
         }
         Set<String> running = now.asPlanned().stream().map(MachineToStop::name).collect(Collectors.toSet());
-        FlushProgress before = records.of(runId).progress();
+        FlushProgress before = records.findByRun(runId).progress();
         EarlyFlush flush = before.early().orElse(null);
         if (flush == null || flush.isOutdated(running, context.now())) {
             flush = begin(context, flush == null ? 1 : flush.number() + 1, running, now.mayHaveNfsClients());
@@ -71,7 +71,7 @@ final class FlushEarly implements Step {
                 Volumes::snapshotAndPoll,
                 LeftoverNames.earlySnapshot(runId, flush.number()),
                 flush.idle()::contains);
-        FlushProgress after = records.of(runId).progress();
+        FlushProgress after = records.findByRun(runId).progress();
         if (after.inBackend().size() > before.inBackend().size()) {
             context.note("Flushed while guests still run: %d of %s."
                     .formatted(
@@ -82,19 +82,20 @@ final class FlushEarly implements Step {
     }
 
     private EarlyFlush begin(StepContext context, int number, Set<String> running, boolean mayHaveNfsClients) {
-        Map<Target, List<VPoolAccess>> pools =
-                PlannedFlush.pools(context.approvedPlan(SurveyedShutdown.class).plan());
-        Set<String> lost = participants.in(context.runId()).absentFor(Absence.LOST);
+        Map<Target, List<VPoolAccess>> pools = PlannedFlush.pools(
+                context.approvedPlan(ShutdownPreflightResult.class).plan());
+        Set<String> lost = participants.forRun(context.runId()).absentFor(Absence.LOST);
         pools.keySet().removeIf(node -> lost.contains(node.node()));
         Volumes volumes = new Volumes(context.runner());
         Map<Target, Reading<VolumeReport>> listings = pools.isEmpty()
                 ? Map.of()
                 : context.fanOut()
-                        .over(
+                        .runOnEach(
                                 pools.keySet(),
                                 node -> Reading.readable(
                                         () -> volumes.list(node, pools.getOrDefault(node, List.of()))));
-        EarlyFlush flush = new EarlyFlush(number, context.now(), running, EarlyFlush.findIdle(listings, running, mayHaveNfsClients));
+        EarlyFlush flush = new EarlyFlush(
+                number, context.now(), running, EarlyFlush.findIdle(listings, running, mayHaveNfsClients));
         records.change(context.runId(), record -> record.withFlushed(true));
         records.changeProgress(
                 context.runId(), progress -> progress.afterWrites(lost).withEarly(flush));

@@ -9,8 +9,8 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.FlushProgress;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
@@ -70,7 +70,7 @@ final class FlushRequests {
     FlushAnswers flush(
             StepContext context, FlushKind kind, FlushRequest request, String snapshot, Predicate<String> isIdle) {
         FlushAnswers answers = ask(context, request, snapshot, isIdle);
-        FlushProgress progress = records.of(context.runId()).progress();
+        FlushProgress progress = records.findByRun(context.runId()).progress();
         Map<String, String> owners = progress.lastOwners(answers.plan());
         // the owners include templates, which must get no row; they are removed because they count as flushed
         Set<String> unseen = FlushPoll.findUnlisted(owners, answers.sample());
@@ -88,39 +88,40 @@ final class FlushRequests {
     /** Closes the results of the flush, and deletes its snapshots. */
     FlushAnswers end(StepContext context) {
         String runId = context.runId();
-        Set<String> skipped = new HashSet<>(participants.in(runId).exemptFrom(RunPart.FLUSH));
-        skipped.addAll(context.approvedPlan(SurveyedShutdown.class).plan().leftOut());
+        Set<String> skipped = new HashSet<>(participants.forRun(runId).exemptFrom(RunPart.FLUSH));
+        skipped.addAll(
+                context.approvedPlan(ShutdownPreflightResult.class).plan().leftOut());
         results.markDecisions(context, consents.findForced(runId), skipped);
         results.close(context, FlushKind.EARLY);
         results.close(context, FlushKind.FIRST);
-        return ask(context, Volumes::end, LeftoverNames.snapshot(runId), idleVolumes(context));
+        return ask(context, Volumes::deleteSnapshots, LeftoverNames.snapshot(runId), idleVolumes(context));
     }
 
     private Predicate<String> idleVolumes(StepContext context) {
-        boolean hasWriters = records.of(context.runId()).secondFlush() == SecondFlushState.DUE;
+        boolean hasWriters = records.findByRun(context.runId()).secondFlush() == SecondFlushState.DUE;
         return volume -> !hasWriters;
     }
 
     private FlushAnswers ask(StepContext context, FlushRequest request, String snapshot, Predicate<String> isIdle) {
         String runId = context.runId();
-        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        ShutdownPlan plan = context.approvedPlan(ShutdownPreflightResult.class).plan();
         Volumes volumes = new Volumes(context.runner());
         Set<String> silent = ConcurrentHashMap.newKeySet();
-        VolumeSample sample = PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
+        VolumeSample sample = PlannedFlush.askNodes(plan, context.fanOut(), (target, pools) -> {
             // a single node must be asked about its planned volumes, or a stopped one would seem to have moved; when
             // all nodes are asked, it shows up as having no owner
-            List<String> expected = plan.ofOneServer() ? PlannedFlush.expectedOn(plan, target) : List.of();
+            List<String> expected = plan.coversOneNode() ? PlannedFlush.expectedOn(plan, target) : List.of();
             Reading<VolumeReport> reading = request.ask(volumes.expecting(expected), target, pools, snapshot);
             if (reading instanceof Reading.NotRead<VolumeReport> failed && failed.isSilence()) {
                 silent.add(target.node());
             }
             return reading;
         });
-        records.changeProgress(runId, progress -> progress.after(plan, sample, isIdle));
-        RunParticipants run = participants.in(runId);
+        records.changeProgress(runId, progress -> progress.updatedWith(plan, sample, isIdle));
+        RunParticipants run = participants.forRun(runId);
         return new FlushAnswers(
                 plan,
-                plan.ofOneServer() ? sample : withoutAbsentVolumes(context, plan, sample, run),
+                plan.coversOneNode() ? sample : withoutAbsentVolumes(context, plan, sample, run),
                 PlannedFlush.leftOut(plan, sample, run.exemptFrom(RunPart.FLUSH)),
                 silent);
     }
@@ -131,13 +132,14 @@ final class FlushRequests {
      */
     private VolumeSample withoutAbsentVolumes(
             StepContext context, ShutdownPlan plan, VolumeSample sample, RunParticipants run) {
-        Map<String, String> owners = records.of(context.runId()).progress().lastOwners(plan);
+        Map<String, String> owners =
+                records.findByRun(context.runId()).progress().lastOwners(plan);
         Set<String> asked = Stream.concat(plan.masters().stream(), plan.extras().stream())
                 .map(NodeToPowerOff::node)
                 .collect(Collectors.toSet());
         AbsentVolumes absent = absentOwners.find(context, sample.without(owners.keySet()), asked);
         records.changeProgress(context.runId(), progress -> progress.withUnverified(absent.unverified()));
         return sample.without(absent.keys())
-                .without(AbsentVolumes.ofLostNodes(sample, owners, run.absentFor(Absence.LOST)));
+                .without(AbsentVolumes.findOnLostNodes(sample, owners, run.absentFor(Absence.LOST)));
     }
 }

@@ -20,7 +20,7 @@ final class FlushResults {
     }
 
     void record(StepContext context, FlushKind kind, FlushPoll poll) {
-        change(context, kind, table -> table.after(poll, context.now()));
+        change(context, kind, table -> table.updatedWith(poll, context.now()));
     }
 
     void markDecisions(StepContext context, Set<String> forced, Set<String> skipped) {

@@ -34,7 +34,7 @@ final class FlushSentences {
         return Failure.of(
                         VPOOL_NOT_LISTED, step, "No node could list the volumes of " + String.join(", ", vpools) + ".")
                 .withObjects(List.copyOf(vpools))
-                .skippedBy(
+                .withSkipMeaning(
                         "The flush continues with the other vPools. Then two people must agree to leave these vPools unflushed.");
     }
 
@@ -43,7 +43,7 @@ final class FlushSentences {
                 .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
         return Failure.of(VOLUMES_STUCK, step, text)
                 .withObjects(volumes.stream().map(Volume::key).toList())
-                .skippedBy(
+                .withSkipMeaning(
                         "The flush continues with the other volumes. Recent writes to the skipped volumes stay on their node. "
                                 + "If that node still answers, two people must agree before it goes down.");
     }
@@ -53,7 +53,7 @@ final class FlushSentences {
                 .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
         return Failure.of(SNAPSHOTS_LEFT, step, text)
                 .withObjects(volumes.stream().map(Volume::key).toList())
-                .skippedBy("The snapshot may stay on these volumes until somebody deletes it.");
+                .withSkipMeaning("The snapshot may stay on these volumes until somebody deletes it.");
     }
 
     static List<String> snapshotsOnSilentNodes(VolumeSample sample, String snapshot) {
@@ -108,6 +108,6 @@ final class FlushSentences {
                         FLUSH_UNFINISHED,
                         step,
                         "Some unflushed volumes were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
-                .skippedBy("No volume is skipped: the run keeps waiting for the flush.");
+                .withSkipMeaning("No volume is skipped: the run keeps waiting for the flush.");
     }
 }

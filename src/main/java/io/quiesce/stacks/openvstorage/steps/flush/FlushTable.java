@@ -46,7 +46,7 @@ final class FlushTable {
      * Returns the table updated with this poll. A volume keeps the time at which its snapshot was first seen in the
      * backend, also if its node goes silent.
      */
-    ResultTable after(FlushPoll poll, Instant now) {
+    ResultTable updatedWith(FlushPoll poll, Instant now) {
         Map<String, ResultRow> rows = new HashMap<>(before);
         rows.values().removeIf(row -> !row.ok() || !poll.isCovered().test(row.key()));
         poll.unseen().forEach(key -> rows.putIfAbsent(key, unflushed(poll, key, "no report from its node", "")));

@@ -34,15 +34,15 @@ public final class PlannedFlush {
      * Sends the request. If no node of the plan serves a vPool, the sample is empty, which is not an error. For a
      * single-node plan, the sample holds only the volumes that this node owns.
      */
-    public static VolumeSample over(
+    public static VolumeSample askNodes(
             ShutdownPlan plan, FanOut fanOut, BiFunction<Target, List<VPoolAccess>, Reading<VolumeReport>> request) {
         Map<Target, List<VPoolAccess>> pools = pools(plan);
         Map<Target, Reading<VolumeReport>> readings = pools.isEmpty()
                 ? Map.of()
-                : fanOut.over(
+                : fanOut.runOnEach(
                         pools.keySet(),
                         target -> Reading.readable(() -> request.apply(target, pools.getOrDefault(target, List.of()))));
-        return plan.ofOneServer()
+        return plan.coversOneNode()
                 ? Flush.ownOnly(readings, volume -> isStillOwn(plan, volume))
                 : Flush.sample(readings);
     }
@@ -92,7 +92,7 @@ public final class PlannedFlush {
     }
 
     /** Returns a failure if a node could not be read or no node could list a vPool. Ignores those left out. */
-    public static Optional<Failure> silence(String step, VolumeSample sample, Set<String> leftOut) {
+    public static Optional<Failure> findSilenceFailure(String step, VolumeSample sample, Set<String> leftOut) {
         Map<Target, String> unread = new TreeMap<>(sample.notRead());
         unread.keySet().removeIf(target -> leftOut.contains(target.node()));
         if (!unread.isEmpty()) {
@@ -109,7 +109,7 @@ public final class PlannedFlush {
      */
     static List<DrainRow> rows(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut) {
         Map<String, DrainRow> unknown = new TreeMap<>();
-        ofSilentNodes(plan, sample).forEach((volume, node) -> {
+        findVolumesOfSilentNodes(plan, sample).forEach((volume, node) -> {
             if (!leftOut.contains(node) && !leftOut.contains(volume)) {
                 unknown.put(volume, row(plan, volume, node, "unknown: node not responding", OptionalLong.empty()));
             }
@@ -146,8 +146,8 @@ public final class PlannedFlush {
      */
     static Set<String> excused(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut, boolean isNodeMissing) {
         boolean haveAllAnswered =
-                (plan.ofOneServer() || !isNodeMissing) && sample.notRead().isEmpty();
-        Set<String> ofSilentNodes = ofSilentNodes(plan, sample).keySet();
+                (plan.coversOneNode() || !isNodeMissing) && sample.notRead().isEmpty();
+        Set<String> ofSilentNodes = findVolumesOfSilentNodes(plan, sample).keySet();
         Set<String> excused = new TreeSet<>(leftOut);
         sample.unflushedVolumes(ofSilentNodes).stream()
                 .filter(volume -> haveAllAnswered
@@ -172,7 +172,7 @@ public final class PlannedFlush {
     public static Set<String> leftOut(ShutdownPlan plan, VolumeSample sample, Collection<String> byPeople) {
         Set<String> all = new TreeSet<>(byPeople);
         all.addAll(plan.leftOut());
-        ofSilentNodes(plan, sample).forEach((volume, node) -> {
+        findVolumesOfSilentNodes(plan, sample).forEach((volume, node) -> {
             if (byPeople.contains(node)) {
                 all.add(volume);
             }
@@ -181,7 +181,7 @@ public final class PlannedFlush {
     }
 
     /** Maps the planned volumes of silent nodes to their node. Omits volumes that another node has taken over. */
-    private static Map<String, String> ofSilentNodes(ShutdownPlan plan, VolumeSample sample) {
+    private static Map<String, String> findVolumesOfSilentNodes(ShutdownPlan plan, VolumeSample sample) {
         Map<String, String> volumes = new TreeMap<>();
         for (PoolToFlush pool : plan.pools()) {
             if (sample.notRead().containsKey(new Target(plan.cluster(), pool.node()))) {

@@ -56,19 +56,19 @@ public final class SampleFlush implements Step {
                 previousRows(context),
                 answers.plan().disks(),
                 context.now());
-        Optional<Failure> silence = answers.silence(name());
+        Optional<Failure> silence = answers.findSilenceFailure(name());
         if (silence.isEmpty()) {
-            return drains.sampled(
-                    context, DRAIN, "volumes", rows, answers.plan().owners().size(), answers.isHopeless(excused));
+            return drains.recordSample(
+                    context, DRAIN, "volumes", rows, answers.plan().owners().size(), answers.isWaitingUseless(excused));
         }
         // lets the run page keep showing the progress of the other nodes
-        drains.keep(context, DRAIN, "volumes", rows);
+        drains.saveSample(context, DRAIN, "volumes", rows);
         String others = FlushSentences.progressOfOthers(answers.sample(), excused);
-        return Outcome.disturbed(silence.get().adding(others));
+        return Outcome.transientFailure(silence.get().withSentence(others));
     }
 
     private List<DrainRow> previousRows(StepContext context) {
-        return lists.latest(context.runId(), DRAIN).stream()
+        return lists.findLatest(context.runId(), DRAIN).stream()
                 .flatMap(list -> list.objects().stream())
                 .map(object -> Json.read("a row of the flush", object.row(), DrainRow.class))
                 .toList();

@@ -75,14 +75,14 @@ public final class SecondFlush {
 
     /** Deletes the run's snapshots. Returns a failure if any may be left. */
     public Optional<Failure> deleteSnapshots(StepContext context, String step, ShutdownPlan plan, Set<String> excused) {
-        if (!records.of(context.runId()).flushed()) {
+        if (!records.findByRun(context.runId()).flushed()) {
             return Optional.empty();
         }
         Optional<Failure> left = FlushAnswers.judgeSecondFlush(
                 step,
                 plan,
                 excused,
-                ask(context, plan, excused, Volumes::end),
+                ask(context, plan, excused, Volumes::deleteSnapshots),
                 SNAPSHOTS_LEFT,
                 "The snapshot of this run could not be deleted: %s.");
         if (left.isEmpty()) {
@@ -101,14 +101,15 @@ public final class SecondFlush {
         Map<Target, Reading<VolumeReport>> reports = pools.isEmpty()
                 ? Map.of()
                 : context.fanOut()
-                        .over(
+                        .runOnEach(
                                 pools.keySet(),
                                 node -> Reading.readable(() -> request.ask(
                                         volumes.expecting(PlannedFlush.expectedOn(plan, node)),
                                         node,
                                         pools.getOrDefault(node, List.of()),
                                         snapshot)));
-        records.changeProgress(context.runId(), progress -> progress.after(plan, Flush.sample(reports), any -> true));
+        records.changeProgress(
+                context.runId(), progress -> progress.updatedWith(plan, Flush.sample(reports), any -> true));
         return reports;
     }
 }

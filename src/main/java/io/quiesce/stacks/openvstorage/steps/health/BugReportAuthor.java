@@ -52,9 +52,9 @@ final class BugReportAuthor {
         List<String> vpools = cluster.vpools().stream().map(VPool::name).toList();
         BugReportProbe inquiry = new BugReportProbe(context.runner(), context.clock());
         return context.fanOut()
-                .over(
+                .runOnEach(
                         wanted.keySet(),
-                        target -> inquiry.ask(
+                        target -> inquiry.collect(
                                 target, vpools, wanted.getOrDefault(target, WantedLogs.NOTHING), kibPerLog));
     }
 
@@ -75,7 +75,7 @@ final class BugReportAuthor {
                 hosts,
                 record.problems(),
                 decisions(runId),
-                commands.of(runId, record.problems(), new LinkedHashSet<>(cluster.nodeNames())),
+                commands.findRelevant(runId, record.problems(), new LinkedHashSet<>(cluster.nodeNames())),
                 logs,
                 missing);
     }

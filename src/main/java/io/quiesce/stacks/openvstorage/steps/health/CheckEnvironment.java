@@ -5,7 +5,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -17,7 +17,7 @@ import io.quiesce.stacks.openvstorage.restart.PastShutdown;
 import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.LastShutdown;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -63,7 +63,8 @@ public final class CheckEnvironment implements Step {
             Map<Target, Reading<MachineListing>> listings =
                     ask(context, node -> Reading.readable(() -> guests.list(node)));
             changes.closeGuests(context, listings);
-            found.add(StoppedGuests.of(cluster.name(), stopped, listings, new Remedy(SurveyedRestart.RESTART, null)));
+            found.add(StoppedGuests.check(
+                    cluster.name(), stopped, listings, new Remedy(RestartPreflightResult.RESTART, null)));
         }
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         ClusterAnswers answers =
@@ -71,9 +72,9 @@ public final class CheckEnvironment implements Step {
         found.addAll(new StatusResults(answers, absent.isAnySilent(context), new Remedy(HEALTH_CHECK, null)).all());
         List<String> withoutLog = changes.noteVolumes(context, answers.volumeSample());
         if (!withoutLog.isEmpty()) {
-            found.add(StatusResults.ofLostLogs(cluster.name(), withoutLog));
+            found.add(StatusResults.reportLostLogs(cluster.name(), withoutLog));
         }
-        results.keep(context.runId(), found);
+        results.save(context.runId(), found);
         return Outcome.done();
     }
 
@@ -83,7 +84,7 @@ public final class CheckEnvironment implements Step {
      */
     private List<MachineToStart> stoppedByRuns(Cluster cluster) {
         List<MachineToStart> recorded = lastShutdown
-                .of(cluster.name())
+                .find(cluster.name())
                 .filter(shutdown ->
                         lastShutdown.undoneBy(cluster.name(), shutdown).isEmpty())
                 .map(PastShutdown::machines)
@@ -95,6 +96,6 @@ public final class CheckEnvironment implements Step {
 
     private <T> Map<Target, T> ask(StepContext context, Function<Target, T> probe) {
         List<Target> nodes = Target.listOf(context.cluster().name(), absent.answering(context));
-        return nodes.isEmpty() ? Map.of() : context.fanOut().over(nodes, probe);
+        return nodes.isEmpty() ? Map.of() : context.fanOut().runOnEach(nodes, probe);
     }
 }

@@ -12,9 +12,9 @@ import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
-import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,12 +30,12 @@ import org.springframework.stereotype.Component;
 final class ClusterExaminer {
 
     private final RecordPerRun<HealthRecord> healthRecords;
-    private final OwnControllers controllers;
+    private final BmcVerifier bmcVerifier;
     private final VPoolWrites writes;
 
-    ClusterExaminer(RecordPerRun<HealthRecord> healthRecords, OwnControllers controllers, VPoolWrites writes) {
+    ClusterExaminer(RecordPerRun<HealthRecord> healthRecords, BmcVerifier bmcVerifier, VPoolWrites writes) {
         this.healthRecords = healthRecords;
-        this.controllers = controllers;
+        this.bmcVerifier = bmcVerifier;
         this.writes = writes;
     }
 
@@ -45,11 +45,11 @@ final class ClusterExaminer {
      */
     Optional<ClusterAnswers> probeNodes(Cluster cluster, StepContext context) {
         String runId = context.runId();
-        if (healthRecords.of(runId).since().isEmpty()) {
-            controllers.remember(cluster.name(), context.runner());
+        if (healthRecords.find(runId).since().isEmpty()) {
+            bmcVerifier.saveIdentities(cluster.name(), context.runner());
         }
-        healthRecords.change(runId, record -> record.begunAt(context.now()));
-        HealthRecord earlier = healthRecords.of(runId);
+        healthRecords.update(runId, record -> record.begunAt(context.now()));
+        HealthRecord earlier = healthRecords.find(runId);
         if (earlier.queues().isEmpty()) {
             // take the first sample only on the masters, which usually run the brokers, to save probing the others
             // twice
@@ -58,13 +58,13 @@ final class ClusterExaminer {
             Optional<QueueSample> first = probe(cluster, Target.listOf(cluster.name(), masters), context)
                     .queues();
             if (first.isPresent()) {
-                healthRecords.change(runId, record -> record.withQueues(first, context.now()));
+                healthRecords.update(runId, record -> record.withQueues(first, context.now()));
                 return Optional.empty();
             }
         }
         ClusterAnswers current = probe(cluster, OpenVStorage.targets(cluster), context);
         Instant now = context.now();
-        healthRecords.change(runId, record -> record.withQueues(current.queues(), context.now()));
+        healthRecords.update(runId, record -> record.withQueues(current.queues(), context.now()));
         if (earlier.queues().isEmpty()) {
             return current.queues().isPresent() ? Optional.empty() : Optional.of(current);
         }
@@ -75,7 +75,7 @@ final class ClusterExaminer {
     private static ClusterAnswers probe(Cluster cluster, List<Target> nodes, StepContext context) {
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         return new ClusterAnswers(
-                cluster, context.fanOut().over(nodes, target -> examiner.probe(target, cluster.vpools())));
+                cluster, context.fanOut().runOnEach(nodes, target -> examiner.probe(target, cluster.vpools())));
     }
 
     /** Returns the answers with {@code first} as the first sample of the queues, and the current one as the second. */
@@ -90,10 +90,10 @@ final class ClusterExaminer {
 
     /** Probes the vPools only when everything else is healthy, because the probe volume needs all services. */
     Diagnosis diagnose(ClusterAnswers answers, StepContext context) {
-        Set<String> oldProblems = SurveyedRestart.oldProblems(context);
+        Set<String> oldProblems = RestartPreflightResult.oldProblems(context);
         Diagnosis services = Diagnosis.of(answers, oldProblems);
         Diagnosis diagnosis = services.healthy() ? Diagnosis.of(probeVPools(answers, context), oldProblems) : services;
-        healthRecords.change(context.runId(), record -> record.withProblems(diagnosis.problems()));
+        healthRecords.update(context.runId(), record -> record.withProblems(diagnosis.problems()));
         return diagnosis;
     }
 

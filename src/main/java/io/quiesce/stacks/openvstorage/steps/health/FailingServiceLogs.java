@@ -41,7 +41,8 @@ final class FailingServiceLogs {
         }
         Logs logs = new Logs(context.runner());
         Map<Target, String> lines = context.fanOut()
-                .over(troubles.keySet(), target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))));
+                .runOnEach(
+                        troubles.keySet(), target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))));
         return String.join("", lines.values()).strip();
     }
 

@@ -1,7 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -74,7 +74,7 @@ public final class LookAtServices implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        Lease lease = context.lease();
+        ClusterLock lock = context.lock();
         Optional<ClusterAnswers> answers = examiner.probeNodes(context.cluster(), context);
         if (answers.isEmpty()) {
             return Outcome.again(BETWEEN_SAMPLES);
@@ -87,15 +87,15 @@ public final class LookAtServices implements Step {
                         .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
                         .map(Problem::sentence)
                         .toList());
-        return outcome(context, lease, answers.get(), diagnosis);
+        return outcome(context, lock, answers.get(), diagnosis);
     }
 
-    private Outcome outcome(StepContext context, Lease lease, ClusterAnswers answers, Diagnosis diagnosis) {
-        HealthRecord record = healthRecords.of(context.runId());
+    private Outcome outcome(StepContext context, ClusterLock lock, ClusterAnswers answers, Diagnosis diagnosis) {
+        HealthRecord record = healthRecords.find(context.runId());
         RepairOrder.NextRepairs next = RepairOrder.next(diagnosis.problems(), record.tries());
         Instant now = context.now();
         Duration waited = Duration.between(record.since().orElse(now), now);
-        boolean withinLimit = waited.compareTo(Duration.parse(lease.setting("drainLimit"))) < 0;
+        boolean withinLimit = waited.compareTo(Duration.parse(lock.setting("drainLimit"))) < 0;
         boolean repairable = !next.batch().isEmpty();
         boolean worthWaiting = next.worthWaiting() && withinLimit;
         boolean healthy = diagnosis.healthy();
@@ -106,7 +106,7 @@ public final class LookAtServices implements Step {
                 Map.of("healthy", healthy, "repairable", repairable, "worthWaiting", worthWaiting, "nextLook", pause),
                 Map.of(
                         "services",
-                        ServicesView.of(diagnosis.problems(), now, logLines, Sequel.of(context, decisions))));
+                        ServicesView.of(diagnosis.problems(), now, logLines, AfterHealthCheck.of(context, decisions))));
     }
 
     /** A tenth of the time waited so far, within bounds. */

@@ -6,7 +6,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.record.mask.MaskedNames;
 import io.quiesce.record.mask.PersonToMask;
 import io.quiesce.record.mask.StackNames;
-import io.quiesce.run.lease.NodeMachines;
+import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
@@ -66,13 +66,13 @@ final class NamesForMask implements StackNames {
      *
      * @param decisions supply the names of people who decided, because their accounts may have been deleted
      */
-    KnownNames of(
+    KnownNames collect(
             Cluster cluster,
             Map<Target, NodeFacts> facts,
             Collection<BugReportDecision> decisions,
             StepContext context) {
         Map<String, String> hosts = new HashMap<>();
-        machines.lastApproved(cluster.name()).forEach((node, machine) -> hosts.put(node, machine.name()));
+        machines.findLastApproved(cluster.name()).forEach((node, machine) -> hosts.put(node, machine.name()));
         return new KnownNames(hosts, machineNames(cluster, facts, context), people(decisions, context));
     }
 
@@ -85,7 +85,7 @@ final class NamesForMask implements StackNames {
         if (!hypervisors.isEmpty()) {
             VirtualMachines libvirt = new VirtualMachines(context.runner());
             Map<Target, Reading<MachineListing>> listings =
-                    context.fanOut().over(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
+                    context.fanOut().runOnEach(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
             for (Reading<MachineListing> listing : listings.values()) {
                 if (listing instanceof Reading.Read<MachineListing> read) {
                     read.value().machines().forEach(machine -> names.add(machine.name()));

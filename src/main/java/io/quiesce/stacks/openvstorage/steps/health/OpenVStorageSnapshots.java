@@ -18,8 +18,8 @@ import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.StatusResults;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.restart.Comparison;
 import io.quiesce.stacks.openvstorage.restart.RestartCode;
+import io.quiesce.stacks.openvstorage.restart.RestartComparison;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
@@ -59,10 +59,10 @@ final class OpenVStorageSnapshots implements StackSnapshots {
         List<Target> nodes = Target.listOf(cluster.name(), answering);
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         ClusterAnswers answers = new ClusterAnswers(
-                cluster, context.fanOut().over(nodes, node -> examiner.probe(node, cluster.vpools())));
+                cluster, context.fanOut().runOnEach(nodes, node -> examiner.probe(node, cluster.vpools())));
         VirtualMachines libvirt = new VirtualMachines(context.runner());
         Map<Target, Reading<MachineListing>> listings =
-                context.fanOut().over(nodes, node -> Reading.readable(() -> libvirt.list(node)));
+                context.fanOut().runOnEach(nodes, node -> Reading.readable(() -> libvirt.list(node)));
         changes.closeGuests(context, listings);
         changes.noteVolumes(context, answers.volumeSample());
 
@@ -70,7 +70,7 @@ final class OpenVStorageSnapshots implements StackSnapshots {
         listings.forEach((target, listing) -> guests.put(target.node(), listing.map(OpenVStorageSnapshots::running)));
         return new Snapshot(
                 List.of(Services.of(
-                        Comparison.GUEST,
+                        RestartComparison.GUEST,
                         Placement.MOVABLE,
                         "Start the stopped virtual machines with virsh start.",
                         guests)),
@@ -97,10 +97,10 @@ final class OpenVStorageSnapshots implements StackSnapshots {
                 .filter(node -> !after.hosts().contains(node))
                 .collect(Collectors.toSet());
         boolean hasAccepted = decisions
-                .latest(context.runId(), decision -> decision.is("accept"))
+                .findLatest(context.runId(), decision -> decision.is("accept"))
                 .isPresent();
         Set<String> accepted = hasAccepted
-                ? health.of(context.runId()).problems().stream()
+                ? health.find(context.runId()).problems().stream()
                         .map(Problem::key)
                         .collect(Collectors.toSet())
                 : Set.of();

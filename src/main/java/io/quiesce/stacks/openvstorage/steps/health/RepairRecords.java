@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.RunMemos;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
@@ -17,22 +17,22 @@ import org.springframework.context.annotation.Configuration;
 final class RepairRecords {
 
     @Bean
-    RecordPerRun<HealthRecord> healthRecords(RunMemos memos, Leases leases) {
-        return new RecordPerRun<>(memos, MemoKind.HEALTH, leases, HealthRecord.EMPTY, HealthRecord.class);
+    RecordPerRun<HealthRecord> healthRecords(RunMemos memos, ClusterLocks locks) {
+        return new RecordPerRun<>(memos, MemoKind.HEALTH, locks, HealthRecord.EMPTY, HealthRecord.class);
     }
 
     @Bean
-    RecordPerRun<RabbitRecord> rabbitRecords(RunMemos memos, Leases leases) {
-        return new RecordPerRun<>(memos, MemoKind.RABBITMQ, leases, RabbitRecord.EMPTY, RabbitRecord.class);
+    RecordPerRun<RabbitRecord> rabbitRecords(RunMemos memos, ClusterLocks locks) {
+        return new RecordPerRun<>(memos, MemoKind.RABBITMQ, locks, RabbitRecord.EMPTY, RabbitRecord.class);
     }
 
     @Bean
     DecisionRule resolveServicesRule(RecordPerRun<HealthRecord> records, Clock clock) {
-        return new CheckAfreshRule("Task_ResolveServices", Set.of("retry", RestartVolumes.CHOICE), records, clock);
+        return new ResetHealthCheckRule("Task_ResolveServices", Set.of("retry", RestartVolumes.CHOICE), records, clock);
     }
 
     @Bean
     DecisionRule reviewDifferencesRule(RecordPerRun<HealthRecord> records, Clock clock) {
-        return new CheckAfreshRule("Task_ReviewDifferences", Set.of("retry"), records, clock);
+        return new ResetHealthCheckRule("Task_ReviewDifferences", Set.of("retry"), records, clock);
     }
 }

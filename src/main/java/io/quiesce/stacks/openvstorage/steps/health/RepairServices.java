@@ -38,7 +38,7 @@ public final class RepairServices implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        HealthRecord record = healthRecords.of(context.runId());
+        HealthRecord record = healthRecords.find(context.runId());
         List<Repair> batch = RepairOrder.next(record.problems(), record.tries()).batch();
         if (batch.isEmpty()) {
             return Outcome.done();
@@ -47,10 +47,10 @@ public final class RepairServices implements Step {
                 batch.stream().collect(Collectors.groupingBy(Repair::target, TreeMap::new, Collectors.toList()));
         ServiceStarter starter = new ServiceStarter(context.runner());
         context.fanOut()
-                .over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
+                .runOnEach(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
                 .values()
                 .forEach(notes -> notes.forEach(context::note));
-        healthRecords.change(context.runId(), before -> before.withTried(batch));
+        healthRecords.update(context.runId(), before -> before.withTried(batch));
         return Outcome.done();
     }
 

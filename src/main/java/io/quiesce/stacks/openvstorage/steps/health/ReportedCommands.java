@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class ReportedCommands {
 
-    private static final String LOOK = "Task_LookAtServices";
+    private static final String CHECK = "Task_LookAtServices";
     private static final String REPAIR = "Task_RepairServices";
     private static final int MAX_COMMANDS = 30;
     private static final int MAX_READ = 400;
@@ -34,7 +34,7 @@ final class ReportedCommands {
      *
      * @param nodes the names of all nodes of the cluster
      */
-    List<BugReportCommand> of(String runId, List<Problem> problems, Set<String> nodes) {
+    List<BugReportCommand> findRelevant(String runId, List<Problem> problems, Set<String> nodes) {
         List<Problem> serious = problems.stream()
                 .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
                 .toList();
@@ -42,18 +42,18 @@ final class ReportedCommands {
         serious.forEach(
                 problem -> affectedNodes.addAll(nodes.contains(problem.where()) ? Set.of(problem.where()) : nodes));
         return select(
-                sent.acts(runId, REPAIR, affectedNodes, MAX_READ),
-                sent.ofLastWork(runId, LOOK, affectedNodes, MAX_READ),
+                sent.findChanges(runId, REPAIR, affectedNodes, MAX_READ),
+                sent.findInLastWork(runId, CHECK, affectedNodes, MAX_READ),
                 serious,
                 nodes);
     }
 
     /** Prefers repairs to probes if there are too many. Keeps only the latest of a command repeated on one node. */
     static List<BugReportCommand> select(
-            Collection<Sent> repairs, Collection<Sent> looks, Collection<Problem> problems, Set<String> nodes) {
+            Collection<Sent> repairs, Collection<Sent> probes, Collection<Problem> problems, Set<String> nodes) {
         Set<List<String>> distinctLines = new HashSet<>();
         List<Sent> all = new ArrayList<>(repairs);
-        all.addAll(looks);
+        all.addAll(probes);
         return all.stream()
                 .filter(command -> !problemsShownBy(command, problems, nodes).isEmpty())
                 .filter(command -> distinctLines.add(List.of(command.node(), command.line())))

@@ -13,11 +13,11 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
@@ -78,8 +78,8 @@ final class RestartVolumes implements Step {
             if (pools.isEmpty()) {
                 return;
             }
-            Reading<VolumeReport> reading = Reading.readable(() ->
-                    volumes.restart(target, pools, idsStoppedBefore(SurveyedRestart.oldProblems(context), pools)));
+            Reading<VolumeReport> reading = Reading.readable(() -> volumes.restart(
+                    target, pools, idsStoppedBefore(RestartPreflightResult.oldProblems(context), pools)));
             if (reading instanceof Reading.Read<VolumeReport> read) {
                 toDo.removeAll(read.value().listed());
                 notes.addAll(resultNotes(read.value()));
@@ -93,16 +93,16 @@ final class RestartVolumes implements Step {
 
     private void mustBeChosen(StepContext context) {
         boolean chosen = decisions
-                .latest(
+                .findLatest(
                         context.runId(),
                         decision ->
                                 decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES)
                 .filter(decision -> decision.is(CHOICE))
                 .isPresent();
         if (!chosen) {
-            throw new StepRefused(
+            throw new StepRefusedException(
                     Failure.of(NOT_CONFIRMED, context.step(), "The last answer was not '%s'.".formatted(CHOICE))
-                            .skippedBy("The volumes stay as they are."));
+                            .withSkipMeaning("The volumes stay as they are."));
         }
     }
 
@@ -110,7 +110,7 @@ final class RestartVolumes implements Step {
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         Map<Target, NodeFacts> nodes = new TreeMap<>();
         context.fanOut()
-                .over(OpenVStorage.targets(cluster), examiner::facts)
+                .runOnEach(OpenVStorage.targets(cluster), examiner::facts)
                 .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
         return Flush.accessesByNode(nodes, cluster.vpools());
     }

@@ -35,7 +35,7 @@ record ServicesView(
 
     record ProblemRow(String where, String subject, String state, String expected) {}
 
-    static ServicesView of(List<Problem> problems, Instant at, String logs, Sequel sequel) {
+    static ServicesView of(List<Problem> problems, Instant at, String logs, AfterHealthCheck next) {
         List<Problem> causesFirst = problems.stream()
                 .sorted(Comparator.comparing(Problem::severity).thenComparing(ServicesView::rank))
                 .toList();
@@ -43,11 +43,11 @@ record ServicesView(
                 headline(problems),
                 TimeFormat.text(at),
                 FormRows.first(causesFirst).stream().map(ServicesView::row).toList(),
-                Excerpt.of(logs, MAX_LOGS),
+                Excerpt.truncate(logs, MAX_LOGS),
                 advice(problems),
                 problems.stream().anyMatch(Problem::listsStuckVolumes),
-                sequel.afterCheck,
-                sequel.afterAbandon);
+                next.afterCheck,
+                next.afterAbandon);
     }
 
     /**
@@ -124,7 +124,7 @@ record ServicesView(
         return new ProblemRow(
                 problem.where(),
                 problem.subject().toString(),
-                Excerpt.of(problem.state(), MAX_STATE),
+                Excerpt.truncate(problem.state(), MAX_STATE),
                 problem.expected());
     }
 }

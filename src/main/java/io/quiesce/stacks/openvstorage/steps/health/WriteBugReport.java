@@ -52,19 +52,20 @@ final class WriteBugReport implements Step {
     @Override
     public Outcome run(StepContext context) {
         String runId = context.runId();
-        String clusterName = context.lease().cluster();
+        String clusterName = context.lock().cluster();
         Optional<Cluster> found = context.findCluster();
         if (found.isEmpty()) {
             context.note("No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
             return Outcome.done();
         }
         Cluster cluster = found.get();
-        HealthRecord record = healthRecords.of(runId);
+        HealthRecord record = healthRecords.find(runId);
         Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), context);
         BugReport report = author.report(runId, cluster, record, answers);
         Map<Target, NodeFacts> facts = facts(answers);
-        Mask mask = OpenVStorageNames.reportMask(cluster, facts, names.of(cluster, facts, report.decisions(), context));
-        reports.keep(runId, context.since(), text(report), text(report.masked(mask)), number -> note(number, report));
+        Mask mask = OpenVStorageNames.reportMask(
+                cluster, facts, names.collect(cluster, facts, report.decisions(), context));
+        reports.save(runId, context.since(), text(report), text(report.masked(mask)), number -> note(number, report));
         return Outcome.done();
     }
 

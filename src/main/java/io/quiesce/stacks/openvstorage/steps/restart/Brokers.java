@@ -26,9 +26,9 @@ final class Brokers {
     List<Broker> probe(RestartPlan plan, StepContext context) {
         List<Target> masters = Target.listOf(
                 plan.cluster(),
-                expected(plan.masters(), participants.in(context.runId()).exemptFrom(RunPart.CLUSTER_SERVICES)));
+                expected(plan.masters(), participants.forRun(context.runId()).exemptFrom(RunPart.CLUSTER_SERVICES)));
         return List.copyOf(context.fanOut()
-                .over(masters, new BrokerProbe(context.runner())::read)
+                .runOnEach(masters, new BrokerProbe(context.runner())::read)
                 .values());
     }
 
@@ -38,7 +38,11 @@ final class Brokers {
      */
     boolean areElsewhere(List<Broker> brokers, StepContext context) {
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
-        return context.fanOut().over(brokers.stream().map(Broker::node).toList(), examiner::facts).values().stream()
+        return context
+                .fanOut()
+                .runOnEach(brokers.stream().map(Broker::node).toList(), examiner::facts)
+                .values()
+                .stream()
                 .flatMap(reading -> reading.asOptional().stream())
                 .anyMatch(node -> node.isMaster() && !node.hasBroker());
     }

@@ -2,24 +2,24 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.record.transcript.Debts;
 import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.restart.Comparison;
-import io.quiesce.stacks.openvstorage.restart.Comparison.Difference;
+import io.quiesce.stacks.openvstorage.restart.RestartComparison;
+import io.quiesce.stacks.openvstorage.restart.RestartComparison.Difference;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.restart.StateBeforeShutdown;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushAfterRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.steps.support.Pauses;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +53,7 @@ import org.springframework.stereotype.Component;
 final class CompareWithBefore implements Step {
 
     private final ShutdownRecords records;
-    private final Debts debts;
+    private final OutstandingItems outstandingItems;
     private final FlushAfterRestart flushAfterRestart;
     private final LostLogs lostLogs;
     private final Decisions decisions;
@@ -61,13 +61,13 @@ final class CompareWithBefore implements Step {
 
     CompareWithBefore(
             ShutdownRecords records,
-            Debts debts,
+            OutstandingItems outstandingItems,
             FlushAfterRestart flushAfterRestart,
             LostLogs lostLogs,
             Decisions decisions,
             FinalChecks finalChecks) {
         this.records = records;
-        this.debts = debts;
+        this.outstandingItems = outstandingItems;
         this.flushAfterRestart = flushAfterRestart;
         this.lostLogs = lostLogs;
         this.decisions = decisions;
@@ -76,7 +76,7 @@ final class CompareWithBefore implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
         Optional<Map<String, String>> unflushed = flushAfterRestart.verify(context, plan);
         if (unflushed.isEmpty()) {
             return Outcome.again(Pauses.after(context.waited(), Duration.ofSeconds(1), Duration.ofSeconds(10)));
@@ -87,16 +87,16 @@ final class CompareWithBefore implements Step {
                 .forEach((where, why) -> differences.add(new Difference(
                         where, "unflushed data", "only on the node", "not confirmed in the backend: " + why, false)));
         differences.addAll(lostLogs.find(context, plan));
-        ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
+        ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.findByRun(plan.shutdown());
         boolean hasRecord = !record.services().isEmpty();
         // without a record, skip this if a person has accepted open issues: they would be asked about them twice
         if (hasRecord
                 || decisions
-                        .latest(context.runId(), decision -> decision.is("accept"))
+                        .findLatest(context.runId(), decision -> decision.is("accept"))
                         .isEmpty()) {
-            NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
+            CurrentNodeStates now = CurrentNodeStates.probe(targets(context.cluster(), plan, record), context);
             // without a record, report only what is missing, because every node that answers would count as new
-            Comparison.of(before(plan, record), now.facts(), now.machines()).stream()
+            RestartComparison.findDifferences(before(plan, record), now.facts(), now.machines()).stream()
                     .filter(difference -> hasRecord || !difference.isMore())
                     .forEach(differences::add);
         }
@@ -134,7 +134,7 @@ final class CompareWithBefore implements Step {
                 .filter(difference -> !difference.isMore())
                 .map(difference -> difference.where() + ", " + difference.subject())
                 .toList();
-        debts.keep(context.runId(), DebtKind.DIFFERENT, missing);
+        outstandingItems.save(context.runId(), OutstandingKind.DIFFERENT, missing);
         finalChecks.save(finalChecks
                 .find(context.runId())
                 .withReviewed(differences.stream()
@@ -151,7 +151,7 @@ final class CompareWithBefore implements Step {
     private static FinalCheck.Compared asReviewed(Difference difference) {
         boolean isGuest = !difference.guest().isEmpty();
         return FinalCheck.Compared.withoutWarning(
-                isGuest ? Comparison.GUEST : "difference",
+                isGuest ? RestartComparison.GUEST : "difference",
                 isGuest ? difference.guest() : difference.subject(),
                 difference.where(),
                 difference.before(),

@@ -29,7 +29,7 @@ final class DecideRabbitMqRule implements DecisionRule {
     @Override
     public void answered(String runId, String choice, String person) {
         if (choice.equals("retry")) {
-            rabbitRecords.change(runId, record -> record.afresh(Instant.now(clock)));
+            rabbitRecords.update(runId, record -> record.resetAt(Instant.now(clock)));
         }
         whyNot(runId, choice).ifPresent(why -> {
             throw RequestRefused.wrong(why);
@@ -38,7 +38,7 @@ final class DecideRabbitMqRule implements DecisionRule {
 
     @Override
     public Optional<String> whyNot(String runId, String choice) {
-        return choice.equals("force_boot") && rabbitRecords.of(runId).force().isEmpty()
+        return choice.equals("force_boot") && rabbitRecords.find(runId).force().isEmpty()
                 ? Optional.of("Cannot force a boot: either a broker is running, which the others must join, or no"
                         + " broker is confirmed to be down.")
                 : Optional.empty();

@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.stacks.openvstorage.restart.Comparison.Difference;
+import io.quiesce.stacks.openvstorage.restart.RestartComparison.Difference;
 import io.quiesce.steps.support.FormRows;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +44,7 @@ record DifferencesView(String headline, List<DifferenceRow> rows) {
         return new DifferenceRow(
                 difference.where(),
                 difference.subject(),
-                Excerpt.of(difference.before(), MAX_STATE),
-                Excerpt.of(difference.now(), MAX_STATE));
+                Excerpt.truncate(difference.before(), MAX_STATE),
+                Excerpt.truncate(difference.now(), MAX_STATE));
     }
 }

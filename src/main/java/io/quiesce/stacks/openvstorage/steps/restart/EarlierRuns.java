@@ -5,8 +5,8 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.FlushedVolumes;
-import io.quiesce.run.lease.Battery;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.StepContext;
@@ -16,9 +16,9 @@ import io.quiesce.stacks.openvstorage.restart.PastShutdown;
 import io.quiesce.stacks.openvstorage.restart.RestartCode;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -49,8 +49,8 @@ final class EarlierRuns {
 
     /** Returns the volumes that had no owner at the shutdown, if a node comes back now that was missing then. */
     Set<String> findReturningVolumes(Cluster cluster, PastShutdown before, Set<String> staysOff) {
-        Optional<SurveyedShutdown> found =
-                plans.of(before.run()).filter(any -> !before.isOfServers()).map(EarlierRuns::asShutdown);
+        Optional<ShutdownPreflightResult> found =
+                plans.find(before.run()).filter(any -> !before.isPartial()).map(EarlierRuns::asShutdown);
         if (found.isEmpty()
                 || OpenVStorage.storageNodes(cluster).stream()
                         .allMatch(node ->
@@ -69,10 +69,11 @@ final class EarlierRuns {
     }
 
     /** Says what was flushed and what was not, if the last run was a shutdown on battery that did not finish. */
-    List<Finding> describeUnfinishedShutdown(Lease lease) {
-        Optional<StoredPlan> last =
-                plans.lastApproved(lease.cluster(), lease.runId()).filter(plan -> battery.hasDriven(plan.runId()));
-        ShutdownRecord record = last.map(plan -> records.of(plan.runId())).orElse(ShutdownRecord.EMPTY);
+    List<Finding> describeUnfinishedShutdown(ClusterLock lock) {
+        Optional<StoredPlan> last = plans.findLastApproved(lock.cluster(), lock.runId())
+                .filter(plan -> battery.wasBatteryShutdown(plan.runId()));
+        ShutdownRecord record =
+                last.map(plan -> records.findByRun(plan.runId())).orElse(ShutdownRecord.EMPTY);
         if (record.equals(ShutdownRecord.EMPTY) || record.isWhole()) {
             return List.of();
         }
@@ -101,7 +102,8 @@ final class EarlierRuns {
         }
         VirtualMachines libvirt = new VirtualMachines(context.runner());
         Map<Target, Reading<MachineListing>> listings = context.fanOut()
-                .over(Target.listOf(plan.cluster(), answering), node -> Reading.readable(() -> libvirt.list(node)));
+                .runOnEach(
+                        Target.listOf(plan.cluster(), answering), node -> Reading.readable(() -> libvirt.list(node)));
         List<Finding> findings = new ArrayList<>();
         NodeReadings.answers(listings).forEach((node, listing) -> starting.stream()
                 .filter(guest -> listing.machines().stream()
@@ -111,7 +113,7 @@ final class EarlierRuns {
         return findings;
     }
 
-    private static SurveyedShutdown asShutdown(StoredPlan plan) {
-        return plan.document().stackPlan(SurveyedShutdown.class);
+    private static ShutdownPreflightResult asShutdown(StoredPlan plan) {
+        return plan.document().stackPlan(ShutdownPreflightResult.class);
     }
 }

@@ -16,7 +16,7 @@ import io.quiesce.stacks.openvstorage.rabbitmq.ForcedBoot;
 import io.quiesce.stacks.openvstorage.rabbitmq.ForcedBoot.BootOutcome;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.drain.ConfirmedForce;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RecordPerRun;
@@ -51,7 +51,7 @@ final class ForceBootRabbitMq implements Step {
     @Override
     public Outcome run(StepContext context) {
         Set<String> confirmed = ConfirmedForce.objects(decisions, context, "force_boot");
-        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
 
         Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.probe(plan, context));
         if (target.isEmpty() || !confirmed.contains(target.get().node())) {
@@ -61,7 +61,7 @@ final class ForceBootRabbitMq implements Step {
         }
         Reading<BootOutcome> reading = new ForcedBoot(context.runner()).force(target.get());
         return reading instanceof Reading.NotRead<BootOutcome> failed
-                ? Outcome.disturbed(failure(target.get(), failed.why()))
+                ? Outcome.transientFailure(failure(target.get(), failed.why()))
                 : recordOutcome(context, target.get(), reading.orElseThrow());
     }
 
@@ -73,7 +73,7 @@ final class ForceBootRabbitMq implements Step {
                 ? "RabbitMQ was force-booted; " + startSentence(forced.start())
                 : "RabbitMQ was not force-booted, since it is running";
         context.note(target.node() + ": " + text);
-        rabbitRecords.change(context.runId(), record -> record.afresh(context.now()));
+        rabbitRecords.update(context.runId(), record -> record.resetAt(context.now()));
         return Outcome.done();
     }
 

@@ -9,7 +9,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.drain.ConfirmedForce;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Waits;
@@ -59,8 +59,8 @@ final class ForceOffNodes implements Step {
     public Outcome run(StepContext context) {
         Set<String> confirmed = ConfirmedForce.objects(decisions, context, "force-off");
 
-        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
-        List<Target> chosen = RestartSelection.of(plan, context).stream()
+        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
+        List<Target> chosen = RestartSelection.select(plan, context).stream()
                 .filter(target -> confirmed.contains(target.node()))
                 .toList();
         PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, context);

@@ -15,7 +15,7 @@ import io.quiesce.stacks.openvstorage.rabbitmq.BrokerStart.BrokerAction;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.health.LookAtServices;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
@@ -73,13 +73,13 @@ final class LookAtRabbitMq implements Step {
     @Override
     public Outcome run(StepContext context) {
         String runId = context.runId();
-        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
-        rabbitRecords.change(runId, record -> record.begunAt(context.now()));
+        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
+        rabbitRecords.update(runId, record -> record.begunAt(context.now()));
         List<Broker> states = brokers.probe(plan, context);
         Instant now = context.now();
-        RabbitRecord record = rabbitRecords.of(runId);
+        RabbitRecord record = rabbitRecords.find(runId);
         Duration quiet = record.quietTime(now);
-        BrokerAction next = BrokerStart.next(states, record.tried(), quiet, settings.patience());
+        BrokerAction next = BrokerStart.next(states, record.tried(), quiet, settings.timeouts());
         // read the configuration only before starting a broker or asking a person: it is slow while masters boot
         if ((next instanceof BrokerAction.Begin || next instanceof BrokerAction.AskAboutBrokers)
                 && brokers.areElsewhere(states, context)) {
@@ -89,7 +89,7 @@ final class LookAtRabbitMq implements Step {
         List<Repair> due = next instanceof BrokerAction.Begin begin ? begin.repairs() : List.of();
         String forced =
                 BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
-        rabbitRecords.change(runId, before -> before.afterLook(due, forced));
+        rabbitRecords.update(runId, before -> before.afterCheck(due, forced));
         waits.show(
                 context,
                 "brokers",

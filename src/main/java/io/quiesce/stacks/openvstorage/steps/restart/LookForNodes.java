@@ -15,10 +15,10 @@ import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.health.NodeBasics;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
-import io.quiesce.stacks.openvstorage.restart.FirstStage;
+import io.quiesce.stacks.openvstorage.restart.BootReadiness;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Waits;
 import io.quiesce.steps.switching.AwaitedNodeRow;
@@ -76,8 +76,8 @@ final class LookForNodes implements Step {
     @Override
     public Outcome run(StepContext context) {
         String group = context.input("group");
-        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
-        List<Target> targets = RestartSelection.of(plan, context);
+        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
+        List<Target> targets = RestartSelection.select(plan, context);
         Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
         power.notUpYet(context, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
         Map<Target, Reading<NodeBasics>> readings = probe(
@@ -86,7 +86,7 @@ final class LookForNodes implements Step {
                 .ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
         Map<Target, String> unreadable = unreadable(readings, group);
         if (!unreadable.isEmpty()) {
-            return Outcome.disturbed(Failures.onNodes(
+            return Outcome.transientFailure(Failures.onNodes(
                     OpenVStorageFailureReason.OUTPUT_UNREADABLE,
                     name(),
                     unreadable,
@@ -118,7 +118,7 @@ final class LookForNodes implements Step {
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         return up.isEmpty() || group.equals("extras")
                 ? Map.of()
-                : context.fanOut().over(up, target -> Reading.readable(() -> examiner.basics(target, List.of())));
+                : context.fanOut().runOnEach(up, target -> Reading.readable(() -> examiner.basics(target, List.of())));
     }
 
     private static Map<Target, String> unreadable(Map<Target, Reading<NodeBasics>> readings, String group) {
@@ -141,7 +141,7 @@ final class LookForNodes implements Step {
         }
         NodeBasics basics = reading.orElseThrow();
         return group.equals("masters")
-                ? FirstStage.obstacleOfMaster(basics)
-                : FirstStage.obstacleOfBackend(target.node(), basics, oldProblems);
+                ? BootReadiness.obstacleOfMaster(basics)
+                : BootReadiness.obstacleOfBackend(target.node(), basics, oldProblems);
     }
 }

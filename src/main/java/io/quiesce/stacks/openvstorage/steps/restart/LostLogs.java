@@ -8,11 +8,11 @@ import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.restart.Comparison.Difference;
+import io.quiesce.stacks.openvstorage.restart.RestartComparison.Difference;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.volumes.Dtl;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
@@ -38,17 +38,17 @@ final class LostLogs {
 
     /** Returns a difference for each lost log, and records the loss as an open change. */
     List<Difference> find(StepContext context, RestartPlan plan) {
-        Optional<SurveyedShutdown> before = Optional.of(plan.shutdown())
+        Optional<ShutdownPreflightResult> before = Optional.of(plan.shutdown())
                 .filter(run -> !run.isEmpty())
-                .flatMap(run -> plans.latest(run, SurveyedShutdown.class))
-                .filter(surveyed -> !surveyed.withLog().isEmpty());
+                .flatMap(run -> plans.findLatest(run, ShutdownPreflightResult.class))
+                .filter(preflightResult -> !preflightResult.withLog().isEmpty());
         if (before.isEmpty()) {
             return List.of();
         }
         ShutdownPlan stop = before.get().plan();
         VolumeSample now = volumes(context);
         List<String> lost = Dtl.lost(now, before.get().withLog());
-        changes.logsLost(context, stop.server(), lost);
+        changes.recordLostLogs(context, stop.server(), lost);
         changes.noteVolumes(context, now);
         return lost.stream()
                 .map(key -> new Difference(
@@ -63,15 +63,15 @@ final class LostLogs {
     private static VolumeSample volumes(StepContext context) {
         Cluster cluster = context.cluster();
         NodeProbe probe = new NodeProbe(context.runner(), context.clock());
-        Map<Target, Reading<NodeFacts>> facts =
-                context.fanOut().over(OpenVStorage.targets(cluster), node -> Reading.readable(() -> probe.read(node)));
+        Map<Target, Reading<NodeFacts>> facts = context.fanOut()
+                .runOnEach(OpenVStorage.targets(cluster), node -> Reading.readable(() -> probe.read(node)));
         Map<Target, List<VPoolAccess>> pools = Flush.accessesByNode(NodeReadings.answers(facts), cluster.vpools());
         Volumes volumes = new Volumes(context.runner());
         return Flush.sample(
                 pools.isEmpty()
                         ? Map.of()
                         : context.fanOut()
-                                .over(
+                                .runOnEach(
                                         pools.keySet(),
                                         node -> Reading.readable(
                                                 () -> volumes.list(node, pools.getOrDefault(node, List.of())))));

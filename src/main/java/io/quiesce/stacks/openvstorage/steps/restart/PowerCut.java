@@ -5,9 +5,9 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.remote.power.Power;
 import io.quiesce.remote.power.PowerState;
-import io.quiesce.remote.power.Switched;
+import io.quiesce.remote.power.SwitchResult;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import java.util.ArrayList;
@@ -23,11 +23,11 @@ import org.springframework.stereotype.Component;
 final class PowerCut {
 
     private final PresenceProbe presenceProbe;
-    private final OwnControllers controllers;
+    private final BmcVerifier bmcs;
 
-    PowerCut(PresenceProbe presenceProbe, OwnControllers controllers) {
+    PowerCut(PresenceProbe presenceProbe, BmcVerifier bmcs) {
         this.presenceProbe = presenceProbe;
-        this.controllers = controllers;
+        this.bmcs = bmcs;
     }
 
     /** The nodes that may still have power, each with the reason. Waiting helps only those in {@code notYet}. */
@@ -41,33 +41,34 @@ final class PowerCut {
         }
         Power power = new Power(context.runner());
         List<Target> toCut = candidates(silent, power, powered, context);
-        powered.byHand().putAll(controllers.notToCut(toCut, context.runner()));
+        powered.byHand().putAll(bmcs.powerOffRefusals(toCut, context.runner()));
         toCut.removeAll(powered.byHand().keySet());
         // checking the BMCs takes time, so spare any node that has come up meanwhile
         toCut.retainAll(presenceProbe.silentNodes(toCut, context.runner()).keySet());
         if (!toCut.isEmpty()) {
             context.fanOut()
-                    .over(toCut, target -> cutOff(target, power))
+                    .runOnEach(toCut, target -> cutOff(target, power))
                     .forEach((target, why) ->
                             why.ifPresent(text -> powered.notYet().put(target, text)));
         }
         return powered;
     }
 
-    /** Returns the nodes that {@link CutOff} allows to cut. Adds those with an obstacle to {@code powered}. */
+    /** Returns the nodes that {@link PowerCutVerdict} allows to cut. Adds those with an obstacle to {@code powered}. */
     private static List<Target> candidates(
             Map<Target, Sighting> silent, Power power, StillPowered powered, StepContext context) {
         Cluster cluster = context.cluster();
         List<Target> candidates = new ArrayList<>();
         context.fanOut()
-                .over(silent.keySet(), target -> state(cluster, target, power))
+                .runOnEach(silent.keySet(), target -> state(cluster, target, power))
                 .forEach((target, state) -> {
-                    CutOff cutOff = CutOff.of(Objects.requireNonNull(silent.get(target)), state);
-                    if (cutOff instanceof CutOff.OnlyByHand byHand) {
+                    PowerCutVerdict powerCutVerdict =
+                            PowerCutVerdict.of(Objects.requireNonNull(silent.get(target)), state);
+                    if (powerCutVerdict instanceof PowerCutVerdict.OnlyByHand byHand) {
                         powered.byHand().put(target, byHand.why());
-                    } else if (cutOff instanceof CutOff.NotNow notNow) {
+                    } else if (powerCutVerdict instanceof PowerCutVerdict.NotNow notNow) {
                         powered.notYet().put(target, notNow.why());
-                    } else if (cutOff instanceof CutOff.MayBeCut) {
+                    } else if (powerCutVerdict instanceof PowerCutVerdict.MayBeCut) {
                         candidates.add(target);
                     }
                 });
@@ -81,11 +82,11 @@ final class PowerCut {
 
     /** Returns empty once the node's power is off, or else the reason why it may still be on. */
     private static Optional<String> cutOff(Target target, Power power) {
-        Switched switched = power.forceOff(target);
-        if (switched instanceof Switched.SwitchRefused refused) {
+        SwitchResult switchResult = power.forceOff(target);
+        if (switchResult instanceof SwitchResult.SwitchRefused refused) {
             return Optional.of("its BMC refused to power it off: " + refused.why());
         }
-        if (switched instanceof Switched.NotSent notSent) {
+        if (switchResult instanceof SwitchResult.NotSent notSent) {
             return Optional.of("its BMC could not be queried: " + notSent.why());
         }
         return power.read(target) instanceof PowerState.Off

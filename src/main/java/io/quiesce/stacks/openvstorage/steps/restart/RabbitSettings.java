@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
-import io.quiesce.stacks.openvstorage.rabbitmq.BrokerPatience;
+import io.quiesce.stacks.openvstorage.rabbitmq.BrokerTimeouts;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -20,18 +20,18 @@ record RabbitSettings(
         @DefaultValue("15s") Duration settlesWithin) {
 
     RabbitSettings {
-        if (isNothing(bootsWithin) || isNothing(waitsWithin) || isNothing(settlesWithin)) {
+        if (isNotPositive(bootsWithin) || isNotPositive(waitsWithin) || isNotPositive(settlesWithin)) {
             throw new IllegalArgumentException(
                     "quiesce.rabbit.boots-within is %s, quiesce.rabbit.waits-within is %s and quiesce.rabbit.settles-within is %s, expected more than zero"
                             .formatted(bootsWithin, waitsWithin, settlesWithin));
         }
     }
 
-    private static boolean isNothing(Duration duration) {
+    private static boolean isNotPositive(Duration duration) {
         return duration.isNegative() || duration.isZero();
     }
 
-    BrokerPatience patience() {
-        return new BrokerPatience(bootsWithin, waitsWithin, settlesWithin);
+    BrokerTimeouts timeouts() {
+        return new BrokerTimeouts(bootsWithin, waitsWithin, settlesWithin);
     }
 }

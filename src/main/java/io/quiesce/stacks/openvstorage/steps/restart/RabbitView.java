@@ -79,7 +79,7 @@ record RabbitView(
             rows.add(new BrokerRow(
                     String.valueOf(rows.size() + 1),
                     broker.node().node(),
-                    Excerpt.of(broker.description(), MAX_STATE),
+                    Excerpt.truncate(broker.description(), MAX_STATE),
                     timesText(Collections.frequency(triedNodes, broker.node()))));
         }
         return rows;

@@ -4,7 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffSelection;
 import java.util.List;
@@ -34,17 +34,17 @@ final class RestartSelection {
 
     private RestartSelection() {}
 
-    static List<Target> of(RestartPlan plan, StepContext context) {
-        return of(plan, context.input("group"), context.inputs().getOrDefault("position", ""));
+    static List<Target> select(RestartPlan plan, StepContext context) {
+        return select(plan, context.input("group"), context.inputs().getOrDefault("position", ""));
     }
 
     /**
      * @param group {@code backends}, {@code masters} or {@code extras}
      * @param position for masters, the place in the order of the plan, from 0; ignored otherwise
      * @return empty if the plan has no backends or no extras, which is not an error
-     * @throws StepRefused if the group or the position is invalid; a missing selection never means all nodes
+     * @throws StepRefusedException if the group or the position is invalid; a missing selection never means all nodes
      */
-    static List<Target> of(RestartPlan plan, String group, String position) {
+    static List<Target> select(RestartPlan plan, String group, String position) {
         List<String> nodes =
                 switch (group) {
                     case "backends" -> plan.backends();

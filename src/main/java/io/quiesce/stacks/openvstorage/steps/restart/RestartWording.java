@@ -8,7 +8,7 @@ import io.quiesce.core.facts.StepKind;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.NumberedRows;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
@@ -16,8 +16,8 @@ import io.quiesce.run.plan.PlanView.Guest;
 import io.quiesce.stacks.openvstorage.restart.PastShutdown;
 import io.quiesce.stacks.openvstorage.restart.PresenceBeforeRestart;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShownCommands;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import java.util.List;
 import java.util.Map;
@@ -31,15 +31,15 @@ final class RestartWording {
     private RestartWording() {}
 
     static PlanView view(
-            Lease lease,
+            ClusterLock lock,
             Cluster cluster,
-            SurveyedRestart surveyed,
+            RestartPreflightResult preflightResult,
             Optional<PastShutdown> before,
             Map<String, PresenceBeforeRestart> states) {
-        RestartPlan plan = surveyed.plan();
-        Optional<PastShutdown> ofServers = before.filter(PastShutdown::isOfServers);
-        String title = ofServers.map(RestartWording::titleAfter).orElse("restart " + plan.cluster());
-        return PlanView.of(lease, title, steps(cluster, plan, states, ofServers.isPresent()), surveyed.findings())
+        RestartPlan plan = preflightResult.plan();
+        Optional<PastShutdown> partial = before.filter(PastShutdown::isPartial);
+        String title = partial.map(RestartWording::titleAfter).orElse("restart " + plan.cluster());
+        return PlanView.of(lock, title, steps(cluster, plan, states, partial.isPresent()), preflightResult.findings())
                 .withFrom(before.map(record -> "Restores the state before " + description(record))
                         .orElse("No record of a shutdown: planned from the inventory"))
                 .withGuests(plan.machines().stream()
@@ -49,17 +49,17 @@ final class RestartWording {
 
     private static String titleAfter(PastShutdown stop) {
         return "start %s again"
-                .formatted(stop.isBrokenOffEarly() ? "the virtual machines" : String.join(", ", stop.stopped()));
+                .formatted(stop.endedBeforePowerOff() ? "the virtual machines" : String.join(", ", stop.stopped()));
     }
 
     private static String description(PastShutdown before) {
-        String what = before.isOfServers() && !before.isBrokenOffEarly()
+        String what = before.isPartial() && !before.endedBeforePowerOff()
                 ? "the stop of %s, ".formatted(String.join(", ", before.stopped()))
                 : "the shutdown of ";
         return what
                 + TimeFormat.text(before.at())
                 + before.person().map(person -> " by " + person).orElse("")
-                + (before.isBrokenOffEarly() ? ", which was interrupted" : "");
+                + (before.endedBeforePowerOff() ? ", which was interrupted" : "");
     }
 
     /** @param isShort whether to omit the nodes that are already on, as most are after a single-node stop */
@@ -77,12 +77,7 @@ final class RestartWording {
         table.nextStep("waitForBackend");
         table.add("all", null, StepKind.wait, "wait for the backend");
         table.nextStep("lookAtServices");
-        table.add(
-                "all",
-                null,
-                change,
-                "check services and vPools, start what is down",
-                ShownCommands.REPAIR);
+        table.add("all", null, change, "check services and vPools, start what is down", ShownCommands.REPAIR);
         table.nextStep("startVirtualMachines");
         plan.machines().stream()
                 .collect(Collectors.groupingBy(

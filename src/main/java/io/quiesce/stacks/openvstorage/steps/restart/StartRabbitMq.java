@@ -10,7 +10,7 @@ import io.quiesce.stacks.openvstorage.node.ServiceStarter;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.health.RepairServices;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.support.RecordPerRun;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,9 +38,9 @@ final class StartRabbitMq implements Step {
     @Override
     public Outcome run(StepContext context) {
         String runId = context.runId();
-        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
         Map<Target, Repair> due = new LinkedHashMap<>();
-        rabbitRecords.of(runId).due().stream()
+        rabbitRecords.find(runId).due().stream()
                 .filter(repair -> repair.target().cluster().equals(plan.cluster())
                         && plan.masters().contains(repair.target().node()))
                 .forEach(repair -> due.put(repair.target(), repair));
@@ -49,10 +49,11 @@ final class StartRabbitMq implements Step {
         }
         ServiceStarter starter = new ServiceStarter(context.runner());
         context.fanOut()
-                .over(due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), starter))
+                .runOnEach(
+                        due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), starter))
                 .values()
                 .forEach(context::note);
-        rabbitRecords.change(runId, record -> record.withTried(List.copyOf(due.values()), context.now()));
+        rabbitRecords.update(runId, record -> record.withTried(List.copyOf(due.values()), context.now()));
         return Outcome.done();
     }
 }

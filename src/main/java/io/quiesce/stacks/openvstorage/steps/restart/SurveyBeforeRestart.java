@@ -3,10 +3,10 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
@@ -18,10 +18,10 @@ import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.LastShutdown;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.machines.HostCheck;
-import io.quiesce.steps.machines.OwnControllers;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import io.quiesce.steps.support.Participants;
@@ -48,11 +48,11 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyBeforeRestart implements PlanSurvey {
+final class SurveyBeforeRestart implements PreflightStep {
 
     private final LastShutdown lastShutdown;
     private final PresenceProbe presenceProbe;
-    private final OwnControllers controllers;
+    private final BmcVerifier bmcs;
     private final NewPlans plans;
     private final HostCheck hosts;
     private final OutstandingOfShutdown outstanding;
@@ -63,7 +63,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
     SurveyBeforeRestart(
             LastShutdown lastShutdown,
             PresenceProbe presenceProbe,
-            OwnControllers controllers,
+            BmcVerifier bmcs,
             NewPlans plans,
             HostCheck hosts,
             OutstandingOfShutdown outstanding,
@@ -72,7 +72,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
             EarlierRuns earlier) {
         this.lastShutdown = lastShutdown;
         this.presenceProbe = presenceProbe;
-        this.controllers = controllers;
+        this.bmcs = bmcs;
         this.plans = plans;
         this.hosts = hosts;
         this.outstanding = outstanding;
@@ -82,8 +82,8 @@ final class SurveyBeforeRestart implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedRestart> plan() {
-        return SurveyedRestart.class;
+    public Class<RestartPreflightResult> planType() {
+        return RestartPreflightResult.class;
     }
 
     @Override
@@ -93,7 +93,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
 
     @Override
     public Outcome run(StepContext context) {
-        Lease lease = context.lease();
+        ClusterLock lock = context.lock();
         Cluster cluster = context.cluster();
         Map<String, PresenceBeforeRestart> states = new TreeMap<>();
         List<String> answering = new ArrayList<>();
@@ -103,10 +103,10 @@ final class SurveyBeforeRestart implements PlanSurvey {
                 answering.add(target.node());
             }
         });
-        Optional<PastShutdown> before = lastShutdown.of(cluster.name());
+        Optional<PastShutdown> before = lastShutdown.find(cluster.name());
         Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
         Optional<String> toUndo = before.filter(any -> undoneBy.isEmpty()).map(PastShutdown::run);
-        RunParticipants run = participants.in(context.runId());
+        RunParticipants run = participants.forRun(context.runId());
         Set<String> staysOff = run.leftAloneByRestart(downAtShutdown(cluster, before, states), undoneBy.isEmpty());
         RestartPlan recorded = RestartPlan.of(
                 cluster,
@@ -120,16 +120,20 @@ final class SurveyBeforeRestart implements PlanSurvey {
                 .toList();
         RestartPlan plan =
                 recorded.withGuests(stopped).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
-        List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
+        List<Finding> findings = new ArrayList<>(RestartFindings.find(cluster, plan, before, undoneBy, states));
         run.leftOut().stream()
                 .filter(name -> answering.contains(name) || cluster.node(name).isEmpty())
                 .forEach(name -> findings.add(Finding.blocks(name, RestartCode.CANNOT_BE_LEFT_OUT)));
-        findings.addAll(earlier.describeUnfinishedShutdown(lease));
+        findings.addAll(earlier.describeUnfinishedShutdown(lock));
         findings.addAll(earlier.findSecondCopies(context, plan, answering));
-        findings.addAll(controllers.beforeRestart(cluster.name(), context.runner()));
-        SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, context, answering, List.of()));
-        ShownPlan shown = plans.keep(
-                context.runId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
+        findings.addAll(bmcs.beforeRestart(cluster.name(), context.runner()));
+        RestartPreflightResult preflightResult =
+                new RestartPreflightResult(plan, hosts.addTo(findings, context, answering, List.of()));
+        ShownPlan shown = plans.save(
+                context.runId(),
+                preflightResult,
+                this,
+                RestartWording.view(lock, cluster, preflightResult, before, states));
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),
                 Map.of("planView", shown.view()));

@@ -8,7 +8,7 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.switching.SwitchOnRequest;
 import io.quiesce.steps.switching.SwitchOnRequest.SwitchOnProgress;
 import java.time.Duration;
@@ -48,8 +48,8 @@ final class SwitchOnNodes implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
-        Map<Target, SwitchOnProgress> answers = request.send(context, RestartSelection.of(plan, context));
+        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
+        Map<Target, SwitchOnProgress> answers = request.send(context, RestartSelection.select(plan, context));
         StringBuilder notes = new StringBuilder();
         answers.forEach((target, answer) -> {
             if (!answer.remark().isEmpty()) {
@@ -61,7 +61,7 @@ final class SwitchOnNodes implements Step {
         boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
         Duration limit = underWay ? timeouts.answerWithin() : Duration.ZERO;
         String now = context.now().toString();
-        String remarks = Excerpt.of(notes.toString().strip(), MAX_LENGTH);
+        String remarks = Excerpt.truncate(notes.toString().strip(), MAX_LENGTH);
         return Outcome.done(Map.of("answerLimit", limit.toString(), "waitingSince", now, "controlsSaid", remarks));
     }
 }

@@ -9,9 +9,9 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
-import io.quiesce.stacks.openvstorage.restart.FirstStage;
+import io.quiesce.stacks.openvstorage.restart.BootReadiness;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.support.Waits;
 import io.quiesce.steps.switching.PowerWait;
 import java.time.Duration;
@@ -41,13 +41,13 @@ final class WaitForBackend implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
         if (plan.backends().isEmpty()) {
             return Outcome.done();
         }
         NodeProbe probe = new NodeProbe(context.runner(), context.clock());
         Map<Target, Reading<NodeFacts>> readings = context.fanOut()
-                .over(
+                .runOnEach(
                         Target.listOf(plan.cluster(), plan.backends()),
                         target -> Reading.readable(() -> probe.read(target)));
         List<String> obstacles = readings.entrySet().stream()
@@ -71,7 +71,7 @@ final class WaitForBackend implements Step {
         if (reading instanceof Reading.NotRead<?> failed) {
             return Optional.of(node + ": not checked: " + failed.why());
         }
-        List<String> down = FirstStage.stoppedAlbaServices(reading.orElseThrow()).stream()
+        List<String> down = BootReadiness.stoppedAlbaServices(reading.orElseThrow()).stream()
                 .filter(service -> !plan.known().contains(node + "/" + service))
                 .toList();
         return down.isEmpty() ? Optional.empty() : Optional.of(node + ": not running yet: " + String.join(", ", down));

@@ -10,7 +10,7 @@ import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.shutdown.QuorumGuard;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
@@ -34,20 +34,20 @@ final class CountMasters implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
-        Target server = new Target(plan.cluster(), plan.server());
-        QuorumVerdict quorum = MasterCount.without(server, context);
+        ShutdownPlan plan = context.approvedPlan(ShutdownPreflightResult.class).plan();
+        Target node = new Target(plan.cluster(), plan.server());
+        QuorumVerdict quorum = MasterCount.checkQuorumWithout(node, context);
         if (quorum instanceof QuorumVerdict.MustStayOn refused) {
-            String reason = noteKeptOnline(context, server.node(), refused.why());
+            String reason = noteKeptOnline(context, node.node(), refused.why());
             return Outcome.done(Map.of("quorumStays", false, "keptOnline", reason));
         }
-        context.note(QuorumGuard.sentence(quorum, server.node()));
+        context.note(QuorumGuard.sentence(quorum, node.node()));
         return Outcome.done(Map.of("quorumStays", true));
     }
 
     /** Notes why the node was not stopped. Returns the reason, shortened to fit a process variable. */
-    static String noteKeptOnline(StepContext context, String server, String why) {
-        context.note(server + " was not stopped: " + why);
-        return Excerpt.of(why, MAX_REASON);
+    static String noteKeptOnline(StepContext context, String node, String why) {
+        context.note(node + " was not stopped: " + why);
+        return Excerpt.truncate(why, MAX_REASON);
     }
 }

@@ -16,7 +16,7 @@ import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
@@ -46,23 +46,23 @@ final class EnvironmentProbe {
     }
 
     /** All readings of one node. */
-    private record SurveyReadings(
+    private record ProbedNode(
             Reading<NodeBasics> node,
             Optional<Reading<MachineListing>> machines,
             Optional<Reading<VolumeReport>> volumes,
             Optional<Reading<Map<String, MemberState>>> arakoon,
             Optional<Reading<RabbitState>> rabbit) {}
 
-    Survey survey(Cluster cluster, StepContext context) {
-        Map<Target, SurveyReadings> visits =
-                context.fanOut().over(OpenVStorage.targets(cluster), target -> visit(cluster, target, context));
-        return new Survey(
+    PreflightReadings probeAll(Cluster cluster, StepContext context) {
+        Map<Target, ProbedNode> visits = context.fanOut()
+                .runOnEach(OpenVStorage.targets(cluster), target -> probeNode(cluster, target, context));
+        return new PreflightReadings(
                 cluster,
                 readings(visits, visit -> Optional.of(visit.node().map(NodeBasics::facts))),
-                readings(visits, SurveyReadings::volumes),
-                readings(visits, SurveyReadings::machines),
-                readings(visits, SurveyReadings::arakoon),
-                readings(visits, SurveyReadings::rabbit),
+                readings(visits, ProbedNode::volumes),
+                readings(visits, ProbedNode::machines),
+                readings(visits, ProbedNode::arakoon),
+                readings(visits, ProbedNode::rabbit),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::daemons)),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::disks)),
                 provedOff(visits, context));
@@ -74,7 +74,7 @@ final class EnvironmentProbe {
         Map<Target, Reading<VolumeReport>> silent = new TreeMap<>();
         NodeProbe probe = new NodeProbe(context.runner(), context.clock());
         Map<Target, Reading<Optional<Reading<VolumeReport>>>> visits = context.fanOut()
-                .over(OpenVStorage.targets(cluster), target -> Reading.readable(() -> probe.read(target))
+                .runOnEach(OpenVStorage.targets(cluster), target -> Reading.readable(() -> probe.read(target))
                         .map(facts -> volumes(cluster, target, facts, context.runner())));
         visits.forEach((target, visit) -> {
             if (visit instanceof Reading.NotRead<?> failed) {
@@ -95,7 +95,7 @@ final class EnvironmentProbe {
     }
 
     /** Only its BMC proves that a silent node is off. A closed SSH port may also mean that the host hangs. */
-    private Set<Target> provedOff(Map<Target, SurveyReadings> visits, StepContext context) {
+    private Set<Target> provedOff(Map<Target, ProbedNode> visits, StepContext context) {
         Set<Target> silent = visits.entrySet().stream()
                 .filter(visit -> visit.getValue().node() instanceof Reading.NotRead<NodeBasics> failed
                         && Sighting.mayBeOff(failed.result()))
@@ -109,7 +109,7 @@ final class EnvironmentProbe {
         return sightings.keySet();
     }
 
-    private static SurveyReadings visit(Cluster cluster, Target target, StepContext context) {
+    private static ProbedNode probeNode(Cluster cluster, Target target, StepContext context) {
         CommandRunner runner = context.runner();
         Reading<NodeBasics> node =
                 new NodeExaminer(runner, context.clock()).basicsAndConfiguration(target, cluster.vpools());
@@ -119,7 +119,7 @@ final class EnvironmentProbe {
                     ? cluster.node(target.node()).orElseThrow().roles()
                     : Set.of();
             boolean isMaster = roles.contains(OpenVStorage.MASTER);
-            return new SurveyReadings(
+            return new ProbedNode(
                     node,
                     readIf(isMaster || roles.contains(OpenVStorage.EXTRA), () -> new VirtualMachines(runner)
                             .list(target)),
@@ -129,7 +129,7 @@ final class EnvironmentProbe {
         }
         NodeFacts facts = read.value().facts();
         boolean isBackend = facts.role().equals(Optional.of(OpenVStorage.BACKEND));
-        return new SurveyReadings(
+        return new ProbedNode(
                 node,
                 readIf(!isBackend, () -> new VirtualMachines(runner).list(target)),
                 volumes(cluster, target, facts, runner),
@@ -137,12 +137,11 @@ final class EnvironmentProbe {
                 readIf(facts.hasBroker(), () -> new RabbitMq(runner).status(target)));
     }
 
-    private static <T> Optional<Reading<T>> readIf(boolean wanted, Supplier<Reading<T>> look) {
-        return wanted ? Optional.of(Reading.readable(look)) : Optional.empty();
+    private static <T> Optional<Reading<T>> readIf(boolean wanted, Supplier<Reading<T>> reader) {
+        return wanted ? Optional.of(Reading.readable(reader)) : Optional.empty();
     }
 
-    private static <T> Map<Target, T> readings(
-            Map<Target, SurveyReadings> visits, Function<SurveyReadings, Optional<T>> part) {
+    private static <T> Map<Target, T> readings(Map<Target, ProbedNode> visits, Function<ProbedNode, Optional<T>> part) {
         Map<Target, T> readings = new TreeMap<>();
         visits.forEach((target, visit) -> part.apply(visit).ifPresent(reading -> readings.put(target, reading)));
         return readings;

@@ -2,8 +2,8 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Described;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
@@ -29,8 +29,9 @@ final class KeepShutdownRecord implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        SurveyedShutdown surveyed = plans.requireApproved(runId, SurveyedShutdown.class);
-        records.change(runId, record -> record.withCluster(surveyed.roles(), surveyed.services(), surveyed.known())
-                .withLeftOut(surveyed.plan().leftOut()));
+        ShutdownPreflightResult preflightResult = plans.requireApproved(runId, ShutdownPreflightResult.class);
+        records.change(runId, record -> record.withCluster(
+                        preflightResult.roles(), preflightResult.services(), preflightResult.known())
+                .withLeftOut(preflightResult.plan().leftOut()));
     }
 }

@@ -42,7 +42,7 @@ final class LeftOutOfPlan {
                 .flatMap(pool -> pool.volumes().stream())
                 .distinct()
                 .count();
-        return Finding.needsConsent(vpool, VPoolCode.LEFT_OUT, volumes).ofKind(LeaveOut.NOT_FLUSHED);
+        return Finding.needsConsent(vpool, VPoolCode.LEFT_OUT, volumes).withKind(LeaveOut.NOT_FLUSHED);
     }
 
     private static Optional<Finding> costOfNode(ShutdownPlan whole, String node) {
@@ -59,8 +59,8 @@ final class LeftOutOfPlan {
         return Optional.of(
                 volumes == 0
                         ? Finding.needsConsent(node, ShutdownCode.VMS_LEFT_OUT, machines, volumes)
-                                .ofKind("left out")
+                                .withKind("left out")
                         : Finding.needsConsent(node, ShutdownCode.VOLUMES_LEFT_OUT, machines, volumes)
-                                .ofKind(LeaveOut.NOT_FLUSHED));
+                                .withKind(LeaveOut.NOT_FLUSHED));
     }
 }

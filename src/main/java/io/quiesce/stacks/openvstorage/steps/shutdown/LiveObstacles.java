@@ -7,16 +7,16 @@ import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
-import io.quiesce.stacks.openvstorage.shutdown.Obstacles;
+import io.quiesce.stacks.openvstorage.shutdown.NodeStopCode;
+import io.quiesce.stacks.openvstorage.shutdown.NodeStopObstacles;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootFindings;
-import io.quiesce.stacks.openvstorage.shutdown.ServerCode;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.support.StopObstacles;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 public final class LiveObstacles {
 
     private static final Set<String> WRITERS =
-            Set.of(ServerCode.GUEST_USES_VOLUMES.id(), ServerCode.NODE_USES_STORAGE.id());
+            Set.of(NodeStopCode.GUEST_USES_VOLUMES.id(), NodeStopCode.NODE_USES_STORAGE.id());
 
     private final PlanCheck plans;
     private final EnvironmentProbe probe;
@@ -44,53 +44,56 @@ public final class LiveObstacles {
         this.transcript = transcript;
     }
 
-    public StopObstacles of(StepContext context, Collection<Target> going) {
+    public StopObstacles find(StepContext context, Collection<Target> going) {
         if (going.size() != 1) {
             List<String> nodes = going.stream().map(Target::node).toList();
             return new StopObstacles(
-                    List.of(Finding.blocks(context.cluster().name(), ServerCode.ONE_AT_A_TIME, nodes)));
+                    List.of(Finding.blocks(context.cluster().name(), NodeStopCode.ONE_AT_A_TIME, nodes)));
         }
-        Target server = going.iterator().next();
-        Survey survey = probe.survey(context.cluster(), context);
-        return new StopObstacles(findings(context, server, survey), survey.unreadable());
+        Target nodeToStop = going.iterator().next();
+        PreflightReadings preflight = probe.probeAll(context.cluster(), context);
+        return new StopObstacles(findings(context, nodeToStop, preflight), preflight.unreadable());
     }
 
-    private List<Finding> findings(StepContext context, Target server, Survey survey) {
-        QuorumVerdict quorum = MasterCount.without(server, survey);
-        if (!(plans.requireApprovedOfAnyType(context.runId(), SurveyedShutdown.class)
-                instanceof SurveyedShutdown surveyed)) {
+    private List<Finding> findings(StepContext context, Target nodeToStop, PreflightReadings preflight) {
+        QuorumVerdict quorum = MasterCount.checkQuorumWithout(nodeToStop, preflight);
+        if (!(plans.requireApprovedOfAnyType(context.runId(), ShutdownPreflightResult.class)
+                instanceof ShutdownPreflightResult preflightResult)) {
             // keep only what blocks: a plan of another kind has no such warnings, so nobody could have accepted them
-            return Obstacles.of(survey, server, quorum, Set.of()).stream()
+            return NodeStopObstacles.find(preflight, nodeToStop, quorum, Set.of()).stream()
                     .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                     .toList();
         }
-        List<Finding> findings =
-                new ArrayList<>(Obstacles.of(survey, server, quorum, volumesOf(server, surveyed.plan())));
+        List<Finding> findings = new ArrayList<>(
+                NodeStopObstacles.find(preflight, nodeToStop, quorum, volumesOf(nodeToStop, preflightResult.plan())));
         if (findings.stream().map(Finding::code).anyMatch(WRITERS::contains)
                 && !transcript.samples(context.runId(), SampleFlush.DRAIN).isEmpty()) {
             records.change(context.runId(), record -> record.withSecondFlush(SecondFlushState.DUE));
         }
-        if (surveyed.reboot() != null) {
-            findings.addAll(new RebootFindings(survey, server).faultsOfOthers());
+        if (preflightResult.reboot() != null) {
+            findings.addAll(new RebootFindings(preflight, nodeToStop).faultsOfOthers());
         }
         return findings;
     }
 
     /** Returns a finding for each guest on the staying nodes that uses a volume of a node that goes off. */
     List<Finding> guestsOn(Set<String> staying, StepContext context, ShutdownPlan plan, Collection<Target> going) {
-        Survey survey = probe.survey(context.cluster(), context);
+        PreflightReadings preflight = probe.probeAll(context.cluster(), context);
         return going.stream()
-                .flatMap(server ->
-                        Obstacles.of(survey, server, MasterCount.without(server, survey), volumesOf(server, plan))
-                                .stream())
-                .filter(finding -> ServerCode.GUEST_USES_VOLUMES.id().equals(finding.code()))
+                .flatMap(nodeToStop -> NodeStopObstacles.find(
+                        preflight,
+                        nodeToStop,
+                        MasterCount.checkQuorumWithout(nodeToStop, preflight),
+                        volumesOf(nodeToStop, plan))
+                        .stream())
+                .filter(finding -> NodeStopCode.GUEST_USES_VOLUMES.id().equals(finding.code()))
                 .filter(finding -> staying.containsAll(finding.values().getOrDefault("node", List.of())))
                 .toList();
     }
 
-    private static Set<String> volumesOf(Target server, ShutdownPlan plan) {
+    private static Set<String> volumesOf(Target nodeToStop, ShutdownPlan plan) {
         return plan.pools().stream()
-                .filter(pool -> pool.node().equals(server.node()))
+                .filter(pool -> pool.node().equals(nodeToStop.node()))
                 .flatMap(PlannedFlush::volumeKeys)
                 .collect(Collectors.toSet());
     }

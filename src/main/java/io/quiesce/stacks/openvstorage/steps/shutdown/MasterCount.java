@@ -11,8 +11,8 @@ import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.MemberState;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.QuorumGuard;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,24 +23,24 @@ final class MasterCount {
     private MasterCount() {}
 
     /** Decides from readings that have just been taken. */
-    static QuorumVerdict without(Target server, Survey survey) {
+    static QuorumVerdict checkQuorumWithout(Target nodeToStop, PreflightReadings preflight) {
         return QuorumGuard.decide(
-                ArakoonCensus.count(survey.cluster(), survey.nodes(), survey.arakoon()), server.node());
+                ArakoonCensus.count(preflight.cluster(), preflight.nodes(), preflight.arakoon()), nodeToStop.node());
     }
 
     /** Decides by asking every node now. */
-    static QuorumVerdict without(Target server, StepContext context) {
+    static QuorumVerdict checkQuorumWithout(Target nodeToStop, StepContext context) {
         Cluster cluster = context.cluster();
 
         Map<Target, Reading<NodeFacts>> nodes = new TreeMap<>();
         Map<Target, Reading<Map<String, MemberState>>> masters = new TreeMap<>();
         context.fanOut()
-                .over(OpenVStorage.targets(cluster), target -> read(target, context))
+                .runOnEach(OpenVStorage.targets(cluster), target -> read(target, context))
                 .forEach((target, readings) -> {
                     nodes.put(target, readings.node());
                     readings.masters().ifPresent(reading -> masters.put(target, reading));
                 });
-        return QuorumGuard.decide(ArakoonCensus.count(cluster, nodes, masters), server.node());
+        return QuorumGuard.decide(ArakoonCensus.count(cluster, nodes, masters), nodeToStop.node());
     }
 
     private record QuorumReadings(Reading<NodeFacts> node, Optional<Reading<Map<String, MemberState>>> masters) {}

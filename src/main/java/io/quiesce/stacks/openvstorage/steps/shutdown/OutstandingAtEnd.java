@@ -1,7 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
-import io.quiesce.core.facts.Debt;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingItem;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
@@ -41,17 +41,18 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
      * @param flush the last sample of the flush; empty if there was none
      * @param rest the unflushed volumes stored with that sample, with their sizes; may be incomplete
      */
-    List<Debt> all(boolean isAnyNodeOff, Optional<Sample> flush, List<DrainRow> rest) {
-        List<Debt> debts = new ArrayList<>();
+    List<OutstandingItem> all(boolean isAnyNodeOff, Optional<Sample> flush, List<DrainRow> rest) {
+        List<OutstandingItem> outstandingItems = new ArrayList<>();
         if (isAnyNodeOff) {
-            unflushed(flush, rest).ifPresent(debts::add);
+            unflushed(flush, rest).ifPresent(outstandingItems::add);
         }
-        Debt.of(DebtKind.NODES_ON, nodesLeftOn()).ifPresent(debts::add);
+        OutstandingItem.of(OutstandingKind.NODES_ON, nodesLeftOn()).ifPresent(outstandingItems::add);
         Stream<String> snapshots = record.flushed()
                 ? volumes()
                 : Stream.concat(notDeleted.stream(), volumesOfSkippedNodes()).distinct();
-        Debt.of(DebtKind.SNAPSHOTS, snapshots.map(this::label).toList()).ifPresent(debts::add);
-        return debts;
+        OutstandingItem.of(OutstandingKind.SNAPSHOTS, snapshots.map(this::label).toList())
+                .ifPresent(outstandingItems::add);
+        return outstandingItems;
     }
 
     /** These volumes may still have a snapshot, which their node made before it stopped answering. */
@@ -61,7 +62,7 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
                 .flatMap(PlannedFlush::volumeKeys);
     }
 
-    private Optional<Debt> unflushed(Optional<Sample> flush, List<DrainRow> rest) {
+    private Optional<OutstandingItem> unflushed(Optional<Sample> flush, List<DrainRow> rest) {
         Map<String, String> sizes = new TreeMap<>();
         rest.forEach(row -> sizes.put(row.what(), row.left()));
         Set<String> named = unflushedVolumes(flush, rest);
@@ -70,7 +71,7 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
                 named.stream().map(key -> labelWithSize(key, sizes)).toList();
         return named.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Debt(DebtKind.UNFLUSHED, named.size() + unnamed, labels));
+                : Optional.of(new OutstandingItem(OutstandingKind.UNFLUSHED, named.size() + unnamed, labels));
     }
 
     private Set<String> unflushedVolumes(Optional<Sample> flush, List<DrainRow> rest) {

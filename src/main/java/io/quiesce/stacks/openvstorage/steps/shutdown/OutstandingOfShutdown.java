@@ -3,12 +3,12 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Caution;
-import io.quiesce.core.facts.Debt;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingItem;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
@@ -19,9 +19,9 @@ import io.quiesce.stacks.openvstorage.steps.flush.FlushValidity;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.drain.Drains;
@@ -75,34 +75,36 @@ public final class OutstandingOfShutdown {
         this.participants = participants;
     }
 
-    public List<Debt> of(String runId) {
-        List<Debt> debts = new ArrayList<>();
-        plan(runId).ifPresent(plan -> debts.addAll(debtsOfPlan(runId, plan)));
-        Debt.of(DebtKind.PROBE_FILES, healthRecords.of(runId).probed()).ifPresent(debts::add);
-        return debts;
+    public List<OutstandingItem> findByRun(String runId) {
+        List<OutstandingItem> outstandingItems = new ArrayList<>();
+        plan(runId).ifPresent(plan -> outstandingItems.addAll(findForPlan(runId, plan)));
+        OutstandingItem.of(
+                        OutstandingKind.PROBE_FILES, healthRecords.find(runId).probed())
+                .ifPresent(outstandingItems::add);
+        return outstandingItems;
     }
 
     /** Returns the nodes with guests or volumes, until a flush has brought all writes into the backend. */
     public Set<String> notYetFlushed(String runId) {
-        return stored.of(runId)
+        return stored.find(runId)
                 .filter(plan -> Step.beanOf(SurveyEnvironment.class).equals(plan.survey()))
                 .map(plan -> FlushValidity.nodesWithDataAtStake(
-                        plan.document().stackPlan(SurveyedShutdown.class).plan(),
-                        records.of(runId),
+                        plan.document().stackPlan(ShutdownPreflightResult.class).plan(),
+                        records.findByRun(runId),
                         transcript.samples(runId, SampleFlush.DRAIN)))
                 .orElse(Set.of());
     }
 
-    private List<Debt> debtsOfPlan(String runId, ShutdownPlan plan) {
+    private List<OutstandingItem> findForPlan(String runId, ShutdownPlan plan) {
         Optional<Sample> last = lastSample(runId);
-        List<Debt> debts = atEnd(runId, plan)
+        List<OutstandingItem> outstandingItems = atEnd(runId, plan)
                 .all(isAnyNodeOff(runId), last, last.map(drains::read).orElse(List.of()));
-        Optional<Debt> unverified = Debt.of(
-                DebtKind.UNVERIFIED,
+        Optional<OutstandingItem> unverified = OutstandingItem.of(
+                OutstandingKind.UNVERIFIED,
                 unverified(runId, plan).stream()
                         .flatMap(data -> data.disks().stream())
                         .toList());
-        return Stream.concat(debts.stream(), unverified.stream()).toList();
+        return Stream.concat(outstandingItems.stream(), unverified.stream()).toList();
     }
 
     /**
@@ -111,9 +113,9 @@ public final class OutstandingOfShutdown {
      */
     private List<UnflushedWrites> unverified(String runId, ShutdownPlan plan) {
         return UnflushedWrites.byNode(
-                records.of(runId)
+                records.findByRun(runId)
                         .progress()
-                        .allUnverified(plan, participants.in(runId).absentFor(Absence.LOST)),
+                        .allUnverified(plan, participants.forRun(runId).absentFor(Absence.LOST)),
                 plan.disks());
     }
 
@@ -123,7 +125,7 @@ public final class OutstandingOfShutdown {
      */
     private boolean isAnyNodeOff(String runId) {
         return !transcript.powerOffRequests(runId).isEmpty()
-                || reboots.of(List.of(runId)).stream()
+                || reboots.findByRuns(List.of(runId)).stream()
                         .anyMatch(reboot -> reboot.requestedAt() != null && !reboot.isOver());
     }
 
@@ -132,14 +134,15 @@ public final class OutstandingOfShutdown {
     }
 
     private OutstandingAtEnd atEnd(String runId, ShutdownPlan plan) {
-        RunParticipants run = participants.in(runId);
+        RunParticipants run = participants.forRun(runId);
         Set<String> notDeleted = run.absentFor(Absence.SKIPPED_AT_SNAPSHOT_DELETION);
         Set<String> lost = run.absentFor(Absence.LOST);
         plan.pools().stream()
                 .filter(pool -> lost.contains(pool.node()))
                 .flatMap(PlannedFlush::volumeKeys)
                 .forEach(notDeleted::add);
-        return new OutstandingAtEnd(plan, records.of(runId), run.absentFor(Absence.SKIPPED_AT_FLUSH), notDeleted);
+        return new OutstandingAtEnd(
+                plan, records.findByRun(runId), run.absentFor(Absence.SKIPPED_AT_FLUSH), notDeleted);
     }
 
     /** Returns what the run left unflushed or unverified on nodes that are off. */
@@ -151,7 +154,7 @@ public final class OutstandingOfShutdown {
             if (isAnyNodeOff(runId)) {
                 atEnd(runId, plan)
                         .unflushedByNode(last, last.map(drains::read).orElse(List.of()))
-                        .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::and));
+                        .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::mergedWith));
             }
         });
         return List.copyOf(byNode.values());
@@ -171,11 +174,11 @@ public final class OutstandingOfShutdown {
                         && !plan.get().pools().isEmpty())
                 .ifPresent(flush -> {
                     Stream<String> nodes = plan.get().pools().stream().map(PoolToFlush::node);
-                    (plan.get().ofOneServer() ? nodes : Stream.concat(nodes, Stream.of("")))
+                    (plan.get().coversOneNode() ? nodes : Stream.concat(nodes, Stream.of("")))
                             .forEach(node -> cautions.clear(cluster, node, UnflushedWrites.TOPIC, flush.at()));
                 });
         unflushed.forEach(data ->
-                cautions.keep(runId, Caution.warning(cluster, data.node(), UnflushedWrites.TOPIC, data.warning())));
+                cautions.save(runId, Caution.warning(cluster, data.node(), UnflushedWrites.TOPIC, data.warning())));
     }
 
     /**
@@ -185,23 +188,23 @@ public final class OutstandingOfShutdown {
      */
     public List<UnflushedWrites> stillUnflushed(String cluster, Optional<String> toUndo) {
         Map<String, UnflushedWrites> byNode = new TreeMap<>();
-        toUndo.filter(run -> cautions.of(run).isEmpty())
+        toUndo.filter(run -> cautions.findByRun(run).isEmpty())
                 .ifPresent(run -> unflushed(run).forEach(data -> byNode.put(data.node(), data)));
-        for (String run : cautions.runsWithOpen(cluster, UnflushedWrites.TOPIC)) {
-            List<String> open = cautions.of(run).stream()
+        for (String run : cautions.findRunsWithWarning(cluster, UnflushedWrites.TOPIC)) {
+            List<String> open = cautions.findByRun(run).stream()
                     .filter(Caution::stillHolds)
                     .map(Caution::node)
                     .toList();
             unflushed(run).stream()
                     .filter(data -> open.contains(data.node()))
-                    .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::and));
+                    .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::mergedWith));
         }
         return List.copyOf(byNode.values());
     }
 
     /** Returns the recorded virtual machines that run on no node now. Omits those of nodes in an unknown state. */
     public List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
-        ShutdownRecord record = records.of(context.runId());
+        ShutdownRecord record = records.findByRun(context.runId());
         Optional<ShutdownPlan> plan = plan(context.runId());
         if (plan.isEmpty() || record.machines().isEmpty()) {
             return List.of();
@@ -222,8 +225,8 @@ public final class OutstandingOfShutdown {
 
     /** Empty for a run that has stopped nothing: its plan is of another kind, or it has none. */
     private Optional<ShutdownPlan> plan(String runId) {
-        return records.of(runId).equals(ShutdownRecord.EMPTY)
+        return records.findByRun(runId).equals(ShutdownRecord.EMPTY)
                 ? Optional.empty()
-                : plans.latest(runId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
+                : plans.findLatest(runId, ShutdownPreflightResult.class).map(ShutdownPreflightResult::plan);
     }
 }

@@ -2,10 +2,10 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.machines.EngineHost;
 import java.util.List;
@@ -28,14 +28,14 @@ final class OwnGuest {
      * Adds a finding if the plan would stop the guest in which Quiesce runs. The finding blocks the plan. On battery
      * under the policy {@code go-on}, it is only a warning.
      */
-    List<Finding> addTo(List<Finding> findings, String runId, Survey survey, ShutdownPlan plan) {
+    List<Finding> addTo(List<Finding> findings, String runId, PreflightReadings preflight, ShutdownPlan plan) {
         Stream<Finding> own = plan.machines().stream()
                 .map(MachineToStop::node)
                 .distinct()
-                .flatMap(node -> survey.machinesToStop(new Target(plan.cluster(), node)).stream()
+                .flatMap(node -> preflight.machinesToStop(new Target(plan.cluster(), node)).stream()
                         .filter(guest ->
                                 guest.uuid().filter(engineHost::hasUuid).isPresent())
-                        .map(guest -> battery.goesOn(runId)
+                        .map(guest -> battery.hasGoOnPolicy(runId)
                                 ? Finding.needsConsent(node, ShutdownCode.VM_STAYS_ON, guest.name())
                                 : Finding.blocks(node, ShutdownCode.VM_RUNS_QUIESCE, guest.name())));
         return Stream.concat(findings.stream(), own).sorted().toList();

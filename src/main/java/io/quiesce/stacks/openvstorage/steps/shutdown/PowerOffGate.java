@@ -8,8 +8,8 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
@@ -27,18 +27,18 @@ public final class PowerOffGate {
 
     private final PlanCheck plans;
     private final ShutdownRecords records;
-    private final PowerOffProbe look;
+    private final PowerOffProbe probe;
     private final Participants participants;
 
-    PowerOffGate(PlanCheck plans, ShutdownRecords records, PowerOffProbe look, Participants participants) {
+    PowerOffGate(PlanCheck plans, ShutdownRecords records, PowerOffProbe probe, Participants participants) {
         this.plans = plans;
         this.records = records;
-        this.look = look;
+        this.probe = probe;
         this.participants = participants;
     }
 
-    /** @param isOnItsWay whether waiting may be enough to meet the precondition */
-    record UnmetPrecondition(Failure failure, boolean isOnItsWay) {}
+    /** @param mayClearByWaiting whether waiting may be enough to meet the precondition */
+    record UnmetPrecondition(Failure failure, boolean mayClearByWaiting) {}
 
     /**
      * Returns the first unmet precondition; empty if the nodes may be powered off. If it finds a running guest or a
@@ -47,21 +47,22 @@ public final class PowerOffGate {
     Optional<UnmetPrecondition> findUnmetPrecondition(StepContext context, ShutdownPlan plan, Set<String> going) {
         String runId = context.runId();
         PowerOffPreconditions before = preconditions(runId, plan);
-        BeforePowerOff seen = look.before(going, before, context);
+        BeforePowerOff seen = probe.read(going, before, context);
         List<MachineToStop> writers = before.unexcused(seen.guests()).asPlanned();
         boolean hasFailedOver = seen.volumes()
                 .filter(now ->
-                        before.hasLateFailover(now, participants.in(runId).absentFor(Absence.LOST)))
+                        before.hasLateFailover(now, participants.forRun(runId).absentFor(Absence.LOST)))
                 .isPresent();
         if ((hasFailedOver || !writers.isEmpty()) && !seen.flush().isEmpty()) {
             records.requireSecondFlush(runId, writers);
         }
-        PowerOffPreconditions debts = hasFailedOver ? preconditions(runId, plan) : before;
-        return debts.first(seen).map(failure -> new UnmetPrecondition(failure, debts.isOnItsWay(seen)));
+        PowerOffPreconditions current = hasFailedOver ? preconditions(runId, plan) : before;
+        return current.findFirstUnmet(seen)
+                .map(failure -> new UnmetPrecondition(failure, current.mayClearByWaiting(seen)));
     }
 
     PowerOffPreconditions preconditions(String runId, ShutdownPlan plan) {
-        return PowerOffPreconditions.of(plan, records.of(runId), participants.in(runId));
+        return PowerOffPreconditions.of(plan, records.findByRun(runId), participants.forRun(runId));
     }
 
     /** The check for shared steps. Nodes of other stacks pass; Open vStorage nodes need a shutdown plan. */
@@ -71,13 +72,13 @@ public final class PowerOffGate {
             return Optional.empty();
         }
         Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
-        if (plans.requireApproved(context.runId()) instanceof SurveyedShutdown surveyed) {
-            return findUnmetPrecondition(context, surveyed.plan(), nodes).map(UnmetPrecondition::failure);
+        if (plans.requireApproved(context.runId()) instanceof ShutdownPreflightResult preflightResult) {
+            return findUnmetPrecondition(context, preflightResult.plan(), nodes).map(UnmetPrecondition::failure);
         }
         String text =
                 "Cannot verify that the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";
         return Optional.of(Failure.of(NO_FLUSH_PLANNED, "Shut down hosts", text)
                 .onNodes(nodes)
-                .skippedBy(PowerOffSentences.ALL_STAY_ON));
+                .withSkipMeaning(PowerOffSentences.ALL_STAY_ON));
     }
 }

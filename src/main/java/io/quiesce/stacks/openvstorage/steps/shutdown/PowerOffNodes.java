@@ -11,17 +11,17 @@ import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffGate.UnmetPrecondition;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
-import io.quiesce.steps.machines.OwnControllers;
+import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.Waits;
-import io.quiesce.steps.switching.GoOffRequest;
+import io.quiesce.steps.switching.HostShutdownRequest;
 import io.quiesce.steps.switching.PowerWait;
 import java.time.Duration;
 import java.util.List;
@@ -59,8 +59,8 @@ final class PowerOffNodes implements Step {
     private final ShutdownRecords records;
     private final PowerOffGate gate;
     private final MayStop mayStop;
-    private final OwnControllers controllers;
-    private final GoOffRequest request;
+    private final BmcVerifier bmcs;
+    private final HostShutdownRequest request;
     private final DrainSettings settings;
     private final SecondDrain secondDrain;
     private final LiveObstacles obstacles;
@@ -71,8 +71,8 @@ final class PowerOffNodes implements Step {
             ShutdownRecords records,
             PowerOffGate gate,
             MayStop mayStop,
-            OwnControllers controllers,
-            GoOffRequest request,
+            BmcVerifier bmcs,
+            HostShutdownRequest request,
             DrainSettings settings,
             SecondDrain secondDrain,
             LiveObstacles obstacles,
@@ -81,7 +81,7 @@ final class PowerOffNodes implements Step {
         this.records = records;
         this.gate = gate;
         this.mayStop = mayStop;
-        this.controllers = controllers;
+        this.bmcs = bmcs;
         this.request = request;
         this.settings = settings;
         this.secondDrain = secondDrain;
@@ -92,10 +92,10 @@ final class PowerOffNodes implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        ShutdownPlan plan = context.approvedPlan(ShutdownPreflightResult.class).plan();
         Map<Target, String> machineIds = new TreeMap<>();
         for (NodeToPowerOff node : PowerOffSelection.stillOn(
-                plan, records.of(context.runId()), participants.in(context.runId()), context)) {
+                plan, records.findByRun(context.runId()), participants.forRun(context.runId()), context)) {
             machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
         }
         if (machineIds.isEmpty()) {
@@ -107,21 +107,21 @@ final class PowerOffNodes implements Step {
         if (draining.isPresent()) {
             return draining.get();
         }
-        Optional<UnmetPrecondition> owed = gate.findUnmetPrecondition(context, plan, going);
+        Optional<UnmetPrecondition> unmet = gate.findUnmetPrecondition(context, plan, going);
         Duration waited = context.waited();
-        boolean isWaiting =
-                owed.filter(UnmetPrecondition::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0;
+        boolean isWaiting = unmet.filter(UnmetPrecondition::mayClearByWaiting).isPresent()
+                && waited.compareTo(settings.stuckAfter()) < 0;
         waits.show(context, "uploads", isWaiting ? List.of("A new snapshot is not in the backend yet") : List.of());
         if (isWaiting) {
             return Outcome.again(PowerWait.pauseUntilOff(waited));
         }
-        if (owed.isPresent()) {
+        if (unmet.isPresent()) {
             // if a person skips this failure, the run goes on without these nodes
-            Failure failure = owed.get().failure();
+            Failure failure = unmet.get().failure();
             going.addAll(failure.objects());
-            return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
+            return Outcome.transientFailure(failure.withObjects(List.copyOf(going)));
         }
-        Optional<Outcome> refusal = plan.ofOneServer()
+        Optional<Outcome> refusal = plan.coversOneNode()
                 ? mayStop.ask(context, name(), machineIds.keySet())
                 : guestsOfLostNodes(context, plan, going).or(() -> usedByGuestThatStays(context, machineIds.keySet()));
         return refusal.orElseGet(() -> powerOff(context, machineIds));
@@ -132,7 +132,7 @@ final class PowerOffNodes implements Step {
      * while it does not answer.
      */
     private Optional<Outcome> guestsOfLostNodes(StepContext context, ShutdownPlan plan, Set<String> going) {
-        Set<String> leftOut = participants.in(context.runId()).leftOut();
+        Set<String> leftOut = participants.forRun(context.runId()).leftOut();
         Map<Target, String> writers = new TreeMap<>();
         RunningGuests.read(plan, node -> !leftOut.contains(node), context)
                 .running()
@@ -146,8 +146,8 @@ final class PowerOffNodes implements Step {
      * covers only that node's own volumes.
      */
     private Optional<Outcome> usedByGuestThatStays(StepContext context, Set<Target> going) {
-        SurveyedShutdown approved = context.approvedPlan(SurveyedShutdown.class);
-        Set<String> staying = participants.in(context.runId()).absentFor(Absence.SKIPPED_AT_POWER_OFF);
+        ShutdownPreflightResult approved = context.approvedPlan(ShutdownPreflightResult.class);
+        Set<String> staying = participants.forRun(context.runId()).absentFor(Absence.SKIPPED_AT_POWER_OFF);
         approved.findings().stream()
                 .filter(finding -> LeaveOutCode.NODE_UP.id().equals(finding.code()))
                 .forEach(finding -> staying.add(finding.subject()));
@@ -158,11 +158,11 @@ final class PowerOffNodes implements Step {
                 : Optional.of(Outcome.failed(
                         Failure.of(OpenVStorageFailureReason.NODE_NEEDED, name(), Finding.sentences(guests, MAX_NAMED))
                                 .onNodes(going.stream().map(Target::node).toList())
-                                .skippedBy(PowerOffSentences.THESE_STAY_ON)));
+                                .withSkipMeaning(PowerOffSentences.THESE_STAY_ON)));
     }
 
     private Outcome powerOff(StepContext context, Map<Target, String> machineIds) {
-        controllers.beforeChange(context.runId(), machineIds.keySet(), context.runner());
+        bmcs.beforeChange(context.runId(), machineIds.keySet(), context.runner());
         return request.send(context, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
     }
 }

@@ -53,7 +53,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
     }
 
     /** Returns the first unmet precondition; empty if the nodes may be powered off. */
-    Optional<Failure> first(BeforePowerOff seen) {
+    Optional<Failure> findFirstUnmet(BeforePowerOff seen) {
         return unfinishedFlush(seen)
                 .or(() -> undeletedSnapshots(seen))
                 .or(() -> arrivingSnapshots(seen))
@@ -63,9 +63,9 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
     }
 
     /** Whether the first obstacle is a snapshot that is still uploading. That clears by itself within minutes. */
-    boolean isOnItsWay(BeforePowerOff seen) {
+    boolean mayClearByWaiting(BeforePowerOff seen) {
         Optional<Failure> arriving = arrivingSnapshots(seen);
-        return arriving.isPresent() && first(seen).equals(arriving);
+        return arriving.isPresent() && findFirstUnmet(seen).equals(arriving);
     }
 
     /** Reading the state of a volume needs Arakoon, and Arakoon needs a majority of the masters. */
@@ -127,9 +127,10 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
         }
         VolumeSample sample = seen.volumes().get();
         Optional<Failure> silence =
-                PlannedFlush.silence(Step.nameOf(PowerOffNodes.class), sample, Set.copyOf(record.leftOut()));
+                PlannedFlush.findSilenceFailure(Step.nameOf(PowerOffNodes.class), sample, Set.copyOf(record.leftOut()));
         if (silence.isPresent()) {
-            return silence.map(failure -> failure.withObjects(List.of()).skippedBy(PowerOffSentences.ALL_STAY_ON));
+            return silence.map(
+                    failure -> failure.withObjects(List.of()).withSkipMeaning(PowerOffSentences.ALL_STAY_ON));
         }
         List<String> left = sample.volumes().stream()
                 .filter(volume -> !volume.snapshots().isEmpty())
@@ -155,13 +156,13 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
     /** A person may have started a virtual machine during the flush, or while other nodes were powering off. */
     private Optional<Failure> runningMachines(BeforePowerOff seen) {
         RunningGuests guests = seen.guests();
-        Map<Target, String> owed = new TreeMap<>(guests.upButUnread(seen.askedOff()));
-        owed.replaceAll((target, why) -> PowerOffSentences.machinesUnknown(why));
-        owed.keySet().removeIf(target -> leftOut.contains(target.node()));
+        Map<Target, String> reasons = new TreeMap<>(guests.upButUnread(seen.askedOff()));
+        reasons.replaceAll((target, why) -> PowerOffSentences.machinesUnknown(why));
+        reasons.keySet().removeIf(target -> leftOut.contains(target.node()));
         unexcused(guests)
                 .running()
-                .forEach((target, machines) -> owed.put(target, PowerOffSentences.machinesRun(machines)));
-        return PowerOffSentences.onNodes(GUESTS_MAY_RUN, owed);
+                .forEach((target, machines) -> reasons.put(target, PowerOffSentences.machinesRun(machines)));
+        return PowerOffSentences.onNodes(GUESTS_MAY_RUN, reasons);
     }
 
     /**
@@ -170,7 +171,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
      */
     RunningGuests unexcused(RunningGuests guests) {
         Map<Target, List<VirtualMachine>> running = new TreeMap<>(guests.running());
-        running.keySet().removeIf(target -> !plan.ofOneServer() && leftOut.contains(target.node()));
+        running.keySet().removeIf(target -> !plan.coversOneNode() && leftOut.contains(target.node()));
         return new RunningGuests(running, guests.failed(), guests.mayHaveNfsClients());
     }
 

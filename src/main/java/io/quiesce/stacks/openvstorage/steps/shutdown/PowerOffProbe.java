@@ -46,20 +46,20 @@ final class PowerOffProbe {
         this.participants = participants;
     }
 
-    BeforePowerOff before(Set<String> going, PowerOffPreconditions debts, StepContext context) {
-        ShutdownPlan plan = debts.plan();
+    BeforePowerOff read(Set<String> going, PowerOffPreconditions preconditions, StepContext context) {
+        ShutdownPlan plan = preconditions.plan();
         String runId = context.runId();
         Set<String> off = transcript.powerOffRequests(runId).keySet();
         List<Sample> flush = transcript.samples(runId, SampleFlush.DRAIN);
         Optional<VolumeSample> volumes =
-                debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, context)) : Optional.empty();
+                preconditions.canVolumesBeAsked() ? Optional.of(volumes(plan, off, context)) : Optional.empty();
         // reading the volumes may take minutes, so list the guests afterwards: a person may have started one
-        RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, context);
-        List<Target> earlier =
-                SkippedHosts.without(participants.in(runId).absentFor(Absence.KEPT_ON), debts.nodesBefore(going));
+        RunningGuests machines = RunningGuests.read(plan, preconditions.record()::isStopped, context);
+        List<Target> earlier = SkippedHosts.without(
+                participants.forRun(runId).absentFor(Absence.KEPT_ON), preconditions.nodesBefore(going));
 
         Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, context.runner());
-        return new BeforePowerOff(flush, consents.of(runId, flush), off, volumes, machines, sightings);
+        return new BeforePowerOff(flush, consents.find(runId, flush), off, volumes, machines, sightings);
     }
 
     /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
@@ -71,7 +71,7 @@ final class PowerOffProbe {
                 .flatMap(pool -> pool.volumes().stream())
                 .limit(Volumes.MAX_IDS)
                 .collect(Collectors.toSet());
-        return PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
+        return PlannedFlush.askNodes(plan, context.fanOut(), (target, pools) -> {
             if (off.contains(target.node())) {
                 return NOTHING;
             }

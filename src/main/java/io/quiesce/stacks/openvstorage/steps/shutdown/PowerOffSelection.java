@@ -7,7 +7,7 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
@@ -48,8 +48,8 @@ public final class PowerOffSelection {
     /** Returns the selected nodes that the run has not seen down yet, and that neither a person nor the plan leaves on. */
     static List<NodeToPowerOff> stillOn(
             ShutdownPlan plan, ShutdownRecord record, RunParticipants run, StepContext context) {
-        Set<String> exempt = run.exemptFrom(plan.ofOneServer() ? RunPart.SINGLE_POWER_OFF : RunPart.POWER_OFF);
-        return of(plan, context.input("group"), context.inputs().getOrDefault("position", "")).stream()
+        Set<String> exempt = run.exemptFrom(plan.coversOneNode() ? RunPart.SINGLE_POWER_OFF : RunPart.POWER_OFF);
+        return select(plan, context.input("group"), context.inputs().getOrDefault("position", "")).stream()
                 .filter(node -> !record.isStopped(node.node()) && !exempt.contains(node.node()))
                 .toList();
     }
@@ -58,11 +58,11 @@ public final class PowerOffSelection {
      * @param group {@code extras}, {@code masters} or {@code backend}
      * @param position for masters, the place in the order of the plan, from 0; ignored otherwise
      * @return empty if the plan has no extras or no backends, which is not an error
-     * @throws StepRefused if the group or the position is invalid; a missing selection never means all nodes
+     * @throws StepRefusedException if the group or the position is invalid; a missing selection never means all nodes
      */
-    static List<NodeToPowerOff> of(ShutdownPlan plan, String group, String position) {
-        if (plan.ofOneServer()) {
-            return server(plan);
+    static List<NodeToPowerOff> select(ShutdownPlan plan, String group, String position) {
+        if (plan.coversOneNode()) {
+            return singleNode(plan);
         }
         return switch (group) {
             case "extras" -> plan.extras();
@@ -73,7 +73,7 @@ public final class PowerOffSelection {
         };
     }
 
-    private static List<NodeToPowerOff> server(ShutdownPlan plan) {
+    private static List<NodeToPowerOff> singleNode(ShutdownPlan plan) {
         List<NodeToPowerOff> one =
                 Stream.concat(plan.extras().stream(), plan.masters().stream()).toList();
         if (one.size() != 1) {
@@ -87,7 +87,7 @@ public final class PowerOffSelection {
      * One master by its place in the order of a plan.
      *
      * @param skipping what skipping would mean
-     * @throws StepRefused if there is no such place
+     * @throws StepRefusedException if there is no such place
      */
     public static <T> T master(List<T> masters, String position, String skipping) {
         int place;
@@ -103,9 +103,9 @@ public final class PowerOffSelection {
         return masters.get(place);
     }
 
-    public static StepRefused refusal(String text, String skipping) {
-        return new StepRefused(
+    public static StepRefusedException refusal(String text, String skipping) {
+        return new StepRefusedException(
                 Failure.of(NO_NODE_SELECTED, Step.nameOf(SelectNodes.class), "No node was selected. " + text)
-                        .skippedBy(skipping));
+                        .withSkipMeaning(skipping));
     }
 }

@@ -31,34 +31,34 @@ final class PowerOffSentences {
     private PowerOffSentences() {}
 
     static Failure noFlush(List<String> promised) {
-        return debt(
+        return unmetPrecondition(
                 FLUSH_NOT_BEGUN,
                 "The plan requires a flush of %s, and this run has not flushed any: %s. No node is powered off until the flush is complete."
                         .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MAX_NAMED)));
     }
 
     static Failure notFlushed(long volumes) {
-        return debt(
+        return unmetPrecondition(
                 FLUSH_UNFINISHED,
                 "%s of this run %s not flushed. No node is powered off until the flush is complete."
                         .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are")));
     }
 
     static Failure writtenSinceFlush() {
-        return debt(
+        return unmetPrecondition(
                 FLUSH_UNFINISHED,
                 "Volumes were in use after their flush. Retry flushes them again, and no node is powered off until then.");
     }
 
     static Failure snapshotsLeft(List<String> volumes) {
-        return debt(
+        return unmetPrecondition(
                 SNAPSHOTS_LEFT,
                 "Snapshots of this run still exist: %s. No node is powered off until they are deleted."
                         .formatted(String.join(", ", volumes)));
     }
 
     static Failure snapshotsArriving(List<String> volumes) {
-        return debt(
+        return unmetPrecondition(
                 SNAPSHOT_IN_TRANSFER,
                 "A new snapshot has not reached the backend yet: %s. No node is powered off until it has."
                         .formatted(Naming.firstFew(volumes, MAX_NAMED)));
@@ -78,13 +78,13 @@ final class PowerOffSentences {
                 + sighting.bothSides().map(text -> ": " + text).orElse("");
     }
 
-    static Optional<Failure> onNodes(FailureReason reason, Map<Target, String> owed) {
-        return owed.isEmpty()
+    static Optional<Failure> onNodes(FailureReason reason, Map<Target, String> reasons) {
+        return reasons.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Failures.onNodes(reason, Step.nameOf(PowerOffNodes.class), owed, THESE_STAY_ON));
+                : Optional.of(Failures.onNodes(reason, Step.nameOf(PowerOffNodes.class), reasons, THESE_STAY_ON));
     }
 
-    private static Failure debt(FailureReason reason, String text) {
-        return Failure.of(reason, Step.nameOf(PowerOffNodes.class), text).skippedBy(ALL_STAY_ON);
+    private static Failure unmetPrecondition(FailureReason reason, String text) {
+        return Failure.of(reason, Step.nameOf(PowerOffNodes.class), text).withSkipMeaning(ALL_STAY_ON);
     }
 }

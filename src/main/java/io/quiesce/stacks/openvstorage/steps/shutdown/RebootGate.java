@@ -14,7 +14,7 @@ import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushValidity;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunPart;
@@ -58,10 +58,10 @@ public final class RebootGate {
     public Optional<Outcome> drainAgain(StepContext context, String step, Collection<Target> going) {
         List<String> nodes = going.stream().map(Target::node).toList();
         return context.cluster().stack().equals(OpenVStorage.STACK)
-                        && plans.requireApproved(context.runId()) instanceof SurveyedShutdown surveyed
-                        && nodes.equals(List.of(surveyed.plan().server()))
+                        && plans.requireApproved(context.runId()) instanceof ShutdownPreflightResult preflightResult
+                        && nodes.equals(List.of(preflightResult.plan().server()))
                         && skippedDrain(context.runId(), nodes.get(0)).isEmpty()
-                ? secondDrain.advance(context, step, surveyed.plan(), nodes)
+                ? secondDrain.advance(context, step, preflightResult.plan(), nodes)
                 : Optional.empty();
     }
 
@@ -71,22 +71,23 @@ public final class RebootGate {
             return Optional.empty();
         }
         List<String> nodes = going.stream().map(Target::node).toList();
-        if (plans.requireApproved(context.runId()) instanceof SurveyedShutdown surveyed
-                && nodes.equals(List.of(surveyed.plan().server()))) {
+        if (plans.requireApproved(context.runId()) instanceof ShutdownPreflightResult preflightResult
+                && nodes.equals(List.of(preflightResult.plan().server()))) {
             return skippedDrain(context.runId(), nodes.get(0))
-                    .or(() -> findUnmetPrecondition(context, surveyed.plan()))
-                    .map(failure -> failure.onNodes(nodes).skippedBy(SKIPPING));
+                    .or(() -> findUnmetPrecondition(context, preflightResult.plan()))
+                    .map(failure -> failure.onNodes(nodes).withSkipMeaning(SKIPPING));
         }
         String text = "Only the node in the plan is flushed and safe to stop. Reboot each node with a run of "
-                + SurveyedShutdown.REBOOT + ".";
-        return Optional.of(
-                Failure.of(NO_FLUSH_PLANNED, STEP, text).onNodes(nodes).skippedBy("These nodes are not rebooted."));
+                + ShutdownPreflightResult.REBOOT + ".";
+        return Optional.of(Failure.of(NO_FLUSH_PLANNED, STEP, text)
+                .onNodes(nodes)
+                .withSkipMeaning("These nodes are not rebooted."));
     }
 
     private Optional<Failure> findUnmetPrecondition(StepContext context, ShutdownPlan plan) {
         return powerOff.findUnmetPrecondition(context, plan, Set.of(plan.server()))
                 .map(PowerOffGate.UnmetPrecondition::failure)
-                .or(() -> earlyFlush(context.runId()));
+                .or(() -> checkFlushOrder(context.runId()));
     }
 
     /**
@@ -95,7 +96,7 @@ public final class RebootGate {
      */
     private Optional<Failure> skippedDrain(String runId, String node) {
         String text = "%s was skipped when its %s. Skip this step too, and start a new run for the node.";
-        RunParticipants run = participants.in(runId);
+        RunParticipants run = participants.forRun(runId);
         if (run.exemptFrom(RunPart.GUEST_STOP).contains(node)) {
             return Optional.of(Failure.of(GUESTS_MAY_RUN, STEP, text.formatted(node, "guests were to stop")));
         }
@@ -108,7 +109,7 @@ public final class RebootGate {
      * Refuses the reboot if the flush ran before the guests had stopped. The deployment rules enforce that order for a
      * power-off. They cannot for the reboot step, which all stacks share.
      */
-    private Optional<Failure> earlyFlush(String runId) {
+    private Optional<Failure> checkFlushOrder(String runId) {
         if (!FlushValidity.precedesGuestStop(
                 transcript.samples(runId, SampleFlush.DRAIN), transcript.samples(runId, GuestsOfPlan.DRAIN))) {
             return Optional.empty();

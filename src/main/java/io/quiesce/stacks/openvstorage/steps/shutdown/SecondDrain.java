@@ -8,8 +8,8 @@ import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -93,7 +93,7 @@ public final class SecondDrain {
      */
     Optional<Outcome> advance(StepContext context, String step, ShutdownPlan plan, List<String> going) {
         String runId = context.runId();
-        boolean isPatched = reboots.of(List.of(runId)).stream().anyMatch(NodeReboot::patched);
+        boolean isPatched = reboots.findByRuns(List.of(runId)).stream().anyMatch(NodeReboot::patched);
         List<Sample> firstFlush = transcript.samples(runId, SampleFlush.DRAIN);
         if (firstFlush.isEmpty()) {
             return Optional.empty();
@@ -103,7 +103,7 @@ public final class SecondDrain {
                 context.round() == 0,
                 isPatched,
                 askedOff,
-                decisions.latestAbout(runId, STEPS).map(Decision::choice).orElse(""),
+                decisions.findLatestAbout(runId, STEPS).map(Decision::choice).orElse(""),
                 askedOff.isEmpty() ? recovered(context, plan) : Set.of());
         if (rules.mayHaveMissedWrites()) {
             // a skipped node may still have its first snapshot
@@ -113,11 +113,12 @@ public final class SecondDrain {
                             record.flushed() || !rules.recovered().isEmpty()));
             records.requireSecondFlush(runId, List.of());
         }
-        if (!rules.mustFlush(records.of(runId).secondFlush())) {
+        if (!rules.mustFlush(records.findByRun(runId).secondFlush())) {
             return Optional.empty();
         }
-        Set<String> excused = rules.excused(gate.preconditions(runId, plan).leftOut(), consents.of(runId, firstFlush));
-        Optional<Outcome> outcome = new Round(context, step, plan, going, excused).play(rules);
+        Set<String> excused =
+                rules.excused(gate.preconditions(runId, plan).leftOut(), consents.find(runId, firstFlush));
+        Optional<Outcome> outcome = new Round(context, step, plan, going, excused).run(rules);
         if (outcome.filter(Outcome.Again.class::isInstance).isEmpty()) {
             waits.show(context, WAIT, List.of());
         }
@@ -126,7 +127,7 @@ public final class SecondDrain {
 
     /** The nodes that were skipped in the drain or lost on battery, and that answer again. They would go off without a flush. */
     private Set<String> recovered(StepContext context, ShutdownPlan plan) {
-        Set<String> nodes = participants.in(context.runId()).toDrainIfBack();
+        Set<String> nodes = participants.forRun(context.runId()).toDrainIfBack();
         nodes.retainAll(plan.pools().stream().map(PoolToFlush::node).toList());
 
         if (!nodes.isEmpty()) {
@@ -153,12 +154,12 @@ public final class SecondDrain {
             this.excused = excused;
         }
 
-        Optional<Outcome> play(SecondDrainRules rules) {
+        Optional<Outcome> run(SecondDrainRules rules) {
             RunningGuests running = RunningGuests.read(plan, excused::contains, context);
             if (rules.needsNewSnapshots(running)) {
                 Optional<Failure> left = flush.deleteSnapshots(context, step, plan, excused);
                 if (left.isPresent()) {
-                    return left.map(failure -> Outcome.disturbed(aboutGoing(failure)));
+                    return left.map(failure -> Outcome.transientFailure(aboutGoing(failure)));
                 }
             }
             if (SecondDrainRules.mayWrite(running)) {
@@ -192,10 +193,10 @@ public final class SecondDrain {
          * might still write, and the flush would prove nothing.
          */
         private Optional<Outcome> otherWriters() {
-            if (records.of(context.runId()).flushed()) {
+            if (records.findByRun(context.runId()).flushed()) {
                 return Optional.empty();
             }
-            return plan.ofOneServer()
+            return plan.coversOneNode()
                     ? mayStop.ask(context, step, Target.listOf(plan.cluster(), going))
                     : Optional.empty();
         }
@@ -213,7 +214,7 @@ public final class SecondDrain {
 
         private Outcome waitFor(String obstacle, Failure atTimeout) {
             if (OpenVStorageFailureReason.OUTPUT_UNREADABLE.code().equals(atTimeout.code())) {
-                return Outcome.disturbed(aboutGoing(atTimeout));
+                return Outcome.transientFailure(aboutGoing(atTimeout));
             }
             if (context.waited().compareTo(Waits.limit(context)) < 0) {
                 waits.show(context, WAIT, List.of(obstacle));
@@ -225,7 +226,7 @@ public final class SecondDrain {
         }
 
         private Failure aboutGoing(Failure failure) {
-            return failure.onNodes(going).skippedBy(PowerOffSentences.THESE_STAY_ON);
+            return failure.onNodes(going).withSkipMeaning(PowerOffSentences.THESE_STAY_ON);
         }
     }
 }

@@ -3,12 +3,12 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import java.util.List;
 import java.util.Objects;
 import org.camunda.bpm.engine.delegate.BpmnError;
@@ -45,13 +45,13 @@ final class SelectNodes implements JavaDelegate {
     public void execute(DelegateExecution execution) {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         try {
-            ShutdownRecord record = records.of(runId);
-            List<NodeToPowerOff> selected = PowerOffSelection.of(
-                    plans.requireApproved(runId, SurveyedShutdown.class).plan(),
+            ShutdownRecord record = records.findByRun(runId);
+            List<NodeToPowerOff> selected = PowerOffSelection.select(
+                    plans.requireApproved(runId, ShutdownPreflightResult.class).plan(),
                     Objects.toString(execution.getVariable("group"), ""),
                     Objects.toString(execution.getVariable("position"), ""));
             execution.setVariable("nodesLeft", selected.stream().anyMatch(node -> !record.isStopped(node.node())));
-        } catch (StepRefused refused) {
+        } catch (StepRefusedException refused) {
             throw new BpmnError(Failure.CODE, String.valueOf(refused.getMessage()));
         }
     }

@@ -4,7 +4,7 @@ import static io.quiesce.core.facts.StepKind.change;
 
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.StepKind;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.NumberedRows;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
@@ -14,7 +14,7 @@ import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.stacks.openvstorage.shutdown.RebootPlan;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ShownCommands;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.util.HashMap;
 import java.util.List;
@@ -27,13 +27,13 @@ final class ShutdownWording {
 
     private ShutdownWording() {}
 
-    static PlanView view(Lease lease, SurveyedShutdown surveyed) {
-        ShutdownPlan plan = surveyed.plan();
-        String title = plan.ofOneServer()
+    static PlanView view(ClusterLock lock, ShutdownPreflightResult preflightResult) {
+        ShutdownPlan plan = preflightResult.plan();
+        String title = plan.coversOneNode()
                 ? "stop %s of %s".formatted(plan.server(), plan.cluster())
                 : "shut down " + plan.cluster();
-        return PlanView.of(lease, title, steps(plan), surveyed.findings())
-                .withOthers(fateOfOtherNodes(lease, plan))
+        return PlanView.of(lock, title, steps(plan), preflightResult.findings())
+                .withOthers(describeOtherNodes(lock, plan))
                 .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
     }
 
@@ -41,8 +41,8 @@ final class ShutdownWording {
      * Builds the view of a reboot's plan. The rows have no roles and no counts of volumes, so that a series can merge
      * those of its nodes.
      */
-    static PlanView ofReboot(Lease lease, SurveyedShutdown surveyed, RebootPlan reboot) {
-        ShutdownPlan plan = surveyed.plan();
+    static PlanView rebootView(ClusterLock lock, ShutdownPreflightResult preflightResult, RebootPlan reboot) {
+        ShutdownPlan plan = preflightResult.plan();
         String node = plan.server();
         NumberedRows table = new NumberedRows();
         table.nextStep("askVirtualMachinesToStop");
@@ -66,8 +66,12 @@ final class ShutdownWording {
                 ShownCommands.virsh("start", reboot.guestsToStart(plan)));
         table.nextStep("waitUntilAsBefore");
         table.add("all", null, StepKind.wait, "wait until the transaction logs are in sync");
-        return PlanView.of(lease, "reboot %s of %s".formatted(node, plan.cluster()), table.rows(), surveyed.findings())
-                .withOthers(fateOfOtherNodes(lease, plan))
+        return PlanView.of(
+                        lock,
+                        "reboot %s of %s".formatted(node, plan.cluster()),
+                        table.rows(),
+                        preflightResult.findings())
+                .withOthers(describeOtherNodes(lock, plan))
                 .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
     }
 
@@ -80,11 +84,11 @@ final class ShutdownWording {
     }
 
     /** Says what happens to the backend nodes or, in a single-node plan, to all other nodes. */
-    private static String fateOfOtherNodes(Lease lease, ShutdownPlan plan) {
-        if (plan.ofOneServer()) {
+    private static String describeOtherNodes(ClusterLock lock, ShutdownPlan plan) {
+        if (plan.coversOneNode()) {
             return "All other nodes stay on";
         }
-        return lease.setting("powerOffBackend").equals("true")
+        return lock.setting("powerOffBackend").equals("true")
                 ? "The backend nodes are powered off too, last"
                 : "The backend nodes stay on";
     }
@@ -125,7 +129,7 @@ final class ShutdownWording {
     }
 
     private static String powerOffStep(ShutdownPlan plan, String group) {
-        return "powerOffNodes:" + (plan.ofOneServer() ? "server" : group);
+        return "powerOffNodes:" + (plan.coversOneNode() ? "server" : group);
     }
 
     private static void addPowerOff(

@@ -5,21 +5,21 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownFindings;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
-import io.quiesce.stacks.openvstorage.shutdown.SurveyFindings;
 import io.quiesce.stacks.openvstorage.steps.flush.AbsentOwners;
 import io.quiesce.stacks.openvstorage.steps.flush.AbsentVolumes;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.steps.machines.BatteryPlans;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
@@ -45,9 +45,9 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyEnvironment implements PlanSurvey {
+final class SurveyEnvironment implements PreflightStep {
 
-    private final EnvironmentProbe look;
+    private final EnvironmentProbe probe;
     private final NewPlans plans;
     private final HostCheck hosts;
     private final ChangesInEffect changes;
@@ -58,7 +58,7 @@ final class SurveyEnvironment implements PlanSurvey {
     private final SeenNodes seen;
 
     SurveyEnvironment(
-            EnvironmentProbe look,
+            EnvironmentProbe probe,
             NewPlans plans,
             HostCheck hosts,
             ChangesInEffect changes,
@@ -67,7 +67,7 @@ final class SurveyEnvironment implements PlanSurvey {
             OwnGuest ownGuest,
             AbsentOwners absentOwners,
             SeenNodes seen) {
-        this.look = look;
+        this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
@@ -79,8 +79,8 @@ final class SurveyEnvironment implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedShutdown> plan() {
-        return SurveyedShutdown.class;
+    public Class<ShutdownPreflightResult> planType() {
+        return ShutdownPreflightResult.class;
     }
 
     @Override
@@ -91,41 +91,43 @@ final class SurveyEnvironment implements PlanSurvey {
     @Override
     public Outcome run(StepContext context) {
         battery.leaveOutAbsent(context);
-        Lease lease = context.lease();
+        ClusterLock lock = context.lock();
         Cluster cluster = context.cluster();
-        Survey survey = look.survey(cluster, context);
-        changes.closeUndone(context, survey);
+        PreflightReadings preflight = probe.probeAll(cluster, context);
+        changes.closeUndone(context, preflight);
         ShutdownPlan whole =
-                ShutdownPlan.of(survey, lease.setting("powerOffBackend").equals("true"));
+                ShutdownPlan.of(preflight, lock.setting("powerOffBackend").equals("true"));
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
-        Set<String> leftOut = participants.in(context.runId()).leftOut();
+        Set<String> leftOut = participants.forRun(context.runId()).leftOut();
         leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
         List<String> answering =
-                survey.facts().keySet().stream().map(Target::node).toList();
-        AbsentVolumes absent = absentOwners.find(context, survey.volumeSample(), Set.copyOf(answering));
+                preflight.facts().keySet().stream().map(Target::node).toList();
+        AbsentVolumes absent = absentOwners.find(context, preflight.volumeSample(), Set.copyOf(answering));
         ShutdownPlan plan =
                 whole.without(leftOut).withFlushedBefore(absent.flushed().keySet());
         List<Finding> ofStack = new ArrayList<>(absent.findings(plan));
-        List<Finding> ofSurvey = SurveyFindings.of(survey, absent.keys(), !isOnlyBackendLeft(survey, plan));
-        ofStack.addAll(LeftOutOfPlan.findings(whole, ofSurvey, vpools, leftOut));
+        List<Finding> preflightFindings =
+                ShutdownFindings.find(preflight, absent.keys(), !isOnlyBackendLeft(preflight, plan));
+        ofStack.addAll(LeftOutOfPlan.findings(whole, preflightFindings, vpools, leftOut));
         List<String> goingOff = Stream.of(plan.extras(), plan.masters(), plan.backends())
                 .flatMap(List::stream)
                 .map(NodeToPowerOff::node)
                 .toList();
         List<Finding> findings =
-                hosts.addTo(ownGuest.addTo(ofStack, context.runId(), survey, plan), context, answering, goingOff);
-        SurveyedShutdown surveyed = SurveyedShutdown.of(plan, findings, survey);
-        ShownPlan shown = plans.keep(context.runId(), surveyed, this, ShutdownWording.view(lease, surveyed));
+                hosts.addTo(ownGuest.addTo(ofStack, context.runId(), preflight, plan), context, answering, goingOff);
+        ShutdownPreflightResult preflightResult = ShutdownPreflightResult.of(plan, findings, preflight);
+        ShownPlan shown =
+                plans.save(context.runId(), preflightResult, this, ShutdownWording.view(lock, preflightResult));
         int masterCount = plan.masters().size();
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));
     }
 
     /** The power may fail again when a restart has switched on only the backend. Its shutdown needs no master. */
-    private boolean isOnlyBackendLeft(Survey survey, ShutdownPlan plan) {
-        List<String> storage = OpenVStorage.storageNodes(survey.cluster());
+    private boolean isOnlyBackendLeft(PreflightReadings preflight, ShutdownPlan plan) {
+        List<String> storage = OpenVStorage.storageNodes(preflight.cluster());
         return !plan.backends().isEmpty()
-                && survey.off().containsAll(Target.listOf(plan.cluster(), storage))
-                && seen.shutDown(plan.cluster()).containsAll(storage);
+                && preflight.off().containsAll(Target.listOf(plan.cluster(), storage))
+                && seen.findShutDown(plan.cluster()).containsAll(storage);
     }
 }

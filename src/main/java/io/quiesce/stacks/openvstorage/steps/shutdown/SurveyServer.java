@@ -4,19 +4,19 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
-import io.quiesce.stacks.openvstorage.shutdown.ServerFindings;
+import io.quiesce.stacks.openvstorage.shutdown.NodeStopFindings;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
@@ -43,16 +43,16 @@ import org.springframework.stereotype.Component;
         raisesStepFailed = false,
         doneWhen = "mayBeStopped")
 @Component
-final class SurveyServer implements PlanSurvey {
+final class SurveyServer implements PreflightStep {
 
-    private final EnvironmentProbe look;
+    private final EnvironmentProbe probe;
     private final NewPlans plans;
     private final HostCheck hosts;
     private final ChangesInEffect changes;
     private final OwnGuest ownGuest;
 
-    SurveyServer(EnvironmentProbe look, NewPlans plans, HostCheck hosts, ChangesInEffect changes, OwnGuest ownGuest) {
-        this.look = look;
+    SurveyServer(EnvironmentProbe probe, NewPlans plans, HostCheck hosts, ChangesInEffect changes, OwnGuest ownGuest) {
+        this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
@@ -60,8 +60,8 @@ final class SurveyServer implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedShutdown> plan() {
-        return SurveyedShutdown.class;
+    public Class<ShutdownPreflightResult> planType() {
+        return ShutdownPreflightResult.class;
     }
 
     @Override
@@ -71,32 +71,32 @@ final class SurveyServer implements PlanSurvey {
 
     @Override
     public Outcome run(StepContext context) {
-        Lease lease = context.lease();
+        ClusterLock lock = context.lock();
         Cluster cluster = context.cluster();
-        Target server = new Target(cluster.name(), lease.setting("node"));
-        Survey survey = look.survey(cluster, context);
-        changes.closeUndone(context, survey);
-        QuorumVerdict quorum = MasterCount.without(server, survey);
-        boolean stopsMachines = lease.setting("vms").equals("stop");
-        ShutdownPlan stop = ShutdownPlan.ofServer(survey, server);
-        List<Finding> ofServer =
-                ownGuest.addTo(ServerFindings.of(survey, server, stopsMachines, quorum), context.runId(), survey, stop);
+        Target node = new Target(cluster.name(), lock.setting("node"));
+        PreflightReadings preflight = probe.probeAll(cluster, context);
+        changes.closeUndone(context, preflight);
+        QuorumVerdict quorum = MasterCount.checkQuorumWithout(node, preflight);
+        boolean stopsMachines = lock.setting("vms").equals("stop");
+        ShutdownPlan stop = ShutdownPlan.ofNode(preflight, node);
+        List<Finding> nodeFindings = ownGuest.addTo(
+                NodeStopFindings.find(preflight, node, stopsMachines, quorum), context.runId(), preflight, stop);
         List<String> answering =
-                survey.facts().keySet().stream().map(Target::node).toList();
-        List<Finding> findings = hosts.addTo(ofServer, context, answering, List.of(server.node()));
-        SurveyedShutdown plan = SurveyedShutdown.of(stop, findings, survey);
-        ShownPlan shown = plans.keep(context.runId(), plan, this, ShutdownWording.view(lease, plan));
-        String obstacles = obstacles(findings, server);
-        String reason = obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(context, server.node(), obstacles);
+                preflight.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings = hosts.addTo(nodeFindings, context, answering, List.of(node.node()));
+        ShutdownPreflightResult plan = ShutdownPreflightResult.of(stop, findings, preflight);
+        ShownPlan shown = plans.save(context.runId(), plan, this, ShutdownWording.view(lock, plan));
+        String obstacles = obstacles(findings, node);
+        String reason = obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(context, node.node(), obstacles);
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "mayBeStopped", obstacles.isEmpty(), "keptOnline", reason),
                 Map.of("planView", shown.view()));
     }
 
-    private static String obstacles(List<Finding> findings, Target server) {
+    private static String obstacles(List<Finding> findings, Target node) {
         return findings.stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
-                .map(finding -> finding.subject().equals(server.node())
+                .map(finding -> finding.subject().equals(node.node())
                         ? finding.text()
                         : finding.subject() + ": " + finding.text())
                 .collect(Collectors.joining(" "));

@@ -4,15 +4,15 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootFindings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootPlan;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.machines.SeriesReadings;
@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyServerReboot implements PlanSurvey {
+final class SurveyServerReboot implements PreflightStep {
 
     private final EnvironmentProbe probe;
     private final NewPlans plans;
@@ -58,8 +58,8 @@ final class SurveyServerReboot implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedShutdown> plan() {
-        return SurveyedShutdown.class;
+    public Class<ShutdownPreflightResult> planType() {
+        return ShutdownPreflightResult.class;
     }
 
     @Override
@@ -69,23 +69,25 @@ final class SurveyServerReboot implements PlanSurvey {
 
     @Override
     public Outcome run(StepContext context) {
-        Target node = new Target(context.cluster().name(), context.lease().setting("node"));
-        Survey survey = shared.of(context).get(Survey.class, () -> survey(context));
+        Target node = new Target(context.cluster().name(), context.lock().setting("node"));
+        PreflightReadings preflight =
+                shared.forStep(context).get(PreflightReadings.class, () -> probeAndCloseChanges(context));
         List<String> stopped = changes.stoppedGuests(node.cluster()).stream()
                 .filter(guest -> guest.node().equals(node.node()))
                 .map(MachineToStart::name)
                 .toList();
-        RebootFindings rules = new RebootFindings(survey, node);
+        RebootFindings rules = new RebootFindings(preflight, node);
         RebootPlan reboot = new RebootPlan(rules.stillOff(stopped));
         List<String> answering =
-                survey.facts().keySet().stream().map(Target::node).toList();
-        ShutdownPlan stop = ShutdownPlan.ofServer(survey, node);
-        List<Finding> ofStack =
-                ownGuest.addTo(rules.all(reboot, MasterCount.without(node, survey)), context.runId(), survey, stop);
+                preflight.facts().keySet().stream().map(Target::node).toList();
+        ShutdownPlan stop = ShutdownPlan.ofNode(preflight, node);
+        List<Finding> ofStack = ownGuest.addTo(
+                rules.all(reboot, MasterCount.checkQuorumWithout(node, preflight)), context.runId(), preflight, stop);
         List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of());
-        SurveyedShutdown plan = SurveyedShutdown.of(stop, findings, survey).withReboot(reboot);
+        ShutdownPreflightResult plan =
+                ShutdownPreflightResult.of(stop, findings, preflight).withReboot(reboot);
         ShownPlan shown =
-                plans.keep(context.runId(), plan, this, ShutdownWording.ofReboot(context.lease(), plan, reboot));
+                plans.save(context.runId(), plan, this, ShutdownWording.rebootView(context.lock(), plan, reboot));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -93,9 +95,9 @@ final class SurveyServerReboot implements PlanSurvey {
      * Probes the nodes and closes the open changes that are undone. The closing is done here because it needs fresh
      * readings, not those that a series shares between its plans.
      */
-    private Survey survey(StepContext context) {
-        Survey survey = probe.survey(context.cluster(), context);
-        changes.closeUndone(context, survey);
-        return survey;
+    private PreflightReadings probeAndCloseChanges(StepContext context) {
+        PreflightReadings preflight = probe.probeAll(context.cluster(), context);
+        changes.closeUndone(context, preflight);
+        return preflight;
     }
 }

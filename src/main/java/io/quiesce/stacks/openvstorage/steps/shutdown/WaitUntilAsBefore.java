@@ -11,8 +11,8 @@ import io.quiesce.stacks.openvstorage.health.Diagnosis;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.volumes.Dtl;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
@@ -76,8 +76,8 @@ final class WaitUntilAsBefore implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        SurveyedShutdown before = context.approvedPlan(SurveyedShutdown.class);
-        if (!new Diagnosis(healthRecords.of(context.runId()).problems()).healthy()) {
+        ShutdownPreflightResult before = context.approvedPlan(ShutdownPreflightResult.class);
+        if (!new Diagnosis(healthRecords.find(context.runId()).problems()).healthy()) {
             return Outcome.done(Map.of("asBefore", false));
         }
         Map<Target, Reading<VolumeReport>> reports = probe.listVolumes(context.cluster(), context);
@@ -98,7 +98,7 @@ final class WaitUntilAsBefore implements Step {
             return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
         }
         unreadable.forEach((node, why) -> context.note(node.node() + ": " + why));
-        changes.logsLost(context, before.plan().server(), lost);
+        changes.recordLostLogs(context, before.plan().server(), lost);
         changes.noteVolumes(context, now);
         if (!behind.isEmpty()) {
             context.note(
@@ -115,10 +115,10 @@ final class WaitUntilAsBefore implements Step {
      * Returns the volumes that should have a log. Includes those from recent interrupted runs for this node, because
      * their logs may have been gone already when this run made its plan.
      */
-    private Set<String> hadLog(StepContext context, SurveyedShutdown own) {
+    private Set<String> hadLog(StepContext context, ShutdownPreflightResult own) {
         Set<String> volumes = new HashSet<>(own.withLog());
         records.recentRuns(own.plan().cluster(), context.now()).stream()
-                .flatMap(run -> plans.latest(run, SurveyedShutdown.class).stream())
+                .flatMap(run -> plans.findLatest(run, ShutdownPreflightResult.class).stream())
                 .filter(earlier -> earlier.plan().server().equals(own.plan().server()))
                 .forEach(earlier -> volumes.addAll(earlier.withLog()));
         return volumes;

@@ -7,8 +7,8 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.switching.PowerWait;
 import java.util.List;
@@ -39,16 +39,17 @@ final class WaitUntilDown implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
-        List<Target> waitedFor =
-                PowerOffSelection.stillOn(plan, records.of(context.runId()), participants.in(context.runId()), context)
-                        .stream()
-                        .map(node -> new Target(plan.cluster(), node.node()))
-                        .toList();
+        ShutdownPlan plan = context.approvedPlan(ShutdownPreflightResult.class).plan();
+        List<Target> waitedFor = PowerOffSelection.stillOn(
+                        plan, records.findByRun(context.runId()), participants.forRun(context.runId()), context)
+                .stream()
+                .map(node -> new Target(plan.cluster(), node.node()))
+                .toList();
         Consumer<Target> wentOff = target -> {
             flushed.remember(
                     target,
-                    PowerOffPreconditions.of(plan, records.of(context.runId()), participants.in(context.runId()))
+                    PowerOffPreconditions.of(
+                                    plan, records.findByRun(context.runId()), participants.forRun(context.runId()))
                             .flushedOn(target.node()));
             records.change(context.runId(), before -> before.withStopped(target.node(), context.now()));
         };

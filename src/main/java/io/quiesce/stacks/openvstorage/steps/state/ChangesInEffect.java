@@ -8,7 +8,7 @@ import io.quiesce.record.transcript.FlushedVolumes;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
@@ -33,15 +33,15 @@ public final class ChangesInEffect {
     private static final String ASKED = "asked";
 
     /** A guest that still runs this long after the request has ignored it, or was started again. */
-    private static final Duration SHUTS_DOWN_WITHIN = Duration.ofMinutes(2);
+    private static final Duration GUEST_SHUTDOWN_TIMEOUT = Duration.ofMinutes(2);
 
     /**
      * The framework's checkup restores a log within four hours. A log that is missing much longer counts as turned off
      * on purpose.
      */
-    private static final Duration RESTORED_WITHIN = Duration.ofDays(1);
+    private static final Duration LOG_RESTORE_TIMEOUT = Duration.ofDays(1);
 
-    private static final Remedy RESTART = new Remedy(SurveyedRestart.RESTART, null);
+    private static final Remedy RESTART = new Remedy(RestartPreflightResult.RESTART, null);
 
     private final OpenChanges changes;
     private final FlushedVolumes flushed;
@@ -52,15 +52,15 @@ public final class ChangesInEffect {
     }
 
     /** Opens a change for each guest. Call it before the guests are asked to shut down. */
-    public void askingToStop(StepContext context, List<MachineToStop> guests) {
+    public void recordStopRequests(StepContext context, List<MachineToStop> guests) {
         guests.forEach(guest -> changes.open(
                 context,
                 guest(guest.node(), guest.name(), "was asked to shut down").withDetail(ASKED)));
     }
 
     /** Records which of the guests have shut down. Their open changes then close as soon as they are seen running. */
-    public void seenOff(StepContext context, Predicate<MachineToStart> isOff) {
-        changes.of(context.lease().cluster()).stream()
+    public void recordStopped(StepContext context, Predicate<MachineToStart> isOff) {
+        changes.findByCluster(context.lock().cluster()).stream()
                 .filter(change -> change.is(GUEST) && change.detail().equals(ASKED) && isOff.test(machine(change)))
                 .forEach(change -> changes.open(context, guest(change.node(), change.name(), "is stopped")));
     }
@@ -76,7 +76,7 @@ public final class ChangesInEffect {
 
     /** Returns the guests that a run has stopped, and that no probe has seen running since. */
     public List<MachineToStart> stoppedGuests(String cluster) {
-        return changes.of(cluster).stream()
+        return changes.findByCluster(cluster).stream()
                 .filter(change -> change.is(GUEST))
                 .map(ChangesInEffect::machine)
                 .sorted(Comparator.comparing(MachineToStart::node).thenComparing(MachineToStart::name))
@@ -88,7 +88,7 @@ public final class ChangesInEffect {
         close(
                 context,
                 entry -> isBack(entry.change(), listings)
-                        && (!entry.change().detail().equals(ASKED) || isOlder(entry, SHUTS_DOWN_WITHIN, context)));
+                        && (!entry.change().detail().equals(ASKED) || isOlder(entry, GUEST_SHUTDOWN_TIMEOUT, context)));
     }
 
     /** Like {@link #closeGuests}, after this run has started them. */
@@ -101,7 +101,7 @@ public final class ChangesInEffect {
     }
 
     /** @param volumes the keys of the volumes that have lost their log while this node was away */
-    public void logsLost(StepContext context, String node, List<String> volumes) {
+    public void recordLostLogs(StepContext context, String node, List<String> volumes) {
         volumes.forEach(key -> changes.open(
                 context, OpenChange.of(node, LOG, key, "the volume %s has lost its transaction log".formatted(key))));
     }
@@ -112,28 +112,28 @@ public final class ChangesInEffect {
      * @return the keys of the volumes that still have no log
      */
     public List<String> noteVolumes(StepContext context, VolumeSample now) {
-        flushed.forget(context.lease().cluster(), now.holders().keySet());
+        flushed.forget(context.lock().cluster(), now.holders().keySet());
         Set<String> restored = Set.copyOf(Dtl.withLog(now));
         close(
                 context,
                 entry -> entry.change().is(LOG)
-                        && (restored.contains(entry.change().name()) || isOlder(entry, RESTORED_WITHIN, context)));
+                        && (restored.contains(entry.change().name()) || isOlder(entry, LOG_RESTORE_TIMEOUT, context)));
         return Dtl.lost(
                 now,
-                changes.of(context.lease().cluster()).stream()
+                changes.findByCluster(context.lock().cluster()).stream()
                         .filter(change -> change.is(LOG))
                         .map(OpenChange::name)
                         .toList());
     }
 
     /** Closes all that the pre-flight checks have seen undone. */
-    public void closeUndone(StepContext context, Survey survey) {
-        closeGuests(context, survey.machines());
-        noteVolumes(context, survey.volumeSample());
+    public void closeUndone(StepContext context, PreflightReadings preflight) {
+        closeGuests(context, preflight.machines());
+        noteVolumes(context, preflight.volumeSample());
     }
 
     private void close(StepContext context, Predicate<OpenChanges.Entry> isUndone) {
-        changes.entries(context.lease().cluster()).stream()
+        changes.entries(context.lock().cluster()).stream()
                 .filter(isUndone)
                 .map(OpenChanges.Entry::change)
                 .forEach(change -> changes.close(context, change.node(), change.kind(), change.name()));

@@ -1,6 +1,5 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
-import java.util.stream.Stream;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
@@ -12,6 +11,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One flush on battery while guests still run. Pure.
@@ -44,7 +44,8 @@ public record EarlyFlush(int number, Instant begunAt, Set<String> guests, Set<St
      *
      * @param mayHaveNfsClients excludes all volumes, because it is unknown which ones an NFS client uses
      */
-    public static Set<String> findIdle(Map<Target, Reading<VolumeReport>> listings, Set<String> running, boolean mayHaveNfsClients) {
+    public static Set<String> findIdle(
+            Map<Target, Reading<VolumeReport>> listings, Set<String> running, boolean mayHaveNfsClients) {
         VolumeSample sample = Flush.sample(listings);
         Set<String> idle = new HashSet<>(sample.holders().keySet());
         for (VolumeReport report : NodeReadings.answers(listings).values()) {
@@ -55,6 +56,10 @@ public record EarlyFlush(int number, Instant begunAt, Set<String> guests, Set<St
                     .filter(disk -> running.contains(disk.guest()))
                     .forEach(disk -> disk.volume().ifPresentOrElse(idle::remove, idle::clear));
         }
-        return !mayHaveNfsClients && sample.notRead().isEmpty() && sample.faults().isEmpty() ? idle : Set.of();
+        return !mayHaveNfsClients
+                        && sample.notRead().isEmpty()
+                        && sample.faults().isEmpty()
+                ? idle
+                : Set.of();
     }
 }

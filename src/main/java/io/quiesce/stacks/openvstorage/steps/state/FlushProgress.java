@@ -40,7 +40,7 @@ public record FlushProgress(
      *
      * @param isIdle accepts the volumes that nothing has written to since their snapshot
      */
-    public FlushProgress after(ShutdownPlan plan, VolumeSample sample, Predicate<String> isIdle) {
+    public FlushProgress updatedWith(ShutdownPlan plan, VolumeSample sample, Predicate<String> isIdle) {
         Map<String, String> nodes = new HashMap<>(owners);
         Set<String> arrived = new HashSet<>(inBackend);
         for (Volume volume : sample.volumes()) {

@@ -87,7 +87,7 @@ public record HealthRecord(
     }
 
     /** Resets the waiting time, the queue sample and the repair attempts, after a person chose to try again. */
-    public HealthRecord afresh(Instant moment) {
+    public HealthRecord resetAt(Instant moment) {
         return new HealthRecord(Optional.of(moment), Optional.empty(), Optional.empty(), problems, List.of(), probed);
     }
 }

@@ -28,10 +28,10 @@ public final class LastShutdown {
         this.history = history;
     }
 
-    public Optional<PastShutdown> of(String cluster) {
+    public Optional<PastShutdown> find(String cluster) {
         Instant broughtBack =
                 lastRestart(cluster).map(run -> run.getEndTime().toInstant()).orElse(Instant.EPOCH);
-        return records.toUndo(cluster, broughtBack).map(this::pastShutdown);
+        return records.findToUndo(cluster, broughtBack).map(this::pastShutdown);
     }
 
     private PastShutdown pastShutdown(DatedShutdownRecord dated) {

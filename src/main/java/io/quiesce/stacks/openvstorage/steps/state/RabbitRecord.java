@@ -33,7 +33,7 @@ public record RabbitRecord(Optional<Instant> since, List<Repair> due, List<Repai
         return since.isPresent() ? this : new RabbitRecord(Optional.of(moment), due, tried, force);
     }
 
-    public RabbitRecord afterLook(List<Repair> calledFor, String forced) {
+    public RabbitRecord afterCheck(List<Repair> calledFor, String forced) {
         return new RabbitRecord(since, calledFor, tried, forced);
     }
 
@@ -44,7 +44,7 @@ public record RabbitRecord(Optional<Instant> since, List<Repair> due, List<Repai
     }
 
     /** Forgets all attempts after a person's decision, so that every repair may be tried again. */
-    public RabbitRecord afresh(Instant moment) {
+    public RabbitRecord resetAt(Instant moment) {
         return new RabbitRecord(Optional.of(moment), List.of(), List.of(), force);
     }
 }

@@ -18,7 +18,7 @@ final class RunsForRestart implements NeededRuns {
     }
 
     @Override
-    public Set<String> now() {
+    public Set<String> neededRunIds() {
         Set<String> needed = new LinkedHashSet<>();
         for (String cluster : records.clusters()) {
             needed.addAll(records.runsNeededByRestart(cluster));

@@ -26,7 +26,7 @@ public final class ShownCommands {
     /** @param verb {@code shutdown} or {@code start} */
     public static String virsh(String verb, List<String> guests) {
         return guests.stream()
-                .map(guest -> CommandLine.of("virsh", verb, guest))
+                .map(guest -> CommandLine.build("virsh", verb, guest))
                 .collect(Collectors.joining("\n"));
     }
 }

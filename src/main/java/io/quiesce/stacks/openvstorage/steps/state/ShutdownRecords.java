@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.state;
 import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
@@ -28,7 +28,7 @@ public final class ShutdownRecords {
     private static final int MAX_READ = 50;
 
     /** A guest or node that has been off for longer than this may be off on purpose. */
-    private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
+    private static final Duration MAX_INTERRUPTION = Duration.ofDays(1);
 
     private final RunMemos memos;
 
@@ -48,20 +48,20 @@ public final class ShutdownRecords {
         }
     }
 
-    ShutdownRecords(RunMemos memos, Leases leases, Participants participants, SeenNodes seen) {
+    ShutdownRecords(RunMemos memos, ClusterLocks locks, Participants participants, SeenNodes seen) {
         this.memos = memos;
 
-        this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
+        this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, locks, ShutdownRecord.EMPTY, ShutdownRecord.class);
         this.participants = participants;
         this.seen = seen;
     }
 
-    public ShutdownRecord of(String runId) {
-        return withSkips(runId, records.of(runId));
+    public ShutdownRecord findByRun(String runId) {
+        return withSkips(runId, records.find(runId));
     }
 
     private ShutdownRecord withSkips(String runId, ShutdownRecord stored) {
-        RunParticipants run = participants.in(runId);
+        RunParticipants run = participants.forRun(runId);
         Set<String> exempt = run.exemptFrom(RunPart.FLUSH);
         // a run without a stored record, such as one of another stack, must still read as EMPTY
         if (stored.equals(ShutdownRecord.EMPTY)) {
@@ -71,22 +71,22 @@ public final class ShutdownRecords {
     }
 
     public void change(String runId, UnaryOperator<ShutdownRecord> change) {
-        records.change(runId, change);
+        records.update(runId, change);
     }
 
     /** Updates what the run knows of its volumes. A poll that brings nothing new writes nothing. */
     public void changeProgress(String runId, UnaryOperator<FlushProgress> change) {
-        FlushProgress before = records.of(runId).progress();
+        FlushProgress before = records.find(runId).progress();
         if (!change.apply(before).equals(before)) {
-            records.change(runId, record -> record.withProgress(change.apply(record.progress())));
+            records.update(runId, record -> record.withProgress(change.apply(record.progress())));
         }
     }
 
     /** Notes that something may have written since the last flush. */
     public void requireSecondFlush(String runId, List<MachineToStop> writers) {
-        Set<String> down = participants.in(runId).absentFor(Absence.LOST);
-        down.addAll(records.of(runId).stoppedNodes());
-        records.change(runId, record -> record.withMachines(writers)
+        Set<String> down = participants.forRun(runId).absentFor(Absence.LOST);
+        down.addAll(records.find(runId).stoppedNodes());
+        records.update(runId, record -> record.withMachines(writers)
                 .withSecondFlush(SecondFlushState.DUE)
                 .withProgress(record.progress().afterWrites(down)));
     }
@@ -95,8 +95,8 @@ public final class ShutdownRecords {
      * Deletes the record of a run whose guests are running again, unless it has left snapshots or stopped nodes.
      * Otherwise the next restart would use this record instead of an older one.
      */
-    public void guestsAreBack(String runId) {
-        ShutdownRecord record = records.of(runId);
+    public void deleteIfRestored(String runId) {
+        ShutdownRecord record = records.find(runId);
         if (!record.flushed() && record.stopped().isEmpty()) {
             memos.forget(MemoKind.SHUTDOWN, runId);
         }
@@ -107,11 +107,11 @@ public final class ShutdownRecords {
      *
      * @param broughtBack when the last restart ended
      */
-    Optional<DatedShutdownRecord> toUndo(String cluster, Instant broughtBack) {
+    Optional<DatedShutdownRecord> findToUndo(String cluster, Instant broughtBack) {
         List<DatedShutdownRecord> latestFirst = latest(cluster);
         return stoppedSince(latestFirst, broughtBack)
                 .or(() -> lastShutdown(latestFirst, broughtBack))
-                .map(last -> withUnfinishedRestart(last, latestFirst, broughtBack, seen.shutDown(cluster)));
+                .map(last -> withUnfinishedRestart(last, latestFirst, broughtBack, seen.findShutDown(cluster)));
     }
 
     /**
@@ -153,23 +153,23 @@ public final class ShutdownRecords {
 
     /** Returns the runs of the last day that took something out of service and did not put it back themselves. */
     public List<String> recentRuns(String cluster, Instant now) {
-        return memos.latest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
-                .filter(row -> row.madeAt().isAfter(now.minus(BROKEN_OFF_WITHIN)))
+        return memos.findLatest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
+                .filter(row -> row.madeAt().isAfter(now.minus(MAX_INTERRUPTION)))
                 .map(row -> row.runId())
                 .toList();
     }
 
     List<String> clusters() {
-        return memos.clusters(MemoKind.SHUTDOWN);
+        return memos.findClusters(MemoKind.SHUTDOWN);
     }
 
-    /** Returns the runs whose records determine the result of {@link #toUndo}. */
+    /** Returns the runs whose records determine the result of {@link #findToUndo}. */
     Set<String> runsNeededByRestart(String cluster) {
         return runsNeededByRestart(latest(cluster));
     }
 
     private List<DatedShutdownRecord> latest(String cluster) {
-        return memos.latest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
+        return memos.findLatest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
                 .map(row -> new DatedShutdownRecord(
                         row.runId(), row.madeAt(), withSkips(row.runId(), records.read(row.body()))))
                 .toList();
@@ -193,7 +193,7 @@ public final class ShutdownRecords {
 
     /** Whether the record is too old to belong to the last shutdown. */
     private static boolean isLongBefore(DatedShutdownRecord dated, DatedShutdownRecord last) {
-        return dated.at().isBefore(last.at().minus(BROKEN_OFF_WITHIN));
+        return dated.at().isBefore(last.at().minus(MAX_INTERRUPTION));
     }
 
     /**

@@ -36,18 +36,18 @@ public final class VPoolWrites {
         }
         List<String> places = new ArrayList<>();
         mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
-        healthRecords.change(context.runId(), record -> record.withMoreProbed(places));
+        healthRecords.update(context.runId(), record -> record.withMoreProbed(places));
         VPoolProbe probe = new VPoolProbe(context.runner());
         String mark = LeftoverNames.runMark(context.runId());
         Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = context.fanOut()
-                .over(mounted.keySet(), target -> {
+                .runOnEach(mounted.keySet(), target -> {
                     Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
                     for (VPool vpool : mounted.getOrDefault(target, List.of())) {
                         byVPool.put(vpool.name(), Reading.readable(() -> probe.probe(target, vpool, mark)));
                     }
                     return byVPool;
                 });
-        healthRecords.change(context.runId(), record -> record.afterProbes(places, placesWithFiles(probes)));
+        healthRecords.update(context.runId(), record -> record.afterProbes(places, placesWithFiles(probes)));
         return probes;
     }
 

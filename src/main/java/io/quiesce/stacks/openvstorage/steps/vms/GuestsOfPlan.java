@@ -8,7 +8,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.machines.EngineHost;
@@ -47,7 +47,7 @@ public final class GuestsOfPlan {
     }
 
     public RunningGuests read(StepContext context) {
-        return read(context.approvedPlan(SurveyedShutdown.class).plan(), context);
+        return read(context.approvedPlan(ShutdownPreflightResult.class).plan(), context);
     }
 
     RunningGuests read(ShutdownPlan plan, StepContext context) {
@@ -55,7 +55,7 @@ public final class GuestsOfPlan {
     }
 
     private Set<String> leftOut(StepContext context) {
-        return participants.in(context.runId()).exemptFrom(RunPart.GUEST_STOP);
+        return participants.forRun(context.runId()).exemptFrom(RunPart.GUEST_STOP);
     }
 
     /** Asks the guests to shut down that run again after the drain. */
@@ -67,7 +67,7 @@ public final class GuestsOfPlan {
     public void noteStopped(StepContext context, ShutdownPlan plan, RunningGuests machines) {
         Set<String> skipped = leftOut(context);
         List<Target> read = RunningGuests.nodes(plan, skipped::contains);
-        changes.seenOff(
+        changes.recordStopped(
                 context, guest -> read.contains(new Target(plan.cluster(), guest.node())) && machines.isOff(guest));
     }
 
@@ -81,24 +81,24 @@ public final class GuestsOfPlan {
         if (!machines.equals(all)) {
             context.note("Quiesce does not stop the virtual machine in which it runs.");
         }
-        if (context.approvedPlan(SurveyedShutdown.class).plan().ofOneServer()) {
+        if (context.approvedPlan(ShutdownPreflightResult.class).plan().coversOneNode()) {
             Optional<Outcome> refusal =
                     mayStop.ask(context, step, machines.running().keySet());
             if (refusal.isPresent()) {
                 return refusal.get();
             }
         }
-        changes.askingToStop(context, machines.asPlanned());
+        changes.recordStopRequests(context, machines.asPlanned());
         Map<Target, String> problems = new TreeMap<>(machines.notRead());
         if (!machines.running().isEmpty()) {
             VirtualMachines libvirt = new VirtualMachines(context.runner());
             context.fanOut()
-                    .over(machines.running().keySet(), target -> stopOn(target, machines, libvirt, request))
+                    .runOnEach(machines.running().keySet(), target -> stopOn(target, machines, libvirt, request))
                     .forEach((target, problem) -> problem.ifPresent(text -> problems.put(target, text)));
         }
         return problems.isEmpty()
                 ? Outcome.done()
-                : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_STOPPED, step, problems, whatSkipMeans)
+                : Outcome.transientFailure(Failures.onNodes(GUESTS_NOT_STOPPED, step, problems, whatSkipMeans)
                         .withSilent(machines.silentNodes()));
     }
 

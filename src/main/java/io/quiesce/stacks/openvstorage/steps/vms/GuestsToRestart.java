@@ -7,9 +7,9 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineStart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
@@ -47,14 +47,16 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
      * may be more than planned, and those that an earlier run left off.
      */
     static GuestsToRestart of(StepContext context, ShutdownRecords records) {
-        SurveyedShutdown surveyed = SurveyedShutdown.ofReboot(context).orElse(null);
-        if (surveyed == null) {
-            return of(context.approvedPlan(SurveyedRestart.class).plan());
+        ShutdownPreflightResult preflightResult =
+                ShutdownPreflightResult.findApprovedReboot(context).orElse(null);
+        if (preflightResult == null) {
+            return of(context.approvedPlan(RestartPreflightResult.class).plan());
         }
         Set<String> names = new TreeSet<>();
-        records.of(context.runId()).machines().forEach(machine -> names.add(machine.name()));
-        Optional.ofNullable(surveyed.reboot()).ifPresent(reboot -> names.addAll(reboot.leftOff()));
-        Target node = new Target(surveyed.cluster(), surveyed.plan().server());
+        records.findByRun(context.runId()).machines().forEach(machine -> names.add(machine.name()));
+        Optional.ofNullable(preflightResult.reboot()).ifPresent(reboot -> names.addAll(reboot.leftOff()));
+        Target node =
+                new Target(preflightResult.cluster(), preflightResult.plan().server());
         return new GuestsToRestart(
                 names.isEmpty() ? Map.of() : Map.of(node, List.copyOf(names)),
                 new TreeSet<>(OpenVStorage.targets(context.cluster())));
@@ -118,7 +120,7 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     }
 
     Map<Target, Reading<MachineListing>> listings(VirtualMachines libvirt, FanOut fanOut) {
-        return fanOut.over(nodes, target -> Reading.readable(() -> libvirt.list(target)));
+        return fanOut.runOnEach(nodes, target -> Reading.readable(() -> libvirt.list(target)));
     }
 
     /**
@@ -141,7 +143,7 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
             }
         }
         Map<Target, String> problemsByNode = new TreeMap<>();
-        fanOut.over(
+        fanOut.runOnEach(
                         byNode.keySet(),
                         target -> onNode(target, Objects.requireNonNull(listings.get(target)), activeUuids, work))
                 .forEach((target, problems) -> {

@@ -4,8 +4,8 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
@@ -36,13 +36,13 @@ final class RecordRunningVirtualMachines implements Step {
     public Outcome run(StepContext context) {
         RunningGuests machines = guests.read(context);
         if (!machines.notRead().isEmpty()) {
-            return Outcome.disturbed(machines.failure(
+            return Outcome.transientFailure(machines.failure(
                     name(),
                     "The virtual machines of these nodes are not stopped now, and the restart may not start them."));
         }
         // the guests of a node that has crashed since the plan must be started again too
-        Set<String> lost = participants.in(context.runId()).absentFor(Absence.LOST);
-        List<MachineToStop> crashed = context.approvedPlan(SurveyedShutdown.class).plan().machines().stream()
+        Set<String> lost = participants.forRun(context.runId()).absentFor(Absence.LOST);
+        List<MachineToStop> crashed = context.approvedPlan(ShutdownPreflightResult.class).plan().machines().stream()
                 .filter(guest -> lost.contains(guest.node()))
                 .toList();
         records.change(context.runId(), record -> record.withMachines(machines.asPlanned())

@@ -33,7 +33,9 @@ import java.util.stream.Collectors;
  * @param mayHaveNfsClients whether a node has an NFS client or could not list them. Guests of ESXi write that way
  */
 public record RunningGuests(
-        Map<Target, List<VirtualMachine>> running, Map<Target, Reading.NotRead<MachineListing>> failed, boolean mayHaveNfsClients) {
+        Map<Target, List<VirtualMachine>> running,
+        Map<Target, Reading.NotRead<MachineListing>> failed,
+        boolean mayHaveNfsClients) {
 
     /** @param leftOut nodes that are not asked: people go on without them, or they are down */
     public static RunningGuests read(ShutdownPlan plan, Predicate<String> leftOut, StepContext context) {
@@ -41,7 +43,9 @@ public record RunningGuests(
         Map<Target, Reading<MachineListing>> readings = up.isEmpty()
                 ? Map.of()
                 : context.fanOut()
-                        .over(up, target -> Reading.readable(() -> new VirtualMachines(context.runner()).list(target)));
+                        .runOnEach(
+                                up,
+                                target -> Reading.readable(() -> new VirtualMachines(context.runner()).list(target)));
         Map<Target, List<VirtualMachine>> running = new TreeMap<>();
         Map<Target, Reading.NotRead<MachineListing>> failed = new TreeMap<>();
         readings.forEach((target, reading) -> {
@@ -52,7 +56,10 @@ public record RunningGuests(
             }
         });
         running.values().removeIf(List::isEmpty);
-        boolean mayHaveNfsClients = readings.values().stream().anyMatch(reading -> reading.asOptional().flatMap(listing -> listing.nfsClients().asOptional()).filter(Set::isEmpty).isEmpty());
+        boolean mayHaveNfsClients = readings.values().stream().anyMatch(reading -> reading.asOptional()
+                .flatMap(listing -> listing.nfsClients().asOptional())
+                .filter(Set::isEmpty)
+                .isEmpty());
         return new RunningGuests(running, failed, mayHaveNfsClients);
     }
 

@@ -1,13 +1,13 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lease.Battery;
+import io.quiesce.run.lock.Battery;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import java.time.Duration;
@@ -48,22 +48,22 @@ final class SampleVirtualMachines implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        ShutdownPlan plan = context.approvedPlan(ShutdownPreflightResult.class).plan();
         RunningGuests machines = guests.read(plan, context);
         guests.noteStopped(context, plan, machines);
         List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes
-            drains.keep(context, GuestsOfPlan.DRAIN, UNIT, rows);
-            return Outcome.disturbed(machines.failure(
+            drains.saveSample(context, GuestsOfPlan.DRAIN, UNIT, rows);
+            return Outcome.transientFailure(machines.failure(
                     name(), "The run continues without knowing whether virtual machines still run on these nodes."));
         }
-        return drains.sampled(context, GuestsOfPlan.DRAIN, UNIT, rows)
+        return drains.recordSample(context, GuestsOfPlan.DRAIN, UNIT, rows)
                 .and(Outcome.done(Map.of("slowOnBattery", isSlowOnBattery(context))));
     }
 
     private boolean isSlowOnBattery(StepContext context) {
-        return battery.drives(context.runId())
+        return battery.isBatteryShutdown(context.runId())
                 && transcript.samples(context.runId(), GuestsOfPlan.DRAIN).stream()
                         .anyMatch(sample -> !sample.at().plus(SLOW).isAfter(context.now()));
     }

@@ -61,6 +61,6 @@ final class StartVirtualMachines implements Step {
             return Outcome.failed(failure);
         }
         vpools.forgetPassedTests();
-        return Outcome.disturbed(failure);
+        return Outcome.transientFailure(failure);
     }
 }

@@ -43,7 +43,7 @@ final class VPoolGuard {
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         List<VPool> vpools = context.cluster().vpools();
         Map<Target, Reading<NodeBasics>> nodes = context.fanOut()
-                .over(guests.keySet(), target -> Reading.readable(() -> examiner.basics(target, vpools)));
+                .runOnEach(guests.keySet(), target -> Reading.readable(() -> examiner.basics(target, vpools)));
         Map<Target, NodeFacts> facts = new TreeMap<>();
         nodes.forEach((target, node) -> node.asOptional().ifPresent(basics -> facts.put(target, basics.facts())));
         Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = writes.probe(context, facts);

@@ -50,11 +50,12 @@ final class WaitForVirtualMachines implements Step {
         Map<Target, String> problems = machines.notRunning(listings, context.fanOut());
         return problems.isEmpty()
                 ? allRun(context)
-                : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));
+                : Outcome.transientFailure(
+                        Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));
     }
 
     private Outcome allRun(StepContext context) {
-        records.guestsAreBack(context.runId());
+        records.deleteIfRestored(context.runId());
         return Outcome.done();
     }
 }

@@ -3,7 +3,7 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import io.quiesce.core.command.Reading;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param own the node's own membership; if that could not be read, the other probes were skipped
  * @param groups the service groups; present only if the node leaves through VCS
- * @param openness which shared volumes are open on the node
+ * @param volumeUsage which shared volumes are open on the node
  * @param forced whether two people agreed to cut off the holders
  * @param notAgreed the holders that no consent covers
  * @param moved the service groups that the run has stopped to run them elsewhere, unless a person has skipped that
@@ -21,7 +21,7 @@ import java.util.Optional;
 record BeforeLeave(
         Reading<Membership> own,
         Optional<Reading<Vcs>> groups,
-        Reading<Openness> openness,
+        Reading<VolumeUsage> volumeUsage,
         boolean forced,
         List<DrainRow> notAgreed,
         List<String> moved) {
@@ -35,9 +35,9 @@ record BeforeLeave(
     BeforeLeave(
             Reading<Membership> own,
             Optional<Reading<Vcs>> groups,
-            Reading<Openness> openness,
+            Reading<VolumeUsage> volumeUsage,
             boolean forced,
             List<DrainRow> notAgreed) {
-        this(own, groups, openness, forced, notAgreed, List.of());
+        this(own, groups, volumeUsage, forced, notAgreed, List.of());
     }
 }

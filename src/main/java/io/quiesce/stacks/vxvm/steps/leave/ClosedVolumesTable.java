@@ -4,8 +4,8 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.record.results.ResultColumn;
 import io.quiesce.record.results.ResultRow;
 import io.quiesce.record.results.ResultTable;
-import io.quiesce.stacks.vxvm.volumes.Openness;
 import io.quiesce.stacks.vxvm.volumes.SharedVolume;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ final class ClosedVolumesTable {
     private ClosedVolumesTable() {}
 
     /** @param isForced whether two people agreed that the node leaves with its open volumes */
-    static ResultTable from(String node, Openness openness, boolean isForced, Instant now) {
+    static ResultTable from(String node, VolumeUsage volumeUsage, boolean isForced, Instant now) {
         List<ResultRow> rows = new ArrayList<>();
-        for (SharedVolume volume : openness.volumes()) {
+        for (SharedVolume volume : volumeUsage.volumes()) {
             boolean isClosed = !volume.open();
             String status = isClosed ? "Closed" : "Open" + (isForced ? " (forced)" : "");
             Map<String, String> cells = Map.of(

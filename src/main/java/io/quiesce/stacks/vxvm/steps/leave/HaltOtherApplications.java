@@ -5,9 +5,9 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
@@ -36,7 +36,7 @@ final class HaltOtherApplications implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         // mark the node as drained first: even if this step is skipped halfway, the applications that it has stopped
         // must be stopped again after a patch

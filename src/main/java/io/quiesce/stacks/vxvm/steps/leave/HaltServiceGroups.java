@@ -6,10 +6,10 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import java.util.List;
@@ -39,11 +39,12 @@ final class HaltServiceGroups implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         records.change(context.runId(), record -> record.withNode(plan.node()));
         List<GroupRequest> requests = GroupRequest.leaving(plan.moves(), plan.host(), false);
-        return GroupRound.advance(round, requests, records.of(context.runId()).groups())
+        return GroupRound.advance(
+                        round, requests, records.findByRun(context.runId()).groups())
                 .orElseGet(() -> GroupRound.done(round));
     }
 }

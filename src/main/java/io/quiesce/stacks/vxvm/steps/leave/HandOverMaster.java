@@ -10,9 +10,9 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -39,7 +39,7 @@ final class HandOverMaster implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        SurveyedLeave approved = context.approvedPlan(SurveyedLeave.class);
+        LeavePreflightResult approved = context.approvedPlan(LeavePreflightResult.class);
         LeavePlan plan = approved.plan();
         NodeRound round = rounds.round(this, context, plan.target()).skippedBy(SKIPPING);
         Reading<Member> own = round.readMember();
@@ -48,19 +48,19 @@ final class HandOverMaster implements Step {
         }
         Optional<Member> successor = Optional.empty();
         if (!plan.newMaster().isEmpty()) {
-            NodeRound atSuccessor = round.on(plan.newMaster());
+            NodeRound atSuccessor = round.forNode(plan.newMaster());
             Reading<Member> other = atSuccessor.readMember();
             if (other instanceof Reading.NotRead<Member> silent) {
                 return atSuccessor.unanswered(silent);
             }
             successor = other.asOptional();
         }
-        return act(round, plan, MasterHandover.asApproved(approved, own.orElseThrow(), successor));
+        return carryOut(round, plan, MasterHandover.asApproved(approved, own.orElseThrow(), successor));
     }
 
-    private static Outcome act(NodeRound round, LeavePlan plan, MasterHandover handover) {
+    private static Outcome carryOut(NodeRound round, LeavePlan plan, MasterHandover handover) {
         if (handover instanceof MasterHandover.AwaitQuietCluster wait) {
-            return round.on(wait.node()).againOrFailed(wait.why());
+            return round.forNode(wait.node()).againOrFailed(wait.why());
         }
         if (handover instanceof MasterHandover.NoSuccessor) {
             return round.failed(NO_SUCCESSOR, VxvmStepSentences.BECAME_MASTER);

@@ -8,7 +8,7 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -20,17 +20,17 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.LeaveWait;
-import io.quiesce.stacks.vxvm.steps.state.AgreedUse;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
+import io.quiesce.stacks.vxvm.steps.state.ForcedLeaveConsent;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,9 +71,9 @@ final class LeaveCluster implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
-        LeaveRecord record = records.of(context.runId());
+        LeaveRecord record = records.findByRun(context.runId());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             round.recordAndOpenChange(
@@ -92,19 +92,19 @@ final class LeaveCluster implements Step {
         }
         return record.isPastReturn()
                 ? round.ifUnreadable(membership).orElseGet(() -> followLeave(round, plan, record))
-                : round.unlessItMayStop().orElseGet(() -> beginLeave(round, plan, record, membership));
+                : round.checkMayStop().orElseGet(() -> beginLeave(round, plan, record, membership));
     }
 
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
-        List<String> obstacles = LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership));
+        List<String> obstacles = LeaveObstacles.find(plan, LeaveProbe.read(round, plan, membership));
         if (!obstacles.isEmpty()) {
             return round.haltApplications(plan).orElseGet(() -> heldUp(round, plan, obstacles));
         }
         round.endWait();
         passPointOfNoReturn(round, plan);
-        Reading<ActReceipt> answer = sendRequest(round, plan);
-        if (answer instanceof NotRead<ActReceipt> lost && wasNeverSent(lost)) {
-            takeBack(round, plan);
+        Reading<ChangeReceipt> answer = sendRequest(round, plan);
+        if (answer instanceof NotRead<ChangeReceipt> lost && wasNeverSent(lost)) {
+            clearPointOfNoReturn(round, plan);
             return lost.isSilence()
                     ? heldUp(round, plan, List.of("the node could not be asked to leave: " + lost.why()))
                     : round.failed(NOT_SENT, NodeRounds.sentence(lost.why()));
@@ -114,18 +114,18 @@ final class LeaveCluster implements Step {
     }
 
     private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
-        Reading<Openness> openness = round.readOpenness();
-        if (mayAskAgain(round, plan, record, openness)) {
-            Optional<Outcome> no = record.leave() == LeaveProgress.ASKED ? round.unlessItMayStop() : Optional.empty();
+        Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
+        if (mayAskAgain(round, plan, record, volumeUsage)) {
+            Optional<Outcome> no = record.leave() == LeaveProgress.ASKED ? round.checkMayStop() : Optional.empty();
             Optional<Outcome> refused = no.or(() -> recordAnswer(round, plan, record, sendRequest(round, plan)));
             if (refused.isPresent()) {
                 return refused.get();
             }
         }
         // an unconfirmed request cannot be sent again without knowing the open volumes
-        return round.ifUnreadable(openness)
+        return round.ifUnreadable(volumeUsage)
                 .filter(any -> record.leave() == LeaveProgress.ASKED)
-                .orElseGet(() -> awaitLeave(round, plan, openness));
+                .orElseGet(() -> awaitLeave(round, plan, volumeUsage));
     }
 
     /**
@@ -133,13 +133,13 @@ final class LeaveCluster implements Step {
      * but for the holders that two people agreed to cut off. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
      * is unnecessary, because the first answer is final.
      */
-    private boolean mayAskAgain(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
+    private boolean mayAskAgain(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<VolumeUsage> volumeUsage) {
         if (record.leave() == LeaveProgress.ACCEPTED) {
             // after a person's retry, the same command would be a second request
             return plan.actor() == Actor.NONE && !wasAskedByEarlierAttempt(round);
         }
-        AgreedUse agreed = round.agreedUse();
-        return openness instanceof Reading.Read<Openness> read
+        ForcedLeaveConsent agreed = round.forcedLeaveConsent();
+        return volumeUsage instanceof Reading.Read<VolumeUsage> read
                 && (read.value().allClosed()
                         || (agreed.isForced()
                                 && agreed.uncovered(HeldVolumes.all(plan.node(), read.value()))
@@ -163,28 +163,28 @@ final class LeaveCluster implements Step {
         // each survivor counts the recovered blocks of the whole cluster; the second is a spare
         List<String> counting = plan.survivors().stream().limit(2).toList();
         Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
-        if (round.context().approvedPlan(SurveyedLeave.class).detachesMirrors()) {
+        if (round.context().approvedPlan(LeavePreflightResult.class).detachesMirrors()) {
             rounds.nodeChanges().openMirrors(round.context(), plan.node());
         }
         round.recordAndOpenChange(before ->
                 before.withRecovered(recovered).withMirrors(plan.mirrors()).withLeave(LeaveProgress.ASKED));
-        transcript.passesPointOfNoReturn(round.runId(), plan.node());
+        transcript.recordPointOfNoReturn(round.runId(), plan.node());
         round.note("%s is asked to leave %s; this cannot be undone".formatted(plan.node(), plan.cluster()));
     }
 
-    private static Reading<ActReceipt> sendRequest(NodeRound round, LeavePlan plan) {
+    private static Reading<ChangeReceipt> sendRequest(NodeRound round, LeavePlan plan) {
         return new Clustering(round.runner()).leave(round.node(), plan.actor(), plan.cvmGroup(), plan.host());
     }
 
     /** Returns an outcome only if the node refused. A lost answer leaves the record as it is. */
     private Optional<Outcome> recordAnswer(
-            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<ActReceipt> answer) {
-        if (answer instanceof NotRead<ActReceipt>) {
+            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<ChangeReceipt> answer) {
+        if (answer instanceof NotRead<ChangeReceipt>) {
             return Optional.empty();
         }
         Optional<String> refusal = NodeRounds.refusal(answer);
         if (refusal.isPresent()) {
-            takeBack(round, plan);
+            clearPointOfNoReturn(round, plan);
             return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
         }
         if (record.leave() != LeaveProgress.ACCEPTED) {
@@ -197,12 +197,12 @@ final class LeaveCluster implements Step {
      * Whether the request certainly did not reach the node. A cancelled command does not count, because another engine
      * may have taken over the step and sent the request.
      */
-    private static boolean wasNeverSent(NotRead<ActReceipt> lost) {
+    private static boolean wasNeverSent(NotRead<ChangeReceipt> lost) {
         return lost.result() instanceof CommandResult.NotStarted notStarted
                 && notStarted.reason() != CommandResult.Reason.CANCELLED;
     }
 
-    private void takeBack(NodeRound round, LeavePlan plan) {
+    private void clearPointOfNoReturn(NodeRound round, LeavePlan plan) {
         records.change(round.runId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
         round.closeChange(ChangeKind.MEMBERSHIP, "");
         round.closeChange(ChangeKind.MIRRORS, "");
@@ -210,17 +210,17 @@ final class LeaveCluster implements Step {
         round.note("%s did not accept the request to leave".formatted(plan.node()));
     }
 
-    private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
+    private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<VolumeUsage> volumeUsage) {
         Reading<Member> member = round.readMember();
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
         if (NodeRounds.isOffTheNetwork(member)
-                && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
+                && LeaveProof.judge(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
             round.note("%s cannot be reached, and the remaining members say that it is gone".formatted(plan.node()));
             return Outcome.done(Map.of("leftCleanly", false));
         }
         return round.ifAnyUnreadable(survivors)
                 .filter(any -> NodeRounds.isOffTheNetwork(member))
-                .orElseGet(() -> waitFor(round, plan, LeaveWait.explanation(plan, member, openness, survivors)));
+                .orElseGet(() -> waitFor(round, plan, LeaveWait.explanation(plan, member, volumeUsage, survivors)));
     }
 
     private Outcome waitFor(NodeRound round, LeavePlan plan, String reason) {

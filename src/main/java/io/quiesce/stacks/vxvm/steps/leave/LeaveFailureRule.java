@@ -41,7 +41,7 @@ public final class LeaveFailureRule implements DecisionRule {
 
     @Override
     public void check(String runId, String choice, DecisionScope scope) {
-        LeaveRecord record = records.of(runId);
+        LeaveRecord record = records.findByRun(runId);
 
         boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
         if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {

@@ -6,7 +6,7 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class LeaveObstacles {
     private LeaveObstacles() {}
 
     /** Each obstacle in words; empty if the node may be asked. */
-    static List<String> of(LeavePlan plan, BeforeLeave before) {
+    static List<String> find(LeavePlan plan, BeforeLeave before) {
         if (before.own() instanceof NotRead<Membership> silent) {
             return List.of("%s could not be asked: %s".formatted(plan.node(), silent.why()));
         }
@@ -33,9 +33,9 @@ final class LeaveObstacles {
                     .flatMap(group -> undoneMove(group, plan.host()))
                     .ifPresent(obstacles::add));
         });
-        if (before.openness() instanceof NotRead<Openness> silent) {
+        if (before.volumeUsage() instanceof NotRead<VolumeUsage> silent) {
             obstacles.add("the state of the volumes could not be read: %s".formatted(silent.why()));
-        } else if (!before.openness().orElseThrow().allClosed()) {
+        } else if (!before.volumeUsage().orElseThrow().allClosed()) {
             obstacles.addAll(openVolumeObstacles(before));
         }
         return obstacles;
@@ -71,11 +71,11 @@ final class LeaveObstacles {
     }
 
     /** VCS accepts an offline request for a frozen group, but never carries it out. */
-    private static Optional<String> vcsObstacle(Reading<Vcs> look) {
-        if (look instanceof NotRead<Vcs> silent) {
+    private static Optional<String> vcsObstacle(Reading<Vcs> reading) {
+        if (reading instanceof NotRead<Vcs> silent) {
             return Optional.of("VCS could not be queried: " + silent.why());
         }
-        return look.asOptional()
+        return reading.asOptional()
                 .flatMap(Vcs::cvm)
                 .filter(ServiceGroup::frozen)
                 .map(group ->

@@ -6,27 +6,27 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeaveFindings;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveProof;
-import io.quiesce.stacks.vxvm.plan.LeaveSurvey;
+import io.quiesce.stacks.vxvm.plan.LeaveReadings;
 import io.quiesce.stacks.vxvm.plan.RebootFindings;
 import io.quiesce.stacks.vxvm.probes.GroupPrograms;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
@@ -55,22 +55,22 @@ public final class LeavePlanner {
     }
 
     /** @param reboots whether the plan includes the reboot and the rejoin */
-    public Outcome run(StepContext context, PlanSurvey step, boolean reboots) {
-        Lease lease = context.lease();
+    public Outcome run(StepContext context, PreflightStep step, boolean reboots) {
+        ClusterLock lock = context.lock();
         Cluster cluster = context.cluster();
-        String node = lease.setting("node");
-        LeaveSurvey survey = survey(context, cluster, node);
-        undone.close(context, survey.looks());
-        LeaveRecord earlier = reboots ? takenEarlier(cluster, survey) : LeaveRecord.EMPTY;
+        String node = lock.setting("node");
+        LeaveReadings preflight = probeCluster(context, cluster, node);
+        undone.close(context, preflight.readings());
+        LeaveRecord earlier = reboots ? takenEarlier(cluster, preflight) : LeaveRecord.EMPTY;
         LeavePlan plan =
-                LeavePlan.of(cluster, survey, lease.setting("serviceGroups").equals("switch"));
-        List<String> answering = Stream.concat(Stream.of(survey.leaving()), survey.others().values().stream())
-                .flatMap(look -> look.asOptional().stream())
+                LeavePlan.of(cluster, preflight, lock.setting("serviceGroups").equals("switch"));
+        List<String> answering = Stream.concat(Stream.of(preflight.leaving()), preflight.others().values().stream())
+                .flatMap(reading -> reading.asOptional().stream())
                 .map(Member::node)
                 .toList();
         List<Finding> ofStack = reboots
-                ? RebootFindings.of(cluster, survey, plan, earlier.leave() == LeaveProgress.OUT)
-                : LeaveFindings.of(cluster, survey, plan);
+                ? RebootFindings.find(cluster, preflight, plan, earlier.leave() == LeaveProgress.OUT)
+                : LeaveFindings.find(cluster, preflight, plan);
         List<String> applications = Stream.concat(plan.applications().stream(), earlier.applications().stream())
                 .distinct()
                 .toList();
@@ -78,12 +78,12 @@ public final class LeavePlanner {
                 cluster, applications, one -> reboots ? one.halt() + "\n" + one.start() : one.halt());
         List<Finding> findings =
                 hosts.addTo(ofStack, context, answering, List.of(plan.target().node()), lines);
-        SurveyedLeave surveyed = new SurveyedLeave(plan, findings, reboots, earlier);
-        ShownPlan shown = plans.keep(
+        LeavePreflightResult preflightResult = new LeavePreflightResult(plan, findings, reboots, earlier);
+        ShownPlan shown = plans.save(
                 context.runId(),
-                surveyed,
+                preflightResult,
                 step,
-                LeaveWording.view(lease, context.cluster(), surveyed, survey.openness()));
+                LeaveWording.view(lock, context.cluster(), preflightResult, preflight.volumeUsage()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -91,37 +91,37 @@ public final class LeavePlanner {
      * Returns what earlier runs have stopped or moved on the node and not restored. The record's progress is
      * {@code OUT} only if the node is still out. A node that has rejoined by itself must leave again.
      */
-    private LeaveRecord takenEarlier(Cluster cluster, LeaveSurvey survey) {
-        LeaveRecord taken = changes.pending(cluster.name(), survey.node())
+    private LeaveRecord takenEarlier(Cluster cluster, LeaveReadings preflight) {
+        LeaveRecord taken = changes.findPending(cluster.name(), preflight.node())
                 .map(DatedLeaveRecord::record)
                 .orElse(LeaveRecord.EMPTY);
         boolean isOut = taken.isPastReturn()
-                && LeaveProof.isOut(survey.leaving().map(Member::membership)).orElse(false);
+                && LeaveProof.isOut(preflight.leaving().map(Member::membership)).orElse(false);
         return taken.withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
     }
 
-    private LeaveSurvey survey(StepContext context, Cluster cluster, String node) {
+    private LeaveReadings probeCluster(StepContext context, Cluster cluster, String node) {
         Target target = new Target(cluster.name(), node);
-        Map<String, Reading<Member>> looks = new TreeMap<>(new ClusterMembers(context).probeAll());
-        Reading<Openness> openness = new ClusterMembers(context).openness(target);
+        Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(context).probeAll());
+        Reading<VolumeUsage> volumeUsage = new ClusterMembers(context).readVolumeUsage(target);
         Set<String> running = new TreeSet<>();
         Map<String, String> unknown = new TreeMap<>();
         Applications applications = new Applications(context.runner());
         for (Application application : cluster.applications()) {
-            Reading<Boolean> runs = applications.runs(target, application);
+            Reading<Boolean> runs = applications.isRunning(target, application);
             if (runs instanceof Reading.NotRead<Boolean> failed) {
                 unknown.put(application.name(), failed.why());
             } else if (runs.orElseThrow()) {
                 running.add(application.name());
             }
         }
-        Reading<Member> leaving = looks.remove(node);
+        Reading<Member> leaving = readings.remove(node);
         List<String> nodes = cluster.nodeNames();
         Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
         Map<String, Set<String>> programs =
                 leaving.asOptional().flatMap(Member::vcs).isPresent()
                         ? GroupPrograms.read(context.runner(), target)
                         : Map.of();
-        return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown, programs);
+        return new LeaveReadings(node, leaving, volumeUsage, readings, later, running, unknown, programs);
     }
 }

@@ -5,10 +5,10 @@ import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.steps.state.AgreedUse;
+import io.quiesce.stacks.vxvm.steps.state.ForcedLeaveConsent;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.Optional;
@@ -19,20 +19,21 @@ final class LeaveProbe {
     private LeaveProbe() {}
 
     /** @param own the membership that the caller has just read from the node */
-    static BeforeLeave before(NodeRound round, LeavePlan plan, Reading<Membership> own) {
+    static BeforeLeave read(NodeRound round, LeavePlan plan, Reading<Membership> own) {
         if (own instanceof NotRead<Membership> silent) {
             return new BeforeLeave(
                     own, Optional.empty(), new NotRead<>(silent.why(), silent.result()), false, List.of());
         }
-        AgreedUse agreed = round.agreedUse();
-        Reading<Openness> openness = round.readOpenness();
-        List<DrainRow> holders = openness.asOptional()
+        ForcedLeaveConsent agreed = round.forcedLeaveConsent();
+        Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
+        List<DrainRow> holders = volumeUsage
+                .asOptional()
                 .map(open -> HeldVolumes.all(plan.node(), open))
                 .orElse(List.of());
         return new BeforeLeave(
                 own,
                 plan.actor() == Actor.VCS ? Optional.of(round.readServiceGroups()) : Optional.empty(),
-                openness,
+                volumeUsage,
                 agreed.isForced(),
                 agreed.uncovered(holders),
                 round.rounds().movedGroups(round.runId()));

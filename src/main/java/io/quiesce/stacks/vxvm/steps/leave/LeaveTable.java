@@ -66,12 +66,12 @@ final class LeaveTable {
             rows.add(row(witness.name(), MEMBERSHIP, false, "cannot confirm: " + distrust.get()));
             return;
         }
-        boolean hasLeft = !witness.counts(plan.host()) && !witness.seesLeaving(plan.host());
+        boolean hasLeft = !witness.countsAsMember(plan.host()) && !witness.seesLeaving(plan.host());
         String members = witness.hosts(witness.view().membership().members());
         String report = "%s %s; members: %s".formatted(plan.node(), hasLeft ? "has left" : "has not left", members);
         rows.add(row(witness.name(), MEMBERSHIP, hasLeft, report));
 
-        Set<String> begun = new TreeSet<>(Resync.of(witness.view()).keySet());
+        Set<String> begun = new TreeSet<>(Resync.statesByVolume(witness.view()).keySet());
         String none = begun.removeAll(plan.recovering()) ? "none, except those from before the leave" : "none";
         String resync = begun.isEmpty() ? none : "started for " + Naming.firstFew(begun, MAX_NAMED);
         rows.add(row(witness.name(), "Resynchronisation", begun.isEmpty(), resync));

@@ -3,7 +3,7 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeaveFindings;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +24,7 @@ sealed interface MasterHandover {
     record HandRoleTo(String host) implements MasterHandover {}
 
     /** Honours the consent, given with the plan, that the node leaves as master. */
-    static MasterHandover asApproved(SurveyedLeave approved, Member leaving, Optional<Member> successor) {
+    static MasterHandover asApproved(LeavePreflightResult approved, Member leaving, Optional<Member> successor) {
         boolean consented =
                 approved.findings().stream().anyMatch(found -> LeaveFindings.LEAVES_AS_MASTER.equals(found.kind()));
         return consented ? new NothingToHandOver() : of(approved.plan(), leaving, successor);

@@ -9,13 +9,13 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.steps.state.AgreedUse;
+import io.quiesce.stacks.vxvm.steps.state.ForcedLeaveConsent;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.time.Duration;
 import java.util.List;
@@ -43,21 +43,21 @@ final class ProveVolumesClosed implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target());
-        Reading<Openness> look = round.readOpenness();
-        if (look instanceof Reading.NotRead<Openness> silent) {
+        Reading<VolumeUsage> reading = round.readVolumeUsage();
+        if (reading instanceof Reading.NotRead<VolumeUsage> silent) {
             return round.unanswered(silent);
         }
-        Openness openness = look.orElseThrow();
+        VolumeUsage volumeUsage = reading.orElseThrow();
         Outcome outcome = Outcome.done();
-        if (openness.allClosed()) {
-            round.note(VxvmStepSentences.allClosed(plan.node(), openness));
+        if (volumeUsage.allClosed()) {
+            round.note(VxvmStepSentences.allClosed(plan.node(), volumeUsage));
         } else {
-            outcome = requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
+            outcome = requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), volumeUsage));
         }
         boolean mayLeave = outcome instanceof Outcome.Done;
-        results.save(context.origin(), ClosedVolumesTable.from(plan.node(), openness, mayLeave, context.now()));
+        results.save(context.origin(), ClosedVolumesTable.from(plan.node(), volumeUsage, mayLeave, context.now()));
         if (mayLeave) {
             results.close(context.origin(), ClosedVolumesTable.KIND);
         }
@@ -65,13 +65,13 @@ final class ProveVolumesClosed implements Step {
     }
 
     private Outcome requireConsent(NodeRound round, String node, List<DrainRow> open) {
-        AgreedUse agreed = round.agreedUse();
+        ForcedLeaveConsent agreed = round.forcedLeaveConsent();
         List<DrainRow> unagreed = agreed.uncovered(open);
         if (agreed.isForced() && unagreed.isEmpty()) {
             round.note(VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
             return Outcome.done();
         }
-        return round.againWithin(
+        return round.againUntilTimeout(
                 LINGERING, VOLUMES_OPEN, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed)));
     }
 }

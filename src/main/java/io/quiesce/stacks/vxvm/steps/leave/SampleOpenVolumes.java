@@ -7,10 +7,10 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.Drains;
 import org.springframework.stereotype.Component;
 
@@ -37,13 +37,13 @@ final class SampleOpenVolumes implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target());
-        Reading<Openness> openness = round.readOpenness();
-        if (openness instanceof Reading.NotRead<Openness> silent) {
+        Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
+        if (volumeUsage instanceof Reading.NotRead<VolumeUsage> silent) {
             return round.unanswered(silent);
         }
-        Openness open = openness.orElseThrow();
-        return drains.sampled(context, DRAIN, "holders", HeldVolumes.users(plan.node(), open));
+        VolumeUsage open = volumeUsage.orElseThrow();
+        return drains.recordSample(context, DRAIN, "holders", HeldVolumes.users(plan.node(), open));
     }
 }

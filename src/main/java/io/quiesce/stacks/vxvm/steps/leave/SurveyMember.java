@@ -2,10 +2,10 @@ package io.quiesce.stacks.vxvm.steps.leave;
 
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyMember implements PlanSurvey {
+final class SurveyMember implements PreflightStep {
 
     private final LeavePlanner planner;
 
@@ -28,8 +28,8 @@ final class SurveyMember implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedLeave> plan() {
-        return SurveyedLeave.class;
+    public Class<LeavePreflightResult> planType() {
+        return LeavePreflightResult.class;
     }
 
     @Override

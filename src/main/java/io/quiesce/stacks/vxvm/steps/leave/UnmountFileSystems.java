@@ -4,7 +4,7 @@ import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -13,15 +13,15 @@ import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.Optional;
@@ -57,10 +57,10 @@ final class UnmountFileSystems implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target());
         // a file system leaves the mount table before umount has written its data
-        return records.of(context.runId()).mounts().stream()
+        return records.findByRun(context.runId()).mounts().stream()
                 .map(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()))
                 .flatMap(Optional::stream)
                 .findFirst()
@@ -68,8 +68,8 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome unmountNext(NodeRound round, LeavePlan plan) {
-        Reading<Openness> openness = round.readOpenness();
-        if (openness instanceof NotRead<Openness> silent) {
+        Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
+        if (volumeUsage instanceof NotRead<VolumeUsage> silent) {
             return round.unanswered(silent);
         }
         Optional<Reading<Vcs>> groups = plan.moves().stream().anyMatch(GroupMove::mounts)
@@ -78,20 +78,20 @@ final class UnmountFileSystems implements Step {
         if (groups.isPresent() && groups.get() instanceof NotRead<Vcs> silent) {
             return round.unanswered(silent);
         }
-        Openness open = openness.orElseThrow();
-        List<DrainRow> notAgreed = round.agreedUse().uncovered(HeldVolumes.users(plan.node(), open));
+        VolumeUsage open = volumeUsage.orElseThrow();
+        List<DrainRow> notAgreed = round.forcedLeaveConsent().uncovered(HeldVolumes.users(plan.node(), open));
         Set<String> alone = mountedOnlyHere(round, plan, open);
         Optional<GroupRound> byVcs = groups.map(vcs -> new GroupRound(
-                round, vcs.orElseThrow(), records.of(round.runId()).groups()));
+                round, vcs.orElseThrow(), records.findByRun(round.runId()).groups()));
         Unmounting next = Unmounting.next(
                 plan, alone, open, notAgreed, request -> byVcs.orElseThrow().closeIfDone(request));
         return next instanceof Unmounting.AskVcs ask
                 ? byVcs.orElseThrow().workOn(ask.request())
-                : act(round, plan, next);
+                : carryOut(round, plan, next);
     }
 
     /** Returns the mount points whose primary is the node and that no survivor has mounted. */
-    private static Set<String> mountedOnlyHere(NodeRound round, LeavePlan plan, Openness open) {
+    private static Set<String> mountedOnlyHere(NodeRound round, LeavePlan plan, VolumeUsage open) {
         return plan.primaries().stream()
                 .map(PrimaryMove::point)
                 .filter(point -> Unmounting.isPrimary(plan, open, point))
@@ -101,9 +101,9 @@ final class UnmountFileSystems implements Step {
                 .collect(Collectors.toSet());
     }
 
-    private Outcome act(NodeRound round, LeavePlan plan, Unmounting next) {
+    private Outcome carryOut(NodeRound round, LeavePlan plan, Unmounting next) {
         if (next instanceof Unmounting.MovePrimary move) {
-            return movePrimary(round.on(move.primary().toNode()), plan, move.primary());
+            return movePrimary(round.forNode(move.primary().toNode()), plan, move.primary());
         }
         if (next instanceof Unmounting.InUse use) {
             return round.haltApplications(plan)
@@ -114,13 +114,13 @@ final class UnmountFileSystems implements Step {
         }
 
         return next instanceof Unmounting.Unmount unmount
-                ? round.unlessItMayStop().orElseGet(() -> unmount(round, unmount.mount()))
+                ? round.checkMayStop().orElseGet(() -> unmount(round, unmount.mount()))
                 : GroupRound.done(round);
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
         round.recordAndOpenChange(record -> record.withPrimary(primary.point()));
-        Reading<ActReceipt> answer = new Mounts(round.requests()).makePrimary(round.node(), primary.point());
+        Reading<ChangeReceipt> answer = new Mounts(round.requests()).makePrimary(round.node(), primary.point());
         return round.afterRequest(
                 answer,
                 "%s could not become CFS primary of %s".formatted(primary.toNode(), primary.point()),
@@ -129,7 +129,7 @@ final class UnmountFileSystems implements Step {
 
     private Outcome unmount(NodeRound round, ClusterMount mount) {
         round.recordAndOpenChange(record -> record.withMount(mount));
-        Reading<ActReceipt> answer = round.send(Mounts.unmount(mount));
+        Reading<ChangeReceipt> answer = round.send(Mounts.unmount(mount));
         return round.afterRequest(
                 answer, mount.point() + " could not be unmounted", mount.point() + " is still mounted.");
     }

@@ -7,7 +7,7 @@ import io.quiesce.stacks.vxvm.plan.MountStep;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.Collection;
 import java.util.List;
@@ -37,22 +37,22 @@ sealed interface Unmounting {
 
     /**
      * @param alone the mount points that no other member has mounted; their primary cannot and need not move
-     * @param openness the node's open volumes and mounts
+     * @param volumeUsage the node's open volumes and mounts
      * @param notAgreed the holders that no consent covers
      * @param isDone whether a request to VCS has had its effect
      */
     static Unmounting next(
             LeavePlan plan,
             Set<String> alone,
-            Openness openness,
+            VolumeUsage volumeUsage,
             List<DrainRow> notAgreed,
             Predicate<GroupRequest> isDone) {
         for (PrimaryMove primary : plan.primaries()) {
-            if (!alone.contains(primary.point()) && isPrimary(plan, openness, primary.point())) {
+            if (!alone.contains(primary.point()) && isPrimary(plan, volumeUsage, primary.point())) {
                 return new MovePrimary(primary);
             }
         }
-        if (!notAgreed.isEmpty() && !openness.mounts().isEmpty()) {
+        if (!notAgreed.isEmpty() && !volumeUsage.mounts().isEmpty()) {
             return new InUse(notAgreed);
         }
         for (MountStep step : MountOrder.leaving(plan)) {
@@ -60,15 +60,16 @@ sealed interface Unmounting {
                 return new AskVcs(group.request());
             }
             if (step instanceof MountStep.Direct direct
-                    && openness.mountAt(direct.mount().point()).isPresent()) {
+                    && volumeUsage.mountAt(direct.mount().point()).isPresent()) {
                 return new Unmount(direct.mount());
             }
         }
         return new AllUnmounted();
     }
 
-    static boolean isPrimary(LeavePlan plan, Openness openness, String point) {
-        return openness.mountAt(point)
+    static boolean isPrimary(LeavePlan plan, VolumeUsage volumeUsage, String point) {
+        return volumeUsage
+                .mountAt(point)
                 .filter(mount -> mount.primary().equals(plan.host()))
                 .isPresent();
     }

@@ -13,17 +13,17 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.LeaveProof.LeaveVerdict;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmSettings;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.steps.drain.DrainRow;
@@ -86,17 +86,17 @@ final class VerifyLeave implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         Reading<Member> member = round.readMember();
-        if (context.approvedPlan(SurveyedLeave.class).resumes()
+        if (context.approvedPlan(LeavePreflightResult.class).resumes()
                 && LeaveProof.isOut(member.map(Member::membership)).orElse(false)) {
             // there is no leave to prove, and the next step asks whether the cluster has settled
             round.note(plan.node() + " is still out of the cluster, as an earlier run left it");
             return Outcome.done(Map.of("leftCleanly", true));
         }
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
-        LeaveVerdict verdict = LeaveProof.of(plan, member, survivors, () -> hasStayedUp(round));
+        LeaveVerdict verdict = LeaveProof.judge(plan, member, survivors, () -> hasStayedUp(round));
         LeaveTable table = new LeaveTable(plan, member, survivors, context.now());
         results.save(context.origin(), table.unverified());
         Optional<Instant> cleanSince = cleanSince(recordVerdict(context, plan, verdict));
@@ -108,8 +108,8 @@ final class VerifyLeave implements Step {
         boolean silent = member.asOptional().isEmpty();
         if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || NodeRounds.isOffTheNetwork(member))) {
             // a host that is silent for a moment has not crashed
-            Duration patience = settings.settleFor().multipliedBy(SILENCES);
-            boolean mayComeBack = silent && context.waited().compareTo(patience) < 0;
+            Duration silenceTimeout = settings.settleFor().multipliedBy(SILENCES);
+            boolean mayComeBack = silent && context.waited().compareTo(silenceTimeout) < 0;
             return mayComeBack
                     ? Outcome.again(settings.settleFor())
                     : finish(round, member, table, false, unclean.why());
@@ -122,14 +122,14 @@ final class VerifyLeave implements Step {
 
     private static boolean hasStayedUp(NodeRound round) {
         Duration ofRun = Duration.between(
-                round.context().lease().takenAt(), round.context().now());
+                round.context().lock().takenAt(), round.context().now());
         return new MemberProbe(round.runner()).hasBeenUpFor(round.node(), ofRun);
     }
 
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
     private List<Sample> recordVerdict(StepContext context, LeavePlan plan, LeaveVerdict verdict) {
         Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
-        return drains.keep(context, "proof", "doubts", row.stream().toList());
+        return drains.saveSample(context, "proof", "doubts", row.stream().toList());
     }
 
     private static Optional<String> doubt(LeaveVerdict verdict) {
@@ -137,10 +137,10 @@ final class VerifyLeave implements Step {
     }
 
     /** Returns when the latest unbroken sequence of clean samples began; empty if the last sample is not clean. */
-    static Optional<Instant> cleanSince(List<Sample> looks) {
+    static Optional<Instant> cleanSince(List<Sample> samples) {
         Optional<Instant> since = Optional.empty();
-        for (int i = looks.size() - 1; i >= 0 && looks.get(i).left() == 0; i--) {
-            since = Optional.of(looks.get(i).at());
+        for (int i = samples.size() - 1; i >= 0 && samples.get(i).left() == 0; i--) {
+            since = Optional.of(samples.get(i).at());
         }
         return since;
     }
@@ -152,7 +152,7 @@ final class VerifyLeave implements Step {
             Reading<Member> member,
             Map<String, Reading<Member>> survivors,
             LeaveTable table) {
-        Map<String, Map<String, Long>> before = records.of(round.runId()).recovered();
+        Map<String, Map<String, Long>> before = records.findByRun(round.runId()).recovered();
         Set<String> grown = new TreeSet<>();
         Map<String, Map<String, Long>> after = round.members().recoveredBlocks(plan.cluster(), before.keySet());
         table.addCounters(before, after);
@@ -164,8 +164,9 @@ final class VerifyLeave implements Step {
         return finish(round, member, table, grown.isEmpty(), evidence);
     }
 
-    private Outcome finish(NodeRound round, Reading<Member> look, LeaveTable table, boolean cleanly, String evidence) {
-        Optional<Member> member = look.asOptional();
+    private Outcome finish(
+            NodeRound round, Reading<Member> reading, LeaveTable table, boolean cleanly, String evidence) {
+        Optional<Member> member = reading.asOptional();
         if (member.isPresent()) {
             stopLeaveCommand(round);
         }
@@ -173,12 +174,12 @@ final class VerifyLeave implements Step {
         results.close(round.context().origin(), LeaveTable.KIND);
         String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
         round.note(round.node().node() + verdict + evidence);
-        boolean closesPorts =
-                cleanly && round.context().approvedPlan(SurveyedLeave.class).reboots();
-        member.filter(any -> !closesPorts).flatMap(BeforeReboot::warning).ifPresent(warning -> {
+        boolean closesPorts = cleanly
+                && round.context().approvedPlan(LeavePreflightResult.class).reboots();
+        member.filter(any -> !closesPorts).flatMap(GabPortCheck::warning).ifPresent(warning -> {
             round.note(warning);
             Target node = round.node();
-            cautions.keep(round.runId(), Caution.warning(node.cluster(), node.node(), BeforeReboot.TOPIC, warning));
+            cautions.save(round.runId(), Caution.warning(node.cluster(), node.node(), GabPortCheck.TOPIC, warning));
         });
         return Outcome.done(Map.of("leftCleanly", cleanly));
     }

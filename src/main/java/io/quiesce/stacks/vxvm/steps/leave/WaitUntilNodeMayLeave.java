@@ -14,9 +14,9 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.RemainingFindings;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,16 +49,16 @@ final class WaitUntilNodeMayLeave implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             return Outcome.done();
         }
-        BeforeLeave before = LeaveProbe.before(round, plan, membership);
-        Map<String, Reading<Member>> looks = round.members().probeAll();
-        List<String> obstacles = new ArrayList<>(LeaveObstacles.of(plan, before));
-        RemainingFindings.obstacles(context.cluster(), List.of(plan.node()), looks).stream()
+        BeforeLeave before = LeaveProbe.read(round, plan, membership);
+        Map<String, Reading<Member>> readings = round.members().probeAll();
+        List<String> obstacles = new ArrayList<>(LeaveObstacles.find(plan, before));
+        RemainingFindings.obstacles(context.cluster(), List.of(plan.node()), readings).stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .forEach(finding ->
                         obstacles.add(finding.subject() + ": " + finding.text().replaceFirst("\\.$", "")));
@@ -67,9 +67,9 @@ final class WaitUntilNodeMayLeave implements Step {
         }
         rounds.recordWait(context, plan, obstacles);
         Duration limit = Duration.parse(context.input("drainLimit"));
-        return round.ifUnreadable(before.openness())
+        return round.ifUnreadable(before.volumeUsage())
                 .or(() -> before.groups().flatMap(round::ifUnreadable))
-                .or(() -> round.ifAnyUnreadable(looks))
-                .orElseGet(() -> round.againWithin(limit, LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles)));
+                .or(() -> round.ifAnyUnreadable(readings))
+                .orElseGet(() -> round.againUntilTimeout(limit, LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles)));
     }
 }

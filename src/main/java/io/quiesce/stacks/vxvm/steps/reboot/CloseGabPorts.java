@@ -11,13 +11,13 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
 import io.quiesce.stacks.vxvm.cluster.GabClients;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import org.springframework.stereotype.Component;
 
@@ -45,7 +45,7 @@ final class CloseGabPorts implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target());
         Reading<Member> reading = round.readMember();
         if (reading instanceof Reading.NotRead<Member> silent) {
@@ -53,33 +53,33 @@ final class CloseGabPorts implements Step {
         }
         Member node = reading.orElseThrow();
         rounds.nodeChanges().closeIfJoined(context, node.membership());
-        Outcome outcome = act(round, node);
+        Outcome outcome = closeNextPort(round, node);
         if (outcome instanceof Outcome.Failed) {
             // people may abandon the run here and reboot the node by hand
-            BeforeReboot.warning(node)
-                    .map(text -> Caution.warning(plan.cluster(), plan.node(), BeforeReboot.TOPIC, text))
-                    .ifPresent(warning -> cautions.keep(context.runId(), warning));
-        } else if (BeforeReboot.openPorts(node).isEmpty()) {
-            cautions.clear(plan.cluster(), plan.node(), BeforeReboot.TOPIC, context.now());
+            GabPortCheck.warning(node)
+                    .map(text -> Caution.warning(plan.cluster(), plan.node(), GabPortCheck.TOPIC, text))
+                    .ifPresent(warning -> cautions.save(context.runId(), warning));
+        } else if (GabPortCheck.openPorts(node).isEmpty()) {
+            cautions.clear(plan.cluster(), plan.node(), GabPortCheck.TOPIC, context.now());
         }
         return outcome;
     }
 
-    private static Outcome act(NodeRound round, Member node) {
+    private static Outcome closeNextPort(NodeRound round, Member node) {
         GabClosing next = GabClosing.next(node);
         GabClients clients = new GabClients(round.requests());
-        String stillOpen = "GAB ports are still open: %s.".formatted(String.join(", ", BeforeReboot.openPorts(node)));
+        String stillOpen = "GAB ports are still open: %s.".formatted(String.join(", ", GabPortCheck.openPorts(node)));
         if (next instanceof GabClosing.Closed) {
             round.note(node.node() + ": GAB ports f, h, u, v and w are closed");
             return round.done();
         }
         if (next instanceof GabClosing.StopVcs) {
-            return round.unlessItMayStop()
+            return round.checkMayStop()
                     .orElseGet(
                             () -> round.afterRequest(clients.stopVcs(round.node()), "VCS refused to stop", stillOpen));
         }
         if (next instanceof GabClosing.StopCfs) {
-            return round.unlessItMayStop()
+            return round.checkMayStop()
                     .orElseGet(
                             () -> round.afterRequest(clients.stopCfs(round.node()), "CFS refused to stop", stillOpen));
         }

@@ -1,6 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.reboot;
 
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
@@ -33,7 +33,7 @@ sealed interface GabClosing {
     record Closed() implements GabClosing {}
 
     static GabClosing next(Member node) {
-        List<String> open = BeforeReboot.openPorts(node);
+        List<String> open = GabPortCheck.openPorts(node);
         if (node.membership().state() != MembershipState.OUT) {
             return new NotOut();
         }

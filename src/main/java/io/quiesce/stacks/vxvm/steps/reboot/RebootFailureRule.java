@@ -3,12 +3,12 @@ package io.quiesce.stacks.vxvm.steps.reboot;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.run.lease.NodeReboot;
-import io.quiesce.run.lease.NodeReboots;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.stacks.vxvm.steps.leave.LeaveFailureRule;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -37,7 +37,7 @@ final class RebootFailureRule implements DecisionRule {
 
     @Override
     public String runbooks() {
-        return SurveyedLeave.REBOOT;
+        return LeavePreflightResult.REBOOT;
     }
 
     @Override
@@ -53,7 +53,7 @@ final class RebootFailureRule implements DecisionRule {
     }
 
     private boolean isRequested(String runId) {
-        return reboots.of(List.of(runId)).stream()
+        return reboots.findByRuns(List.of(runId)).stream()
                 .anyMatch(reboot -> reboot.state() != NodeReboot.State.PLANNED && !reboot.isOver());
     }
 }

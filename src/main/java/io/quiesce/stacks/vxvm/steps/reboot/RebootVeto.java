@@ -8,7 +8,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import io.quiesce.steps.support.Failures;
@@ -25,7 +25,7 @@ public final class RebootVeto {
     private RebootVeto() {}
 
     /** Returns empty only if the node is out of its cluster and has closed its GAB ports. */
-    public static Optional<Failure> of(Target target, Reading<Member> reading) {
+    public static Optional<Failure> check(Target target, Reading<Member> reading) {
         if (reading instanceof Reading.NotRead<Member> silent) {
             return veto(NO_ANSWER, target, "cannot verify that its GAB ports are closed: " + silent.why());
         }
@@ -37,7 +37,7 @@ public final class RebootVeto {
                     "it is %s, and may hold shared volumes open"
                             .formatted(node.membership().stateText()));
         }
-        List<String> open = BeforeReboot.openPorts(node);
+        List<String> open = GabPortCheck.openPorts(node);
         return open.isEmpty()
                 ? Optional.empty()
                 : veto(

@@ -2,11 +2,11 @@ package io.quiesce.stacks.vxvm.steps.reboot;
 
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.leave.LeavePlanner;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyMemberForReboot implements PlanSurvey {
+final class SurveyMemberForReboot implements PreflightStep {
 
     private final LeavePlanner planner;
 
@@ -29,8 +29,8 @@ final class SurveyMemberForReboot implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedLeave> plan() {
-        return SurveyedLeave.class;
+    public Class<LeavePreflightResult> planType() {
+        return LeavePreflightResult.class;
     }
 
     @Override

@@ -32,23 +32,24 @@ final class AssessRecovery implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        String cluster = context.lease().cluster();
-        Map<String, Reading<Member>> looks = new ClusterMembers(context)
+        String cluster = context.lock().cluster();
+        Map<String, Reading<Member>> readings = new ClusterMembers(context)
                 .probeStorage(cluster, context.cluster().nodeNames());
-        Recovery recovery = Recovery.of(looks);
-        new TreeMap<>(recovery.silentNodes()).forEach((node, why) -> context.note(silenceSentence(node, looks, why)));
-        for (DrainRow row : RecoveryRows.of(recovery)) {
+        Recovery recovery = Recovery.of(readings);
+        new TreeMap<>(recovery.silentNodes())
+                .forEach((node, why) -> context.note(silenceSentence(node, readings, why)));
+        for (DrainRow row : RecoveryRows.volumeRows(recovery)) {
             context.note("%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
         }
-        boolean whole = recovery.isWhole(looks.keySet());
+        boolean whole = recovery.isKnownInSync(readings.keySet());
         if (whole) {
             context.note("No volume of %s needs recovery.".formatted(cluster));
         }
         return Outcome.done(Map.of("needsRecovery", !whole));
     }
 
-    private static String silenceSentence(String node, Map<String, Reading<Member>> looks, String reason) {
-        return looks.get(node) instanceof Reading.NotRead<Member>
+    private static String silenceSentence(String node, Map<String, Reading<Member>> readings, String reason) {
+        return readings.get(node) instanceof Reading.NotRead<Member>
                 ? node + " could not be queried: " + reason
                 : node + " cannot tell what needs recovery: " + reason;
     }

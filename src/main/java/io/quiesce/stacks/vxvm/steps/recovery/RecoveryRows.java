@@ -15,7 +15,7 @@ public final class RecoveryRows {
 
     private RecoveryRows() {}
 
-    public static List<DrainRow> of(Recovery recovery) {
+    public static List<DrainRow> volumeRows(Recovery recovery) {
         return recovery.volumes().stream()
                 .map(volume -> new DrainRow(
                         volume.key(),
@@ -27,7 +27,7 @@ public final class RecoveryRows {
     }
 
     /** Returns a row for each of these plexes that is not current. A plex that was deleted meanwhile has none. */
-    static List<DrainRow> ofMirrors(Collection<Member> members, List<String> awaited) {
+    static List<DrainRow> mirrorRows(Collection<Member> members, List<String> awaited) {
         return Member.layoutOf(members).stalePlexes().stream()
                 .filter(plex -> awaited.contains(plex.key()))
                 .map(plex -> row(plex, members))

@@ -50,7 +50,7 @@ public final class SampleRecovery implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        String name = context.lease().cluster();
+        String name = context.lock().cluster();
         Optional<Cluster> cluster = context.findCluster();
         return cluster.isPresent() ? sample(context, cluster.get()) : clusterIsGone(name);
     }
@@ -66,24 +66,24 @@ public final class SampleRecovery implements Step {
 
     private Outcome sample(StepContext context, Cluster cluster) {
         List<String> nodes = cluster.nodeNames();
-        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeStorage(cluster.name(), nodes);
-        Recovery recovery = Recovery.of(looks);
-        if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
+        Map<String, Reading<Member>> readings = new ClusterMembers(context).probeStorage(cluster.name(), nodes);
+        Recovery recovery = Recovery.of(readings);
+        if (recovery.volumes().isEmpty() && !recovery.isKnownInSync(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
             return rounds.round(this, context, new Target(cluster.name(), silent))
-                    .disturbed(NO_ANSWER, VxvmStepSentences.nobodyTells(cluster.name(), recovery));
+                    .disturbed(NO_ANSWER, VxvmStepSentences.noRecoveryReport(cluster.name(), recovery));
         }
-        Map<String, Member> members = Member.joinedAmong(looks);
-        LeaveRecord own = records.of(context.runId());
+        Map<String, Member> members = Member.joinedAmong(readings);
+        LeaveRecord own = records.findByRun(context.runId());
         if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
             return rounds.round(this, context, new Target(cluster.name(), own.node()))
                     .disturbed(NO_ANSWER, "The node had rejoined, but is not responding or out of the cluster now.");
         }
-        List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(recovery));
+        List<DrainRow> rows = new ArrayList<>(RecoveryRows.volumeRows(recovery));
         // while the node is out, the mirrors on its disks cannot return
         if (members.containsKey(own.node())) {
-            rows.addAll(RecoveryRows.ofMirrors(
-                    members.values(), records.toUndo(context).mirrors()));
+            rows.addAll(RecoveryRows.mirrorRows(
+                    members.values(), records.findToUndo(context).mirrors()));
             if (rows.isEmpty()) {
                 rounds.nodeChanges().close(context, own.node(), ChangeKind.MIRRORS, "");
             }
@@ -91,6 +91,6 @@ public final class SampleRecovery implements Step {
         if (rows.isEmpty()) {
             context.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
         }
-        return drains.sampledWithProgress(context, "recovery", "volumes", rows);
+        return drains.recordSampleWithProgress(context, "recovery", "volumes", rows);
     }
 }

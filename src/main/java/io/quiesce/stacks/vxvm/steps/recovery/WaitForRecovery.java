@@ -48,24 +48,24 @@ final class WaitForRecovery implements Step {
     public Outcome run(StepContext context) {
         RejoinPlan plan = RejoinPlan.approved(context);
         NodeRound round = rounds.round(this, context, plan.target());
-        Map<String, Reading<Member>> looks = round.members().probeEach(plan.cluster(), plan.members());
-        if (Member.answeredAmong(looks).isEmpty()) {
-            Reading<Member> first = looks.values().iterator().next();
-            return round.on(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
+        Map<String, Reading<Member>> readings = round.members().probeEach(plan.cluster(), plan.members());
+        if (Member.answeredAmong(readings).isEmpty()) {
+            Reading<Member> first = readings.values().iterator().next();
+            return round.forNode(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
         }
-        List<DrainRow> rows = reasonsToWait(looks);
-        drains.keep(context, "join", "reasons", rows);
+        List<DrainRow> rows = reasonsToWait(readings);
+        drains.saveSample(context, "join", "reasons", rows);
         if (rows.isEmpty()) {
             return Outcome.done();
         }
-        return round.on(plan.members().get(0))
-                .againWithin(
+        return round.forNode(plan.members().get(0))
+                .againUntilTimeout(
                         NodeRounds.drainLimit(context), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
     }
 
-    private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> looks) {
-        List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(Recovery.of(looks)));
-        Member.answeredAmong(looks).forEach((name, member) -> {
+    private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> readings) {
+        List<DrainRow> rows = new ArrayList<>(RecoveryRows.volumeRows(Recovery.of(readings)));
+        Member.answeredAmong(readings).forEach((name, member) -> {
             if (!member.membership().isQuiet()) {
                 rows.add(new DrainRow("a reconfiguration", name, "is running"));
             }

@@ -39,19 +39,19 @@ final class BringGroupsBack implements Step {
     private static final String SKIPPING =
             "Services that are not restored yet stay where they are. A service group that is offline stays down.";
 
-    private final TakenFromNode takenFromNode;
+    private final RestoreLookup restoreLookup;
     private final NodeRounds rounds;
     private final SecondCopyGuard guard;
 
-    BringGroupsBack(TakenFromNode takenFromNode, NodeRounds rounds, SecondCopyGuard guard) {
-        this.takenFromNode = takenFromNode;
+    BringGroupsBack(RestoreLookup restoreLookup, NodeRounds rounds, SecondCopyGuard guard) {
+        this.restoreLookup = restoreLookup;
         this.rounds = rounds;
         this.guard = guard;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        NodeToRestore taken = takenFromNode.of(context);
+        NodeToRestore taken = restoreLookup.find(context);
         NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
         List<GroupMove> moves = taken.record().groups();
         return GroupRound.advance(round, GroupRequest.returning(moves, taken.host(), false), moves)

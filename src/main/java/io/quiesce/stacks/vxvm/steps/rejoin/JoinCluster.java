@@ -12,8 +12,8 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Actor;
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
@@ -85,12 +85,12 @@ final class JoinCluster implements Step {
         NodeRound round = rounds.round(this, context, plan.target());
         Reading<Member> own = round.readMember();
         Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
-        JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
+        JoinVerdict verdict = JoinProof.judge(plan.host(), own, others, plan.reasonBefore());
         if (!(verdict instanceof NotJoined notJoined)) {
             // the join's job may outlive the step, so its directory is not removed automatically
             new Clustering(round.runner()).forgetJoin(round.node());
             round.closeChange(ChangeKind.MEMBERSHIP, "");
-            cautions.clear(plan.cluster(), plan.node(), BeforeReboot.TOPIC, context.now());
+            cautions.clear(plan.cluster(), plan.node(), GabPortCheck.TOPIC, context.now());
             return finish(context, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {
@@ -110,10 +110,10 @@ final class JoinCluster implements Step {
     }
 
     private Outcome finish(StepContext context, String node, Map<String, Reading<Member>> others) {
-        drains.keep(context, DRAIN, "reasons", List.of());
+        drains.saveSample(context, DRAIN, "reasons", List.of());
         context.note(node + " is a member: " + VxvmStepSentences.agreementClause(others));
         // the record of a reboot stays open until all is back, so that a rejoin can finish the work
-        if (!records.of(context.runId()).isPastReturn()) {
+        if (!records.findByRun(context.runId()).isPastReturn()) {
             records.change(context.runId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
         }
         return Outcome.done();
@@ -121,14 +121,14 @@ final class JoinCluster implements Step {
 
     private Outcome joinAfterRecovery(NodeRound round, RejoinPlan plan, NotJoined verdict, Recovery recovery) {
         if (!recovery.volumes().isEmpty()) {
-            return waitWithoutLimit(round, verdict.why(), RecoveryRows.of(recovery));
+            return waitWithoutLimit(round, verdict.why(), RecoveryRows.volumeRows(recovery));
         }
         List<Sample> samples = transcript.samples(round.runId(), DRAIN);
         Duration quiet = Duration.between(
                 quietSince(round.context().since(), samples), round.context().now());
         return quiet.compareTo(NodeRounds.drainLimit(round.context())) < 0
                 ? join(round, plan, verdict)
-                : round.failed(STALE_RECOVERY_MARK, VxvmStepSentences.refusedForNothing(quiet));
+                : round.failed(STALE_RECOVERY_MARK, VxvmStepSentences.staleRecoveryMark(quiet));
     }
 
     private Outcome join(NodeRound round, RejoinPlan plan, NotJoined verdict) {
@@ -168,7 +168,7 @@ final class JoinCluster implements Step {
     private void recordWait(NodeRound round, String reason, List<DrainRow> recovering) {
         List<DrainRow> rows = new ArrayList<>(recovering);
         rows.add(0, new DrainRow(reason, round.node().node(), "waits"));
-        drains.keep(round.context(), DRAIN, "reasons", rows);
+        drains.saveSample(round.context(), DRAIN, "reasons", rows);
     }
 
     /** Returns the time of the last sample with a volume in recovery, or {@code begun} if there is no later one. */

@@ -43,7 +43,7 @@ public final class ListWhatWasTaken implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        LeaveRecord record = records.of(runId);
+        LeaveRecord record = records.findByRun(runId);
         transcript.note(runId, sentence(record));
         String taken = Json.write(Map.of("rows", rows(record)));
         execution.setVariable("taken", SpinValues.jsonValue(taken).create());

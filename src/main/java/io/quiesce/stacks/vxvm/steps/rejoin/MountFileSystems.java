@@ -2,7 +2,7 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -17,7 +17,7 @@ import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,17 +42,17 @@ final class MountFileSystems implements Step {
     private static final String SKIPPING =
             "The remaining file systems stay unmounted, and the groups that need them stay where they are, or offline.";
 
-    private final TakenFromNode takenFromNode;
+    private final RestoreLookup restoreLookup;
     private final NodeRounds rounds;
 
-    MountFileSystems(TakenFromNode takenFromNode, NodeRounds rounds) {
-        this.takenFromNode = takenFromNode;
+    MountFileSystems(RestoreLookup restoreLookup, NodeRounds rounds) {
+        this.restoreLookup = restoreLookup;
         this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        NodeToRestore taken = takenFromNode.of(context);
+        NodeToRestore taken = restoreLookup.find(context);
         NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
         return taken.record().mounts().stream()
                 .flatMap(mount -> round.awaitEnd(Mounts.mount(mount), "The mount of " + mount.point()).stream())
@@ -63,11 +63,11 @@ final class MountFileSystems implements Step {
     private static Outcome mountNext(NodeRound round, NodeToRestore taken) {
         LeaveRecord record = taken.record();
         Supplier<Reading<Vcs>> vcs = SingletonSupplier.of(round::readServiceGroups);
-        Supplier<Reading<Openness>> openness = SingletonSupplier.of(round::readOpenness);
+        Supplier<Reading<VolumeUsage>> volumeUsage = SingletonSupplier.of(round::readVolumeUsage);
         for (MountStep step : MountOrder.returning(record.groups(), record.mounts(), taken.host())) {
             Optional<Outcome> unfinished = step instanceof MountStep.ByVcs group
                     ? GroupRound.advance(round, vcs.get(), List.of(group.request()), record.groups())
-                    : mountIfMissing(round, openness.get(), ((MountStep.Direct) step).mount());
+                    : mountIfMissing(round, volumeUsage.get(), ((MountStep.Direct) step).mount());
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }
@@ -75,12 +75,13 @@ final class MountFileSystems implements Step {
         return GroupRound.done(round);
     }
 
-    private static Optional<Outcome> mountIfMissing(NodeRound round, Reading<Openness> openness, ClusterMount mount) {
-        if (openness instanceof NotRead<Openness> silent) {
+    private static Optional<Outcome> mountIfMissing(
+            NodeRound round, Reading<VolumeUsage> volumeUsage, ClusterMount mount) {
+        if (volumeUsage instanceof NotRead<VolumeUsage> silent) {
             return Optional.of(round.unanswered(silent));
         }
-        if (openness.orElseThrow().mountAt(mount.point()).isEmpty()) {
-            Reading<ActReceipt> answer = round.send(Mounts.mount(mount));
+        if (volumeUsage.orElseThrow().mountAt(mount.point()).isEmpty()) {
+            Reading<ChangeReceipt> answer = round.send(Mounts.mount(mount));
             return Optional.of(round.afterRequest(
                     answer, mount.point() + " could not be mounted", mount.point() + " is not mounted."));
         }

@@ -15,7 +15,7 @@ import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -32,29 +32,30 @@ final class MovePrimariesBack implements Step {
 
     private static final String SKIPPING = "The primaries stay where they are; every node can use the file systems.";
 
-    private final TakenFromNode takenFromNode;
+    private final RestoreLookup restoreLookup;
     private final LeaveRecords records;
     private final NodeRounds rounds;
 
-    MovePrimariesBack(TakenFromNode takenFromNode, LeaveRecords records, NodeRounds rounds) {
-        this.takenFromNode = takenFromNode;
+    MovePrimariesBack(RestoreLookup restoreLookup, LeaveRecords records, NodeRounds rounds) {
+        this.restoreLookup = restoreLookup;
         this.records = records;
         this.rounds = rounds;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        NodeToRestore taken = takenFromNode.of(context);
+        NodeToRestore taken = restoreLookup.find(context);
         NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
         if (taken.record().primaries().isEmpty()) {
             return closeRecord(round, taken);
         }
-        Reading<Openness> openness = round.readOpenness();
-        if (openness instanceof NotRead<Openness> silent) {
+        Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
+        if (volumeUsage instanceof NotRead<VolumeUsage> silent) {
             return round.unanswered(silent);
         }
         for (String mountPoint : taken.record().primaries()) {
-            if (openness.orElseThrow()
+            if (volumeUsage
+                    .orElseThrow()
                     .mountAt(mountPoint)
                     .filter(mount -> mount.primary().isEmpty())
                     .isPresent()) {
@@ -62,7 +63,7 @@ final class MovePrimariesBack implements Step {
                         StepFailureReason.UNREADABLE_ANSWER,
                         "fsclustadm -v showprimary names no primary of %s.".formatted(mountPoint));
             }
-            if (!primary(openness.orElseThrow(), mountPoint).equals(taken.host())) {
+            if (!primary(volumeUsage.orElseThrow(), mountPoint).equals(taken.host())) {
                 return round.afterRequest(
                         new Mounts(round.requests()).makePrimary(round.node(), mountPoint),
                         "The node could not become CFS primary of " + mountPoint,
@@ -97,7 +98,7 @@ final class MovePrimariesBack implements Step {
         return groups.isEmpty() ? "" : "; offline there: " + String.join(", ", groups);
     }
 
-    private static String primary(Openness openness, String mountPoint) {
-        return openness.mountAt(mountPoint).map(ClusterMount::primary).orElse("");
+    private static String primary(VolumeUsage volumeUsage, String mountPoint) {
+        return volumeUsage.mountAt(mountPoint).map(ClusterMount::primary).orElse("");
     }
 }

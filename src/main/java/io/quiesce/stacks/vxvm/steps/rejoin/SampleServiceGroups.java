@@ -27,19 +27,19 @@ import org.springframework.stereotype.Component;
 @Component
 final class SampleServiceGroups implements Step {
 
-    private final TakenFromNode takenFromNode;
+    private final RestoreLookup restoreLookup;
     private final NodeRounds rounds;
     private final Drains drains;
 
-    SampleServiceGroups(TakenFromNode takenFromNode, NodeRounds rounds, Drains drains) {
-        this.takenFromNode = takenFromNode;
+    SampleServiceGroups(RestoreLookup restoreLookup, NodeRounds rounds, Drains drains) {
+        this.restoreLookup = restoreLookup;
         this.rounds = rounds;
         this.drains = drains;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        NodeToRestore taken = takenFromNode.of(context);
+        NodeToRestore taken = restoreLookup.find(context);
         NodeRound round = rounds.round(this, context, taken.node());
         Reading<Vcs> reading = round.readServiceGroups();
         if (reading instanceof Reading.NotRead<Vcs> silent) {
@@ -51,7 +51,7 @@ final class SampleServiceGroups implements Step {
                         vcs.group(move.group()).stream().flatMap(group -> rows(group, move.origin(taken.host()))))
                 .distinct()
                 .toList();
-        return drains.polled(context, "service groups", rows.size(), rows, sentence(rows, vcs), false);
+        return drains.recordPoll(context, "service groups", rows.size(), rows, sentence(rows, vcs), false);
     }
 
     private static Stream<DrainRow> rows(ServiceGroup group, String origin) {

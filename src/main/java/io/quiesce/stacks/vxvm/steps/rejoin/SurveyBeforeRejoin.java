@@ -8,10 +8,10 @@ import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.changes.OpenChanges;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.PlanSurvey;
+import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Actor;
@@ -23,7 +23,7 @@ import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.steps.machines.HostCheck;
@@ -48,7 +48,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyBeforeRejoin implements PlanSurvey {
+final class SurveyBeforeRejoin implements PreflightStep {
 
     private final NodeChanges changes;
     private final UndoneChanges undone;
@@ -65,8 +65,8 @@ final class SurveyBeforeRejoin implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedRejoin> plan() {
-        return SurveyedRejoin.class;
+    public Class<RejoinPreflightResult> planType() {
+        return RejoinPreflightResult.class;
     }
 
     @Override
@@ -76,41 +76,41 @@ final class SurveyBeforeRejoin implements PlanSurvey {
 
     @Override
     public Outcome run(StepContext context) {
-        Lease lease = context.lease();
+        ClusterLock lock = context.lock();
         Cluster cluster = context.cluster();
-        String node = lease.setting("node");
-        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
-        undone.close(context, looks);
-        Optional<DatedLeaveRecord> lastLeave = changes.pending(cluster.name(), node);
-        RejoinPlan plan = plan(cluster, node, looks, lastLeave);
+        String node = lock.setting("node");
+        Map<String, Reading<Member>> readings = new ClusterMembers(context).probeAll();
+        undone.close(context, readings);
+        Optional<DatedLeaveRecord> lastLeave = changes.findPending(cluster.name(), node);
+        RejoinPlan plan = plan(cluster, node, readings, lastLeave);
         // such as a hook that has run before a leave which never took place
-        boolean hasDrawnChange =
-                open.on(cluster.name(), List.of(node)).stream().anyMatch(change -> change.is(OpenChange.DRAWN));
+        boolean hasDrawnChange = open.findOnNodes(cluster.name(), List.of(node)).stream()
+                .anyMatch(change -> change.is(OpenChange.DRAWN));
         List<Finding> findings =
-                new ArrayList<>(JoinFindings.of(cluster, node, looks, lastLeave.isPresent() || hasDrawnChange));
-        lastLeave.ifPresent(
-                last -> findings.addAll(JoinFindings.ofRestarts(last.record().groups())));
+                new ArrayList<>(JoinFindings.find(cluster, node, readings, lastLeave.isPresent() || hasDrawnChange));
+        lastLeave.ifPresent(last ->
+                findings.addAll(JoinFindings.findGroupRestarts(last.record().groups())));
         Collections.sort(findings);
-        List<String> answering = looks.values().stream()
-                .flatMap(look -> look.asOptional().stream())
+        List<String> answering = readings.values().stream()
+                .flatMap(reading -> reading.asOptional().stream())
                 .map(Member::node)
                 .toList();
         List<String> halted =
                 lastLeave.map(last -> last.record().applications()).orElse(List.of());
         Map<String, String> lines = Applications.lines(cluster, halted, Application::start);
-        SurveyedRejoin surveyed = new SurveyedRejoin(
+        RejoinPreflightResult preflightResult = new RejoinPreflightResult(
                 plan,
                 hosts.addTo(findings, context, answering, List.of(), lines),
                 lastLeave.map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY));
-        ShownPlan shown =
-                plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, context.cluster(), surveyed));
+        ShownPlan shown = plans.save(
+                context.runId(), preflightResult, this, LeaveWording.view(lock, context.cluster(), preflightResult));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
     private static RejoinPlan plan(
-            Cluster cluster, String node, Map<String, Reading<Member>> looks, Optional<DatedLeaveRecord> lastLeave) {
-        Optional<Member> own = Optional.ofNullable(looks.get(node)).flatMap(Reading::asOptional);
-        List<Member> others = Member.joinedAmong(looks).values().stream()
+            Cluster cluster, String node, Map<String, Reading<Member>> readings, Optional<DatedLeaveRecord> lastLeave) {
+        Optional<Member> own = Optional.ofNullable(readings.get(node)).flatMap(Reading::asOptional);
+        List<Member> others = Member.joinedAmong(readings).values().stream()
                 .filter(member -> !member.node().equals(node))
                 .toList();
         return new RejoinPlan(

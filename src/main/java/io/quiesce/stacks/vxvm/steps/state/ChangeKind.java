@@ -26,7 +26,7 @@ public enum ChangeKind {
         return id;
     }
 
-    OpenChange on(String node, String name, String phrase) {
-        return OpenChange.of(node, id, name, phrase).repairedBy(new Remedy(SurveyedRejoin.REJOIN, node));
+    OpenChange toOpenChange(String node, String name, String phrase) {
+        return OpenChange.of(node, id, name, phrase).repairedBy(new Remedy(RejoinPreflightResult.REJOIN, node));
     }
 }

@@ -10,7 +10,7 @@ import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.OpenVolumes;
 import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,12 +28,13 @@ public record ClusterMembers(StepContext context) {
     }
 
     public Reading<Member> probe(Target node) {
-        Reading<Member> look = Reading.readable(() -> new MemberProbe(context.runner()).read(node));
-        return withDiskGroupsResolved(node.cluster(), Map.of(node.node(), look)).getOrDefault(node.node(), look);
+        Reading<Member> probed = Reading.readable(() -> new MemberProbe(context.runner()).read(node));
+        return withDiskGroupsResolved(node.cluster(), Map.of(node.node(), probed))
+                .getOrDefault(node.node(), probed);
     }
 
     /** Reads which shared volumes are open on the node. A nested mount that VCS unmounts itself is no holder. */
-    public Reading<Openness> openness(Target node) {
+    public Reading<VolumeUsage> readVolumeUsage(Target node) {
         return Reading.readable(() -> new OpenVolumes(context.runner()).read(node, name -> isPrivate(node, name)))
                 .map(open -> open.hasSubmounts() ? open.withoutSubmounts(mountPointsOfVcs(node)) : open);
     }
@@ -65,17 +66,17 @@ public record ClusterMembers(StepContext context) {
     }
 
     /** Probes the rest of the cluster too if a node has a disabled disk group, to learn whether that is shared. */
-    private Map<String, Reading<Member>> withDiskGroupsResolved(String cluster, Map<String, Reading<Member>> looks) {
-        Map<String, Member> all = Member.answeredAmong(looks);
+    private Map<String, Reading<Member>> withDiskGroupsResolved(String cluster, Map<String, Reading<Member>> members) {
+        Map<String, Member> all = Member.answeredAmong(members);
         if (all.values().stream().noneMatch(Member::hasGroupInDoubt)) {
-            return looks;
+            return members;
         }
         List<String> rest =
                 new ArrayList<>(context.findCluster().map(Cluster::nodeNames).orElse(List.of()));
-        rest.removeAll(looks.keySet());
+        rest.removeAll(members.keySet());
         all.putAll(Member.answeredAmong(probeEach(cluster, rest, new MemberProbe(context.runner())::readStorage)));
-        Map<String, Reading<Member>> resolved = new TreeMap<>(looks);
-        resolved.replaceAll((node, look) -> look.map(member -> member.comparedWith(all.values())));
+        Map<String, Reading<Member>> resolved = new TreeMap<>(members);
+        resolved.replaceAll((node, probed) -> probed.map(member -> member.withDiskGroupsResolved(all.values())));
         return resolved;
     }
 
@@ -107,7 +108,7 @@ public record ClusterMembers(StepContext context) {
         if (!nodes.isEmpty()) {
             List<Target> targets = Target.listOf(cluster, nodes);
             context.fanOut()
-                    .over(targets, target -> Reading.readable(() -> probe.apply(target)))
+                    .runOnEach(targets, target -> Reading.readable(() -> probe.apply(target)))
                     .forEach((target, reading) -> readings.put(target.node(), reading));
         }
         return readings;

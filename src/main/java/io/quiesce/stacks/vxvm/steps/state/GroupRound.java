@@ -1,7 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.core.command.Reading;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
@@ -111,7 +111,7 @@ public record GroupRound(NodeRound round, Vcs vcs, List<GroupMove> begun) {
             return awaitTransition(request, group);
         }
         return (request.takesAway() && group.isActive(request.move().origin(request.host()))
-                        ? round.unlessItMayStop()
+                        ? round.checkMayStop()
                         : Optional.<Outcome>empty())
                 .or(() -> obstacle(request, group))
                 .orElseGet(() -> send(request, group));
@@ -156,7 +156,7 @@ public record GroupRound(NodeRound round, Vcs vcs, List<GroupMove> begun) {
         GroupCommand due = request.commandFor(group);
         GroupCommand command = sent(due).orElse(due);
         return round.afterRequest(
-                ActReceipt.by(round.requests(), round.node(), command.toCommand()),
+                ChangeReceipt.send(round.requests(), round.node(), command.toCommand()),
                 "VCS refused to " + request.description(),
                 "VCS was asked to %s. %s".formatted(request.description(), VxvmStepSentences.stateOf(group)));
     }

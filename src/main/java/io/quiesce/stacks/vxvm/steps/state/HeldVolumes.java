@@ -2,7 +2,7 @@ package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,18 +17,18 @@ public final class HeldVolumes {
     private HeldVolumes() {}
 
     /** Returns the holders that prevent unmounting. Omits mounts and checkpoints, which the run unmounts itself. */
-    public static List<DrainRow> users(String node, Openness openness) {
-        return rows(node, openness, false);
+    public static List<DrainRow> users(String node, VolumeUsage volumeUsage) {
+        return rows(node, volumeUsage, false);
     }
 
     /** Everything that keeps a volume open, mounts too. */
-    public static List<DrainRow> all(String node, Openness openness) {
-        return rows(node, openness, true);
+    public static List<DrainRow> all(String node, VolumeUsage volumeUsage) {
+        return rows(node, volumeUsage, true);
     }
 
-    private static List<DrainRow> rows(String node, Openness openness, boolean withMounts) {
+    private static List<DrainRow> rows(String node, VolumeUsage volumeUsage, boolean withMounts) {
         List<DrainRow> rows = new ArrayList<>();
-        new TreeMap<>(openness.holders()).forEach((volume, holders) -> {
+        new TreeMap<>(volumeUsage.holders()).forEach((volume, holders) -> {
             for (Holder holder : holders) {
                 boolean isMount = holder.kind() == HolderKind.MOUNT || holder.kind() == HolderKind.CHECKPOINT;
                 if (withMounts || !isMount) {

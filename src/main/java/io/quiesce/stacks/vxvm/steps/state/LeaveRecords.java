@@ -3,7 +3,7 @@ package io.quiesce.stacks.vxvm.steps.state;
 import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.NeededRuns;
 import io.quiesce.record.transcript.RunMemos;
-import io.quiesce.run.lease.Leases;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.RecordPerRun;
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 public final class LeaveRecords implements NeededRuns {
 
     /** How many recent records are searched. A cluster has few leaves, and most recorded runs reach the request. */
-    private static final int LOOKED_AT = 200;
+    private static final int MAX_READ = 200;
 
     private final RunMemos rows;
     private final RecordPerRun<LeaveRecord> records;
@@ -30,50 +30,50 @@ public final class LeaveRecords implements NeededRuns {
     /** A run's record and the time at which it was created. */
     public record DatedLeaveRecord(String run, Instant at, LeaveRecord record) {}
 
-    public LeaveRecords(RunMemos rows, Leases leases) {
+    public LeaveRecords(RunMemos rows, ClusterLocks locks) {
         this.rows = rows;
-        this.records = new RecordPerRun<>(rows, MemoKind.LEAVE, leases, LeaveRecord.EMPTY, LeaveRecord.class);
+        this.records = new RecordPerRun<>(rows, MemoKind.LEAVE, locks, LeaveRecord.EMPTY, LeaveRecord.class);
     }
 
-    public LeaveRecord of(String runId) {
-        return records.of(runId);
+    public LeaveRecord findByRun(String runId) {
+        return records.find(runId);
     }
 
     /** Returns the changes that the run must undo: those of earlier runs that its plan lists, and its own. */
-    public LeaveRecord toUndo(StepContext context) {
-        if (!Originals.isOf(context.lease().runbook(), SurveyedRejoin.REJOIN)) {
-            return context.approvedPlan(SurveyedLeave.class).earlier().followedBy(of(context.runId()));
+    public LeaveRecord findToUndo(StepContext context) {
+        if (!Originals.isOriginalOrCopy(context.lock().runbook(), RejoinPreflightResult.REJOIN)) {
+            return context.approvedPlan(LeavePreflightResult.class).earlier().followedBy(findByRun(context.runId()));
         }
-        SurveyedRejoin rejoin = context.approvedPlan(SurveyedRejoin.class);
+        RejoinPreflightResult rejoin = context.approvedPlan(RejoinPreflightResult.class);
         if (rejoin.taken() != null) {
             return rejoin.taken();
         }
         return rejoin.plan().leaveRun().isEmpty()
                 ? LeaveRecord.EMPTY
-                : of(rejoin.plan().leaveRun());
+                : findByRun(rejoin.plan().leaveRun());
     }
 
     public void change(String runId, UnaryOperator<LeaveRecord> change) {
-        records.change(runId, change);
+        records.update(runId, change);
     }
 
     /** The record of the last run by which a node left, or may have left; empty if it has come back since. */
-    public Optional<DatedLeaveRecord> lastLeave(String cluster, String node) {
+    public Optional<DatedLeaveRecord> findLastLeave(String cluster, String node) {
         return Optional.ofNullable(lastByNode(latest(cluster)).get(node))
                 .filter(dated -> dated.record().isPastReturn());
     }
 
     /** Protects each node's last leave or rejoin from deletion, because the next rejoin reads that run's record. */
     @Override
-    public Set<String> now() {
-        return rows.clusters(MemoKind.LEAVE).stream()
+    public Set<String> neededRunIds() {
+        return rows.findClusters(MemoKind.LEAVE).stream()
                 .flatMap(cluster -> lastByNode(latest(cluster)).values().stream())
                 .map(DatedLeaveRecord::run)
                 .collect(Collectors.toSet());
     }
 
     private List<DatedLeaveRecord> latest(String cluster) {
-        return rows.latest(MemoKind.LEAVE, cluster, LOOKED_AT).stream()
+        return rows.findLatest(MemoKind.LEAVE, cluster, MAX_READ).stream()
                 .map(row -> new DatedLeaveRecord(row.runId(), row.madeAt(), records.read(row.body())))
                 .toList();
     }

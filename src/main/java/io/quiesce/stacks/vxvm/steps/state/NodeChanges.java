@@ -42,10 +42,11 @@ public final class NodeChanges {
 
     /** Adds a change to the run's record, and opens it. Call it before the change is sent. */
     public void recordAndOpen(StepContext context, UnaryOperator<LeaveRecord> change) {
-        String node = context.lease().setting("node");
-        LeaveRecord before = records.of(context.runId());
-        List<OpenChange> fresh = new ArrayList<>(of(change.apply(before).withNode(node)));
-        fresh.removeAll(before.listed() ? of(before) : List.of());
+        String node = context.lock().setting("node");
+        LeaveRecord before = records.findByRun(context.runId());
+        List<OpenChange> fresh =
+                new ArrayList<>(toOpenChanges(change.apply(before).withNode(node)));
+        fresh.removeAll(before.listed() ? toOpenChanges(before) : List.of());
         fresh.forEach(one -> open.open(context, one));
         records.change(
                 context.runId(), record -> change.apply(record).withNode(node).asListed());
@@ -57,22 +58,22 @@ public final class NodeChanges {
      */
     void recordAndOpen(StepContext context, GroupMove move) {
         recordAndOpen(context, record -> record.withGroup(move));
-        String node = context.lease().setting("node");
-        if (!names(context.lease().cluster(), node, GROUP).contains(move.label())) {
-            open.open(context, of(node, move));
+        String node = context.lock().setting("node");
+        if (!names(context.lock().cluster(), node, GROUP).contains(move.label())) {
+            open.open(context, toOpenChange(node, move));
         }
     }
 
     /** Updates the open change of a group that was offline for its move, and now runs again. */
     void markArrived(StepContext context, GroupMove move) {
-        String node = context.lease().setting("node");
-        if (open.on(context.lease().cluster(), List.of(node)).contains(of(node, move))) {
-            open.open(context, of(node, new GroupMove(move.group(), move.to(), move.mounts())));
+        String node = context.lock().setting("node");
+        if (open.findOnNodes(context.lock().cluster(), List.of(node)).contains(toOpenChange(node, move))) {
+            open.open(context, toOpenChange(node, new GroupMove(move.group(), move.to(), move.mounts())));
         }
     }
 
     public void openMirrors(StepContext context, String node) {
-        open.open(context, MIRRORS.on(node, "", "the mirrors on its disks are detached or out of date"));
+        open.open(context, MIRRORS.toOpenChange(node, "", "the mirrors on its disks are detached or out of date"));
     }
 
     /** Closes a change that this step has seen undone. */
@@ -82,7 +83,7 @@ public final class NodeChanges {
 
     /** Ends the run's leave if its node was out and is a member again, because somebody or a boot has joined it. */
     public void closeIfJoined(StepContext context, Membership now) {
-        LeaveRecord record = records.of(context.runId());
+        LeaveRecord record = records.findByRun(context.runId());
         // leave the record of an earlier release as it is: that run has no open changes, so the rejoin depends on it
         if (now.isMember() && record.leave() == LeaveProgress.OUT && record.listed()) {
             close(context, record.node(), MEMBERSHIP, "");
@@ -106,7 +107,7 @@ public final class NodeChanges {
 
     /** Returns the names of the node's open changes of this kind. */
     public List<String> names(String cluster, String node, ChangeKind kind) {
-        return open.on(cluster, List.of(node)).stream()
+        return open.findOnNodes(cluster, List.of(node)).stream()
                 .filter(change -> change.is(kind.id()))
                 .map(OpenChange::name)
                 .toList();
@@ -116,9 +117,9 @@ public final class NodeChanges {
      * Returns one record of all that runs have stopped or moved on the node and nobody has restored. It carries the id
      * of the last of these runs. Its progress is {@code OUT} if one of them has taken the node out of the cluster.
      */
-    public Optional<DatedLeaveRecord> pending(String cluster, String node) {
-        Optional<DatedLeaveRecord> all =
-                records.lastLeave(cluster, node).filter(last -> !last.record().listed());
+    public Optional<DatedLeaveRecord> findPending(String cluster, String node) {
+        Optional<DatedLeaveRecord> all = records.findLastLeave(cluster, node)
+                .filter(last -> !last.record().listed());
         List<OpenChanges.Entry> entries = open.entries(cluster).stream()
                 .filter(entry -> entry.change().node().equals(node))
                 .toList();
@@ -127,7 +128,7 @@ public final class NodeChanges {
         LeaveRecord taken = all.map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY);
         boolean isOut = all.isPresent() || !names(cluster, node, MEMBERSHIP).isEmpty();
         for (Map.Entry<String, Instant> run : runs.entrySet()) {
-            LeaveRecord record = records.of(run.getKey());
+            LeaveRecord record = records.findByRun(run.getKey());
             if (record.node().equals(node)) {
                 taken = taken.followedBy(stillOpen(cluster, withLateHalts(cluster, run.getKey(), record)))
                         .withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
@@ -169,28 +170,31 @@ public final class NodeChanges {
     }
 
     List<String> movedGroups(String runId) {
-        return records.of(runId).groups().stream()
+        return records.findByRun(runId).groups().stream()
                 .filter(move -> !move.to().isEmpty())
                 .map(GroupMove::group)
                 .distinct()
                 .toList();
     }
 
-    private static OpenChange of(String node, GroupMove move) {
+    private static OpenChange toOpenChange(String node, GroupMove move) {
         String phrase = move.leavesNode() ? "the service group %s is %s" : "a dependent service group, %s, is %s";
-        return GROUP.on(node, move.label(), phrase.formatted(move.label(), move.effect()));
+        return GROUP.toOpenChange(node, move.label(), phrase.formatted(move.label(), move.effect()));
     }
 
-    private static List<OpenChange> of(LeaveRecord record) {
+    private static List<OpenChange> toOpenChanges(LeaveRecord record) {
         String node = record.node();
         List<OpenChange> changes = new ArrayList<>();
-        record.groups().forEach(move -> changes.add(of(node, move)));
-        record.applications().forEach(name -> changes.add(APPLICATION.on(node, name, name + " is stopped")));
+        record.groups().forEach(move -> changes.add(toOpenChange(node, move)));
+        record.applications().forEach(name -> changes.add(APPLICATION.toOpenChange(node, name, name + " is stopped")));
         record.primaries()
-                .forEach(point -> changes.add(PRIMARY.on(node, point, "another node is the CFS primary of " + point)));
-        record.mounts().forEach(mount -> changes.add(MOUNT.on(node, mount.point(), mount.point() + " is unmounted")));
+                .forEach(point ->
+                        changes.add(PRIMARY.toOpenChange(node, point, "another node is the CFS primary of " + point)));
+        record.mounts()
+                .forEach(
+                        mount -> changes.add(MOUNT.toOpenChange(node, mount.point(), mount.point() + " is unmounted")));
         if (record.isPastReturn()) {
-            changes.add(MEMBERSHIP.on(node, "", "the node is out of the cluster"));
+            changes.add(MEMBERSHIP.toOpenChange(node, "", "the node is out of the cluster"));
         }
         return changes;
     }

@@ -13,7 +13,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
@@ -23,7 +23,7 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.applications.ApplicationChange;
 import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
@@ -51,7 +51,7 @@ public record NodeRound(
     }
 
     /** Returns a copy for another node of the same cluster. */
-    public NodeRound on(String otherNode) {
+    public NodeRound forNode(String otherNode) {
         return new NodeRound(rounds, step, context, new Target(node.cluster(), otherNode), whatSkipMeans);
     }
 
@@ -89,8 +89,8 @@ public record NodeRound(
         return Reading.readable(() -> new MemberProbe(runner()).groups(node));
     }
 
-    public Reading<Openness> readOpenness() {
-        return members().openness(node);
+    public Reading<VolumeUsage> readVolumeUsage() {
+        return members().readVolumeUsage(node);
     }
 
     /** Records and opens a change of the run's node, before it is sent. */
@@ -104,10 +104,10 @@ public record NodeRound(
     }
 
     /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */
-    public Optional<Outcome> unlessItMayStop() {
+    public Optional<Outcome> checkMayStop() {
         Optional<Outcome> answer = rounds.mayStop().ask(context, step, List.of(node));
         return answer.map(no -> no instanceof Outcome.Failed failed
-                ? Outcome.failed(failed.failure().skippedBy(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
+                ? Outcome.failed(failed.failure().withSkipMeaning(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
                 : no);
     }
 
@@ -121,7 +121,7 @@ public record NodeRound(
         ApplicationChange change = rounds.change(verb, application, context);
         Progress progress = change.check(node);
         if (progress.state() == State.DUE) {
-            Optional<Outcome> no = verb == ApplicationChange.Verb.HALT ? unlessItMayStop() : Optional.empty();
+            Optional<Outcome> no = verb == ApplicationChange.Verb.HALT ? checkMayStop() : Optional.empty();
             if (no.isPresent()) {
                 return no;
             }
@@ -153,14 +153,14 @@ public record NodeRound(
     private Optional<Outcome> halt(Application application) {
         return change(ApplicationChange.Verb.HALT, application, () -> {
             recordAndOpenChange(record -> record.withApplication(application.name()));
-            rounds.stoppedApplications().beforeHalt(context, application, node.node(), SurveyedRejoin.REJOIN);
+            rounds.stoppedApplications().recordStop(context, application, node.node(), RejoinPreflightResult.REJOIN);
             return Optional.empty();
         });
     }
 
     /** Sends a change whose end {@link #awaitEnd} can follow. */
-    public Reading<ActReceipt> send(Command change) {
-        return ActReceipt.from(rounds.changes().send(context, node, change));
+    public Reading<ChangeReceipt> send(Command change) {
+        return ChangeReceipt.from(rounds.changes().send(context, node, change));
     }
 
     /**
@@ -170,7 +170,7 @@ public record NodeRound(
      */
     public Optional<Outcome> awaitEnd(Command change, String label) {
         return rounds.changes()
-                .latest(context, node, change)
+                .pollLatest(context, node, change)
                 .filter(sent -> sent.mayStillRun() || sent.isLost())
                 .map(sent -> sent.isLost()
                         ? failed(CONNECTION_LOST, label + " ended without an exit code, so its effect is unknown.")
@@ -178,7 +178,7 @@ public record NodeRound(
     }
 
     /** Fails with {@code ifRefused} and the program's answer, or else waits for the request to take effect. */
-    public Outcome afterRequest(Reading<ActReceipt> answer, String ifRefused, String ifOverdue) {
+    public Outcome afterRequest(Reading<ChangeReceipt> answer, String ifRefused, String ifOverdue) {
         Optional<String> refusal = NodeRounds.refusal(answer);
         return refusal.isPresent() ? refused(ifRefused, refusal.get()) : againOrFailed(ifOverdue);
     }
@@ -211,7 +211,7 @@ public record NodeRound(
     }
 
     /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
-    public Outcome againWithin(Duration limit, FailureReason reason, String ifOverdue) {
+    public Outcome againUntilTimeout(Duration limit, FailureReason reason, String ifOverdue) {
         return context.waited().compareTo(limit) < 0 ? rounds.again(context) : failed(reason, ifOverdue);
     }
 
@@ -236,24 +236,24 @@ public record NodeRound(
     }
 
     /** Like {@link #ifUnreadable}, for the results of several nodes by name. */
-    public Optional<Outcome> ifAnyUnreadable(Map<String, Reading<Member>> looks) {
-        return looks.entrySet().stream()
-                .flatMap(look -> on(look.getKey()).ifUnreadable(look.getValue()).stream())
+    public Optional<Outcome> ifAnyUnreadable(Map<String, Reading<Member>> readings) {
+        return readings.entrySet().stream()
+                .flatMap(entry -> forNode(entry.getKey()).ifUnreadable(entry.getValue()).stream())
                 .findFirst();
     }
 
     /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
     public Outcome disturbed(FailureReason reason, String text) {
-        return Outcome.disturbed(failure(reason, text));
+        return Outcome.transientFailure(failure(reason, text));
     }
 
-    public AgreedUse agreedUse() {
-        return rounds.agreedUse(runId());
+    public ForcedLeaveConsent forcedLeaveConsent() {
+        return rounds.findForcedLeaveConsent(runId());
     }
 
     private Failure failure(FailureReason reason, String text) {
 
         Failure failure = Failure.of(reason, step, text).onNodes(List.of(node.node()));
-        return whatSkipMeans == null ? failure : failure.skippedBy(whatSkipMeans);
+        return whatSkipMeans == null ? failure : failure.withSkipMeaning(whatSkipMeans);
     }
 }

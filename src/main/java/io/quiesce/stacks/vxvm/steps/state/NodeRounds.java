@@ -7,7 +7,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -127,17 +127,17 @@ public final class NodeRounds {
         List<DrainRow> rows = reasons.stream()
                 .map(reason -> new DrainRow(reason, plan.node(), "waits"))
                 .toList();
-        drains.keep(context, "leave", "reasons", rows);
+        drains.saveSample(context, "leave", "reasons", rows);
     }
 
     /** Whether the probe could not even be started. False if it started, but failed or could not be parsed. */
-    public static boolean isOffTheNetwork(Reading<?> look) {
-        return look instanceof NotRead<?> unread && unread.result() instanceof CommandResult.NotStarted;
+    public static boolean isOffTheNetwork(Reading<?> reading) {
+        return reading instanceof NotRead<?> unread && unread.result() instanceof CommandResult.NotStarted;
     }
 
     /** Returns the holders that two people agreed to cut off in this run. */
-    AgreedUse agreedUse(String runId) {
-        return AgreedUse.of(decisions.of(runId));
+    ForcedLeaveConsent findForcedLeaveConsent(String runId) {
+        return ForcedLeaveConsent.of(decisions.findByRun(runId));
     }
 
     public static String sentence(String why) {
@@ -148,13 +148,13 @@ public final class NodeRounds {
      * Returns the reason if the program refused the request, or a permanent error prevented sending it. A lost
      * connection or a timeout is not a refusal: the caller probes for the result.
      */
-    public static Optional<String> refusal(Reading<ActReceipt> asked) {
-        if (asked instanceof NotRead<ActReceipt> unread) {
+    public static Optional<String> refusal(Reading<ChangeReceipt> asked) {
+        if (asked instanceof NotRead<ChangeReceipt> unread) {
             return unread.result() instanceof CommandResult.NotStarted && !unread.isSilence()
                     ? Optional.of(unread.why())
                     : Optional.empty();
         }
-        ActReceipt answer = asked.orElseThrow();
+        ChangeReceipt answer = asked.orElseThrow();
         String reason = answer.lastLine().isEmpty() ? "the command failed without output" : answer.lastLine();
         return answer.accepted() ? Optional.empty() : Optional.of(reason);
     }

@@ -7,7 +7,7 @@ import io.quiesce.stacks.vxvm.vcs.GroupCommand;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.List;
@@ -39,7 +39,7 @@ final class PeerMounts {
     private static Optional<Outcome> check(NodeRound round, ServiceGroup group, String system) {
         Optional<NodeRound> peer = Member.answeredAmong(round.members().probeAll()).values().stream()
                 .filter(member -> member.host().equals(system))
-                .map(member -> round.on(member.node()))
+                .map(member -> round.forNode(member.node()))
                 .findFirst();
         if (peer.isEmpty()) {
             return Optional.of(round.disturbed(
@@ -47,8 +47,8 @@ final class PeerMounts {
                     "%s does not answer, so the file systems of %s may be in use there."
                             .formatted(system, group.name())));
         }
-        Reading<Openness> reading = peer.get().readOpenness();
-        if (reading instanceof Reading.NotRead<Openness> silent) {
+        Reading<VolumeUsage> reading = peer.get().readVolumeUsage();
+        if (reading instanceof Reading.NotRead<VolumeUsage> silent) {
             return Optional.of(peer.get().unanswered(silent));
         }
         List<DrainRow> users = users(peer.get().node().node(), reading.orElseThrow(), group);
@@ -61,12 +61,12 @@ final class PeerMounts {
                                         .formatted(group.name(), system, HeldVolumes.summary(users))));
     }
 
-    private static List<DrainRow> users(String node, Openness openness, ServiceGroup group) {
+    private static List<DrainRow> users(String node, VolumeUsage volumeUsage, ServiceGroup group) {
         List<String> volumes = group.mountPoints().stream()
-                .flatMap(point -> openness.mountAt(point).stream())
+                .flatMap(point -> volumeUsage.mountAt(point).stream())
                 .map(ClusterMount::volume)
                 .toList();
-        return HeldVolumes.users(node, openness).stream()
+        return HeldVolumes.users(node, volumeUsage).stream()
                 .filter(row -> volumes.contains(row.disk()))
                 .toList();
     }

@@ -2,7 +2,7 @@ package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Canonical;
-import io.quiesce.core.facts.PlannedAct;
+import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.StackPlan;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Application;
@@ -12,7 +12,7 @@ import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.Membership;
-import io.quiesce.stacks.vxvm.plan.LeaveActs;
+import io.quiesce.stacks.vxvm.plan.LeaveActions;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.plan.MountStep;
@@ -57,10 +57,10 @@ public record RejoinPlan(
 
     /** Returns the approved plan of a rejoin, or the one that follows from the approved plan of a reboot. */
     public static RejoinPlan approved(StepContext context) {
-        if (Originals.isOf(context.lease().runbook(), SurveyedRejoin.REJOIN)) {
-            return context.approvedPlan(SurveyedRejoin.class).plan();
+        if (Originals.isOriginalOrCopy(context.lock().runbook(), RejoinPreflightResult.REJOIN)) {
+            return context.approvedPlan(RejoinPreflightResult.class).plan();
         }
-        SurveyedLeave leave = context.approvedPlan(SurveyedLeave.class);
+        LeavePreflightResult leave = context.approvedPlan(LeavePreflightResult.class);
         if (!leave.reboots()) {
             throw GateRefusal.NOT_IN_PLAN.because("The approved plan has no rejoin.");
         }
@@ -117,63 +117,67 @@ public record RejoinPlan(
 
     /** Returns the plan as rows, in the order in which they run. */
     @Override
-    public List<PlannedAct> acts() {
-        return around(back.stream().map(text -> new PlannedAct(node, text)).toList());
+    public List<PlannedAction> actions() {
+        return withJoinAndWaits(
+                back.stream().map(text -> new PlannedAction(node, text)).toList());
     }
 
-    /** Like {@link #acts()}, with the commands that put back what was taken. */
-    List<PlannedAct> acts(LeaveRecord taken, List<Application> applications) {
-        return around(undoing(taken, node, host, applications));
+    /** Like {@link #actions()}, with the commands that put back what was taken. */
+    List<PlannedAction> actions(LeaveRecord taken, List<Application> applications) {
+        return withJoinAndWaits(undoing(taken, node, host, applications));
     }
 
-    private List<PlannedAct> around(List<PlannedAct> puttingBack) {
+    private List<PlannedAction> withJoinAndWaits(List<PlannedAction> puttingBack) {
         boolean isByVcs = actor == Actor.VCS;
         String how = isByVcs ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
-        List<PlannedAct> acts = new ArrayList<>();
-        acts.add(new PlannedAct(node, "wait until no recovery is in progress")
-                .ofKind(StepKind.wait)
+        List<PlannedAction> actions = new ArrayList<>();
+        actions.add(new PlannedAction(node, "wait until no recovery is in progress")
+                .withKind(StepKind.wait)
                 .doneBy("waitForRecovery"));
-        acts.add(new PlannedAct(node, "join the cluster" + how)
-                .sending(() -> isByVcs
+        actions.add(new PlannedAction(node, "join the cluster" + how)
+                .withCommand(() -> isByVcs
                         ? "systemctl start vcs  # or hastart; only if VCS does not run\n"
                                 + GroupCommand.online(cvmGroup, host).line()
                         : Clustering.START_NODE)
                 .doneBy("joinCluster"));
-        acts.addAll(puttingBack);
-        acts.add(new PlannedAct(node, "wait until no volume is resynchronising")
-                .ofKind(StepKind.wait)
+        actions.addAll(puttingBack);
+        actions.add(new PlannedAction(node, "wait until no volume is resynchronising")
+                .withKind(StepKind.wait)
                 .doneBy("sampleRecovery"));
-        return List.copyOf(acts);
+        return List.copyOf(actions);
     }
 
     /** Returns the texts for {@link #back}. They are part of the hash. */
     public static List<String> undoing(LeaveRecord record) {
-        return undoing(record, "", "", List.of()).stream().map(PlannedAct::what).toList();
+        return undoing(record, "", "", List.of()).stream()
+                .map(PlannedAction::what)
+                .toList();
     }
 
-    private static List<PlannedAct> undoing(
+    private static List<PlannedAction> undoing(
             LeaveRecord record, String node, String host, List<Application> applications) {
-        List<PlannedAct> acts = new ArrayList<>();
+        List<PlannedAction> actions = new ArrayList<>();
         MountOrder.returning(record.groups(), record.mounts(), host)
-                .forEach(step -> acts.add(mounting(node, step).doneBy("mountFileSystems")));
+                .forEach(step -> actions.add(mounting(node, step).doneBy("mountFileSystems")));
         GroupRequest.returning(record.groups(), host, false)
-                .forEach(request -> acts.add(LeaveActs.of(node, request).doneBy("bringGroupsBack")));
+                .forEach(request ->
+                        actions.add(LeaveActions.groupAction(node, request).doneBy("bringGroupsBack")));
         LeaveRecord.lastFirst(record.applications())
-                .forEach(name -> acts.add(LeaveActs.withLine(
-                                new PlannedAct(node, "start " + name), name, applications, Application::start)
+                .forEach(name -> actions.add(LeaveActions.withLine(
+                                new PlannedAction(node, "start " + name), name, applications, Application::start)
                         .doneBy("bringGroupsBack")));
         record.primaries()
-                .forEach(point -> acts.add(new PlannedAct(node, "become CFS primary of " + point + " again")
-                        .sending(() -> Mounts.primaryLine(point))
+                .forEach(point -> actions.add(new PlannedAction(node, "become CFS primary of " + point + " again")
+                        .withCommand(() -> Mounts.primaryLine(point))
                         .doneBy("movePrimariesBack")));
-        return acts;
+        return actions;
     }
 
-    private static PlannedAct mounting(String node, MountStep step) {
+    private static PlannedAction mounting(String node, MountStep step) {
         if (step instanceof MountStep.ByVcs group) {
-            return LeaveActs.of(node, group.request());
+            return LeaveActions.groupAction(node, group.request());
         }
         ClusterMount mount = ((MountStep.Direct) step).mount();
-        return new PlannedAct(node, "mount " + mount.point()).sending(() -> Mounts.mountLine(mount));
+        return new PlannedAction(node, "mount " + mount.point()).withCommand(() -> Mounts.mountLine(mount));
     }
 }

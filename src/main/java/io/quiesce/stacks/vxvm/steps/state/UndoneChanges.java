@@ -31,10 +31,10 @@ public final class UndoneChanges {
         this.changes = changes;
     }
 
-    /** @param looks fresh probe results; a node without one keeps its changes */
-    public void close(StepContext context, Map<String, Reading<Member>> looks) {
-        Layout layout = Member.layoutOf(Member.joinedAmong(looks).values());
-        for (Member member : Member.answeredAmong(looks).values()) {
+    /** @param readings fresh probe results; a node without one keeps its changes */
+    public void close(StepContext context, Map<String, Reading<Member>> readings) {
+        Layout layout = Member.layoutOf(Member.joinedAmong(readings).values());
+        for (Member member : Member.answeredAmong(readings).values()) {
             Target node = new Target(context.cluster().name(), member.node());
             close(context, node, APPLICATION, name -> runsOrIsGone(context, node, name));
             member.vcs()
@@ -62,13 +62,13 @@ public final class UndoneChanges {
         return context.cluster().applications().stream()
                 .filter(application -> application.name().equals(name) && application.mayRunOn(node.node()))
                 .allMatch(application -> new Applications(context.runner())
-                        .runs(node, application)
+                        .isRunning(node, application)
                         .asOptional()
                         .orElse(false));
     }
 
     private GroupMove moveOf(Target node, String label) {
-        return changes.pending(node.cluster(), node.node()).stream()
+        return changes.findPending(node.cluster(), node.node()).stream()
                 .flatMap(pending -> pending.record().groups().stream())
                 .filter(move -> move.label().equals(label))
                 .findFirst()
@@ -82,7 +82,7 @@ public final class UndoneChanges {
     }
 
     private boolean areMirrorsCurrent(Target node, Layout layout) {
-        List<String> awaited = changes.pending(node.cluster(), node.node())
+        List<String> awaited = changes.findPending(node.cluster(), node.node())
                 .map(pending -> pending.record().mirrors())
                 .orElse(List.of());
         return !layout.plexes().isEmpty()
@@ -94,7 +94,7 @@ public final class UndoneChanges {
                 .isEmpty())) {
             return;
         }
-        new ClusterMembers(context).openness(node).asOptional().ifPresent(seen -> {
+        new ClusterMembers(context).readVolumeUsage(node).asOptional().ifPresent(seen -> {
             close(context, node, MOUNT, point -> seen.mountAt(point).isPresent());
             close(context, node, PRIMARY, point -> seen.mountAt(point)
                     .filter(mount -> mount.primary().equals(host))

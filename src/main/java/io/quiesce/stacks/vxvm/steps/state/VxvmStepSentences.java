@@ -6,7 +6,7 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.time.Duration;
 import java.util.List;
@@ -55,9 +55,9 @@ public final class VxvmStepSentences {
                         rows.stream().map(row -> row.what() + " " + row.state()).collect(Collectors.joining("; ")));
     }
 
-    public static String allClosed(String node, Openness openness) {
-        String volumes = Naming.counted(openness.volumes().size(), "volume");
-        String groups = Naming.counted(openness.groups(), "shared disk group");
+    public static String allClosed(String node, VolumeUsage volumeUsage) {
+        String volumes = Naming.counted(volumeUsage.volumes().size(), "volume");
+        String groups = Naming.counted(volumeUsage.groups(), "shared disk group");
         return "%s: all %s of %s are closed".formatted(node, volumes, groups);
     }
 
@@ -71,13 +71,13 @@ public final class VxvmStepSentences {
                 + " is frozen: VCS neither starts nor stops it until a person unfreezes it.";
     }
 
-    public static String refusedForNothing(Duration quiet) {
+    public static String staleRecoveryMark(Duration quiet) {
         return ("The members refuse the node because of a recovery, but no volume has been recovered for %s. After a crash of"
                         + " the master, the mark of an old recovery can be left on the members (Veritas article TECH16284).")
                 .formatted(Durations.text(quiet));
     }
 
-    public static String nobodyTells(String cluster, Recovery recovery) {
+    public static String noRecoveryReport(String cluster, Recovery recovery) {
         return "No member of %s reports the resynchronisation status: %s.".formatted(cluster, silences(recovery));
     }
 

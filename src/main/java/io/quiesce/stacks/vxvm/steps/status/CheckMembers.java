@@ -3,19 +3,19 @@ package io.quiesce.stacks.vxvm.steps.status;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.run.lease.CheckResults;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.vxvm.cluster.BeforeReboot;
+import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.status.MembershipResults;
 import io.quiesce.stacks.vxvm.status.StorageResults;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
 import io.quiesce.steps.clusterstate.AbsentHosts;
 import java.util.ArrayList;
@@ -54,39 +54,39 @@ public final class CheckMembers implements Step {
     @Override
     public Outcome run(StepContext context) {
         String cluster = context.cluster().name();
-        Map<String, Reading<Member>> looks =
+        Map<String, Reading<Member>> readings =
                 new ClusterMembers(context).probeStorage(cluster, absent.answering(context));
         boolean isAnySilent = absent.isAnySilent(context);
-        undone.close(context, looks);
-        Set<String> notPutBack = notPutBack(cluster, looks.keySet());
+        undone.close(context, readings);
+        Set<String> notPutBack = notPutBack(cluster, readings.keySet());
         List<CheckResult> found = new ArrayList<>(
-                new MembershipResults(cluster, looks, isAnySilent, notPutBack, SurveyedRejoin.REJOIN).all());
-        found.addAll(new StorageResults(cluster, looks, ASSESS_RECOVERY).all());
-        results.keep(context.runId(), found);
-        clearGabCautions(context, looks);
+                new MembershipResults(cluster, readings, isAnySilent, notPutBack, RejoinPreflightResult.REJOIN).all());
+        found.addAll(new StorageResults(cluster, readings, ASSESS_RECOVERY).all());
+        results.save(context.runId(), found);
+        clearGabCautions(context, readings);
         return Outcome.done();
     }
 
     private Set<String> notPutBack(String cluster, Set<String> nodes) {
         return nodes.stream()
-                .filter(node -> changes.pending(cluster, node)
+                .filter(node -> changes.findPending(cluster, node)
                         .filter(leave -> !RejoinPlan.undoing(leave.record()).isEmpty())
                         .isPresent())
                 .collect(Collectors.toSet());
     }
 
     /** Clears the warning about open GAB ports for each node that has closed them, is off, or is a member again. */
-    private void clearGabCautions(StepContext context, Map<String, Reading<Member>> looks) {
+    private void clearGabCautions(StepContext context, Map<String, Reading<Member>> readings) {
         List<String> over = new ArrayList<>(absent.off(context));
-        Member.answeredAmong(looks).forEach((node, member) -> {
-            if (member.membership().isMember() || BeforeReboot.warning(member).isEmpty()) {
+        Member.answeredAmong(readings).forEach((node, member) -> {
+            if (member.membership().isMember() || GabPortCheck.warning(member).isEmpty()) {
                 over.add(node);
             }
         });
         over.forEach(node -> cautions.clear(
                 context.cluster().name(),
                 node,
-                BeforeReboot.TOPIC,
-                context.lease().takenAt()));
+                GabPortCheck.TOPIC,
+                context.lock().takenAt()));
     }
 }

@@ -48,10 +48,10 @@ final class VxvmSnapshots implements StackSnapshots {
     public Snapshot take(StepContext context, List<String> answering) {
         String cluster = context.cluster().name();
         ClusterMembers probe = new ClusterMembers(context);
-        Map<String, Reading<Member>> looks = probe.probeStorage(cluster, answering);
-        undone.close(context, looks);
-        return new ServicesOfMembers(looks, probe.clusterMounts(cluster, answering))
-                .with(new StorageResults(cluster, looks, CheckMembers.ASSESS_RECOVERY));
+        Map<String, Reading<Member>> readings = probe.probeStorage(cluster, answering);
+        undone.close(context, readings);
+        return new ServicesOfMembers(readings, probe.clusterMounts(cluster, answering))
+                .toSnapshot(new StorageResults(cluster, readings, CheckMembers.ASSESS_RECOVERY));
     }
 
     /**
@@ -68,10 +68,10 @@ final class VxvmSnapshots implements StackSnapshots {
         } else if (purpose == RunPurpose.BRING_BACK) {
             // the leave of another node has taken these offline, and its rejoin puts them back
             Cluster cluster = context.cluster();
-            String own = context.lease().settings().get(NodeSelector.NODE);
+            String own = context.lock().settings().get(NodeSelector.NODE);
             cluster.nodeNames().stream()
                     .filter(node -> !node.equals(own))
-                    .flatMap(node -> changes.pending(cluster.name(), node).stream())
+                    .flatMap(node -> changes.findPending(cluster.name(), node).stream())
                     .flatMap(leave -> leave.record().groups().stream())
                     .filter(move -> move.to().isEmpty())
                     .forEach(move -> groups.add(move.group()));

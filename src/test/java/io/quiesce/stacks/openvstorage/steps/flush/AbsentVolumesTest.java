@@ -73,7 +73,7 @@ class AbsentVolumesTest {
             VolumeState state, String owner, String lost, int passedOver) {
         VolumeSample sample = Flush.sample(Map.of(E1, report(volume("b", "e1", state)), M1, SILENT));
 
-        assertThat(AbsentVolumes.ofLostNodes(sample, Map.of("vp1/b", owner), Set.of(lost)))
+        assertThat(AbsentVolumes.findOnLostNodes(sample, Map.of("vp1/b", owner), Set.of(lost)))
                 .hasSize(passedOver);
     }
 

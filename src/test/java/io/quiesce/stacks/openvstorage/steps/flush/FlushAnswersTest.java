@@ -9,7 +9,7 @@ import static io.quiesce.stacks.openvstorage.steps.flush.TwoNodes.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Reading;
-import io.quiesce.core.command.Unreadable;
+import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.run.step.Failure;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
@@ -69,7 +69,7 @@ class FlushAnswersTest {
     @Test
     void theSecondFlushIsNotOverWhileANodeIsSilentOrUnreadable() {
         Reading<VolumeReport> garbled = Reading.readable(() -> {
-            throw new Unreadable("a volume", "?", "JSON");
+            throw new UnreadableOutputException("a volume", "?", "JSON");
         });
 
         assertThat(secondFlush(SILENT, "nothing")).contains(StepFailureReason.NO_ANSWER.code());
@@ -90,7 +90,7 @@ class FlushAnswersTest {
     void theFirstFlushIsHopelessIfOnlySkippedAndStuckVolumesAreLeft(
             VolumeState state, String skipped, boolean isHopeless) {
         assertThat(new FlushAnswers(PLAN, sample(volume("a", "e1", state)), Set.of(skipped), Set.of())
-                        .isHopeless(Set.of()))
+                        .isWaitingUseless(Set.of()))
                 .isEqualTo(isHopeless);
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FlushProgressTest {
 
     private static FlushProgress after(FlushProgress before, String id, String owner, VolumeState state) {
-        return before.after(PLAN, sample(volume(id, owner, state)), any -> true);
+        return before.updatedWith(PLAN, sample(volume(id, owner, state)), any -> true);
     }
 
     @ParameterizedTest
@@ -51,7 +51,7 @@ class FlushProgressTest {
     @Test
     void aSnapshotProvesNothingAboutAVolumeInUse() {
         assertThat(FlushProgress.NONE
-                        .after(PLAN, sample(volume("a", "e1", VolumeState.FLUSHED)), any -> false)
+                        .updatedWith(PLAN, sample(volume("a", "e1", VolumeState.FLUSHED)), any -> false)
                         .inBackend())
                 .isEmpty();
     }
@@ -108,8 +108,10 @@ class FlushProgressTest {
         Reading<VolumeReport> broken = new Reading.Read<>(new VolumeReport(
                 Set.of(), List.of(), List.of(new PoolFault("vp1", VolumeState.VOLUMEDRIVER_DOWN, "no answer"))));
 
-        assertThat(EarlyFlush.findIdle(Map.of(E1, listing), Set.of("db"), false)).containsExactly("vp1/c");
-        assertThat(EarlyFlush.findIdle(Map.of(E1, listing), Set.of("odd"), false)).isEmpty();
+        assertThat(EarlyFlush.findIdle(Map.of(E1, listing), Set.of("db"), false))
+                .containsExactly("vp1/c");
+        assertThat(EarlyFlush.findIdle(Map.of(E1, listing), Set.of("odd"), false))
+                .isEmpty();
         assertThat(EarlyFlush.findIdle(Map.of(E1, listing, M1, SILENT), Set.of("db"), false))
                 .isEmpty();
         assertThat(EarlyFlush.findIdle(Map.of(E1, listing, M1, broken), Set.of("db"), false))
@@ -125,7 +127,15 @@ class FlushProgressTest {
     }
 
     private static Set<String> findIdle(Set<String> tooOld, Map<String, String> clientsUnread, boolean hasNfsClient) {
-        VolumeReport report = new VolumeReport(Set.of("vp1"), List.of(volume("a", "e1", VolumeState.PRESENT)), List.of(), List.of(), tooOld, clientsUnread, Map.of(), VolumeDependencies.NONE);
+        VolumeReport report = new VolumeReport(
+                Set.of("vp1"),
+                List.of(volume("a", "e1", VolumeState.PRESENT)),
+                List.of(),
+                List.of(),
+                tooOld,
+                clientsUnread,
+                Map.of(),
+                VolumeDependencies.NONE);
         return EarlyFlush.findIdle(Map.of(E1, new Reading.Read<>(report)), Set.of(), hasNfsClient);
     }
 }

@@ -51,7 +51,7 @@ class FlushTableTest {
     }
 
     private String poll(FlushPoll poll) {
-        ResultTable table = new FlushTable(FlushKind.FIRST, rows).after(poll, START.plusSeconds(++polls));
+        ResultTable table = new FlushTable(FlushKind.FIRST, rows).updatedWith(poll, START.plusSeconds(++polls));
         rows = table.rows();
         return table.summary();
     }
@@ -102,7 +102,9 @@ class FlushTableTest {
     void saysWhichVolumesWereForcedOrSkipped() {
         poll(sample(VolumeState.PENDING, VolumeState.HALTED));
         // the step may run again after a crash
-        List<ResultRow> marked = new FlushTable(FlushKind.FIRST, rows).withDecisions(Set.of("vp/a"), Set.of("e1")).rows();
+        List<ResultRow> marked = new FlushTable(FlushKind.FIRST, rows)
+                .withDecisions(Set.of("vp/a"), Set.of("e1"))
+                .rows();
 
         assertThat(new FlushTable(FlushKind.FIRST, marked)
                         .withDecisions(Set.of("vp/a"), Set.of("e1"))

@@ -177,7 +177,7 @@ class PlannedFlushTest {
                 volume("b", VolumeState.NOT_LOCAL),
                 volume("c", VolumeState.UNREACHABLE));
 
-        VolumeSample sample = PlannedFlush.over(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
+        VolumeSample sample = PlannedFlush.askNodes(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
 
         assertThat(sample.volumes()).extracting(Volume::id).containsExactly("a");
     }
@@ -189,7 +189,7 @@ class PlannedFlushTest {
         VolumeReport report =
                 seen(volume("h", VolumeState.UNREACHABLE), Fixtures.volume("vp2", "a", "", VolumeState.UNREACHABLE));
 
-        VolumeSample sample = PlannedFlush.over(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
+        VolumeSample sample = PlannedFlush.askNodes(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
 
         assertThat(sample.volumes()).extracting(Volume::key).containsExactly("vp1/h");
     }
@@ -248,8 +248,10 @@ class PlannedFlushTest {
 
     @Test
     void aSilentNodeFailsTheFlushUnlessItWasLeftOut() {
-        assertThat(PlannedFlush.silence("step", sample(Map.of()), Set.of("e1"))).isPresent();
-        assertThat(PlannedFlush.silence("step", sample(Map.of()), Set.of("e2"))).isEmpty();
+        assertThat(PlannedFlush.findSilenceFailure("step", sample(Map.of()), Set.of("e1")))
+                .isPresent();
+        assertThat(PlannedFlush.findSilenceFailure("step", sample(Map.of()), Set.of("e2")))
+                .isEmpty();
     }
 
     @Test
@@ -265,7 +267,9 @@ class PlannedFlushTest {
 
     private static Stream<String> sampled(ShutdownPlan plan) {
         VolumeReport report = seen(volume("a", VolumeState.PENDING), volume("lost", VolumeState.NOT_LOCAL));
-        return PlannedFlush.over(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report)).volumes().stream()
+        return PlannedFlush.askNodes(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report))
+                .volumes()
+                .stream()
                 .map(Volume::id);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.record.transcript.SentCommands.Sent;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
-import io.quiesce.stacks.openvstorage.health.Subject;
+import io.quiesce.stacks.openvstorage.health.ProblemSubject;
 import io.quiesce.stacks.openvstorage.report.BugReportCommand;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,13 @@ class ReportedCommandsTest {
 
     private static final Set<String> NODES = Set.of("m1", "e1");
     private static final List<Problem> WORKERS = List.of(new Problem(
-            ProblemSeverity.FAULT, "e1", Subject.of("ovs-workers"), "stop/waiting", "running", false, List.of()));
+            ProblemSeverity.FAULT,
+            "e1",
+            ProblemSubject.of("ovs-workers"),
+            "stop/waiting",
+            "running",
+            false,
+            List.of()));
 
     private static Sent sent(long no, String node, String line) {
         return new Sent(no, Instant.EPOCH.plusSeconds(no), node, line, "exit code " + no, "");

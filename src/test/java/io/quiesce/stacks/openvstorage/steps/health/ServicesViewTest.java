@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
-import io.quiesce.stacks.openvstorage.health.Subject;
+import io.quiesce.stacks.openvstorage.health.ProblemSubject;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +16,7 @@ class ServicesViewTest {
     private static final Instant AT = Instant.parse("2026-03-14T03:20:00Z");
 
     private static Problem problem(ProblemSeverity severity, String subject, String state) {
-        return new Problem(severity, "m1", Subject.of(subject), state, "running", false, List.of());
+        return new Problem(severity, "m1", ProblemSubject.of(subject), state, "running", false, List.of());
     }
 
     @Test
@@ -26,7 +26,7 @@ class ServicesViewTest {
                 problem(ProblemSeverity.UNKNOWN, "queues", "not listed"),
                 problem(ProblemSeverity.NOTICE, "clock", "1 s off"));
 
-        ServicesView view = ServicesView.of(problems, AT, "", Sequel.END);
+        ServicesView view = ServicesView.of(problems, AT, "", AfterHealthCheck.END);
 
         assertThat(view.headline()).isEqualTo("1 service is down, 1 thing could not be checked");
         assertThat(view.at()).isEqualTo("2026-03-14 03:20:00 UTC");
@@ -49,7 +49,11 @@ class ServicesViewTest {
 
     @Test
     void callsAnEnvironmentWithNoticesAloneHealthy() {
-        assertThat(ServicesView.of(List.of(problem(ProblemSeverity.NOTICE, "clock", "1 s off")), AT, "", Sequel.END)
+        assertThat(ServicesView.of(
+                                List.of(problem(ProblemSeverity.NOTICE, "clock", "1 s off")),
+                                AT,
+                                "",
+                                AfterHealthCheck.END)
                         .headline())
                 .isEqualTo("services and vPools are healthy");
     }
@@ -58,7 +62,7 @@ class ServicesViewTest {
     void keepsWhatAFormShowsWithinBounds() {
         List<Problem> many = Collections.nCopies(500, problem(ProblemSeverity.FAULT, "nginx", "x".repeat(5000)));
 
-        ServicesView view = ServicesView.of(many, AT, "y".repeat(50_000), Sequel.END);
+        ServicesView view = ServicesView.of(many, AT, "y".repeat(50_000), AfterHealthCheck.END);
 
         assertThat(view.rows())
                 .hasSize(200)
@@ -72,7 +76,7 @@ class ServicesViewTest {
                 .map(subject -> problem(ProblemSeverity.FAULT, subject, "dead"))
                 .toList();
 
-        ServicesView view = ServicesView.of(problems, AT, "", Sequel.END);
+        ServicesView view = ServicesView.of(problems, AT, "", AfterHealthCheck.END);
 
         assertThat(view.headline()).isEqualTo("vPool vp does not work on m1, 2 services are down, 1 other problem");
         assertThat(view.advice()).contains("unmount");

@@ -18,24 +18,24 @@ class RestartSelectionTest {
 
     @Test
     void aGroupIsAllOfItsNodes() {
-        assertThat(RestartSelection.of(PLAN, "backends", "")).containsExactly(at("b1"), at("b2"));
+        assertThat(RestartSelection.select(PLAN, "backends", "")).containsExactly(at("b1"), at("b2"));
     }
 
     @Test
     void aMasterIsTakenByItsPlaceInTheOrderOfThePlan() {
-        assertThat(RestartSelection.of(PLAN, "masters", "0")).containsExactly(at("m3"));
-        assertThat(RestartSelection.of(PLAN, "masters", "1")).containsExactly(at("m1"));
+        assertThat(RestartSelection.select(PLAN, "masters", "0")).containsExactly(at("m3"));
+        assertThat(RestartSelection.select(PLAN, "masters", "1")).containsExactly(at("m1"));
     }
 
     @Test
     void aGroupWithoutNodesIsAFact() {
-        assertThat(RestartSelection.of(PLAN, "extras", "")).isEmpty();
+        assertThat(RestartSelection.select(PLAN, "extras", "")).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"all, ''", "'', ''", "masters, ''", "masters, 2", "masters, -1", "masters, all"})
     void nothingSelectedNeverMeansAll(String group, String position) {
-        assertThatRefusal(() -> RestartSelection.of(PLAN, group, position)).hasReason(NO_NODE_SELECTED);
+        assertThatRefusal(() -> RestartSelection.select(PLAN, group, position)).hasReason(NO_NODE_SELECTED);
     }
 
     private static Target at(String node) {

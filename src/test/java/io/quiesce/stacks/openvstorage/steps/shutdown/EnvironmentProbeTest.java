@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.command.PretendedHost;
+import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
@@ -10,7 +10,7 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.shutdown.Survey;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ class EnvironmentProbeTest {
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 0"})
     void asksAMasterForItsBrokerOnlyWhereItHasOne(boolean internal, int asked) {
-        PretendedHost host = new PretendedHost(directory)
+        SimulatedHost host = new SimulatedHost(directory)
                 .file("/etc/openvstorage_id", "M1\n")
                 .file("/proc/1/comm", "init\n")
                 .file("/opt/OpenvStorage/config/arakoon_cacc.ini", "[global]\ncluster_id = config\n")
@@ -54,10 +54,10 @@ class EnvironmentProbeTest {
         StepContext context = new StepContext(
                 "run", "work", "Task_Survey", "olga", Map.of(), 0, Instant.EPOCH, host, ServicesForSteps.BARE);
 
-        Survey survey = new EnvironmentProbe(null).survey(cluster(), context);
+        PreflightReadings preflight = new EnvironmentProbe(null).probeAll(cluster(), context);
 
-        assertThat(survey.factsOf(M1)).isPresent();
-        assertThat(survey.rabbit()).hasSize(asked);
+        assertThat(preflight.factsOf(M1)).isPresent();
+        assertThat(preflight.rabbit()).hasSize(asked);
     }
 
     private static Cluster cluster() {

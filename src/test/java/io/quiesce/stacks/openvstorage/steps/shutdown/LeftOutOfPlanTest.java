@@ -59,7 +59,7 @@ class LeftOutOfPlanTest {
     @Test
     void leavingOutAVPoolNeedsConsent() {
         assertThat(findings("vp2"))
-                .containsExactly(needsConsent("vp2", VPoolCode.LEFT_OUT, 1).ofKind(LeaveOut.NOT_FLUSHED));
+                .containsExactly(needsConsent("vp2", VPoolCode.LEFT_OUT, 1).withKind(LeaveOut.NOT_FLUSHED));
     }
 
     @Test
@@ -72,7 +72,7 @@ class LeftOutOfPlanTest {
         assertThat(plan.leftOut()).containsExactly("e1", "vp1/a", "vp1/b");
         assertThat(findings("e1"))
                 .containsExactly(
-                        needsConsent("e1", ShutdownCode.VOLUMES_LEFT_OUT, 1, 2).ofKind(LeaveOut.NOT_FLUSHED));
+                        needsConsent("e1", ShutdownCode.VOLUMES_LEFT_OUT, 1, 2).withKind(LeaveOut.NOT_FLUSHED));
     }
 
     /** Before the restart, people are told which volumes have unflushed writes. */

@@ -2,8 +2,8 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.facts.Debt;
-import io.quiesce.core.facts.DebtKind;
+import io.quiesce.core.facts.OutstandingItem;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
@@ -40,8 +40,8 @@ class OutstandingAtEndTest {
     private static final ShutdownRecord OFF =
             ShutdownRecord.EMPTY.withStopped("e1", Instant.EPOCH).withStopped("m1", Instant.EPOCH);
 
-    private static List<String> words(List<Debt> debts) {
-        return debts.stream().map(Debt::phrase).toList();
+    private static List<String> words(List<OutstandingItem> outstandingItems) {
+        return outstandingItems.stream().map(OutstandingItem::phrase).toList();
     }
 
     private static OutstandingAtEnd after(ShutdownRecord record, String... notFlushed) {
@@ -75,10 +75,10 @@ class OutstandingAtEndTest {
 
     @Test
     void aVolumeLeftInTheLastSampleCountsAsUnflushed() {
-        List<Debt> debts = after(OFF).all(true, left(1), List.of(row("vp2/c", "700 MiB")));
+        List<OutstandingItem> outstandingItems = after(OFF).all(true, left(1), List.of(row("vp2/c", "700 MiB")));
 
-        assertThat(words(debts)).containsExactly("1 volume was not flushed");
-        assertThat(debts.get(0).things()).containsExactly("c.raw of web01 (vp2/c), 700 MiB");
+        assertThat(words(outstandingItems)).containsExactly("1 volume was not flushed");
+        assertThat(outstandingItems.get(0).things()).containsExactly("c.raw of web01 (vp2/c), 700 MiB");
     }
 
     /** A sample stores only its first rows. */
@@ -128,7 +128,7 @@ class OutstandingAtEndTest {
         assertThat(words(new OutstandingAtEnd(PLAN, OFF, Set.of(), Set.of("vp1/a")).all(true, left(0), List.of())))
                 .containsExactly("1 volume may hold a snapshot of this run");
         assertThat(new OutstandingAtEnd(PLAN, OFF, Set.of("e1"), Set.of()).all(false, left(0), List.of()))
-                .map(Debt::kind)
-                .containsExactly(DebtKind.SNAPSHOTS);
+                .map(OutstandingItem::kind)
+                .containsExactly(OutstandingKind.SNAPSHOTS);
     }
 }

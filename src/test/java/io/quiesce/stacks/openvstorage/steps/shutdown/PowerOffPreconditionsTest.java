@@ -106,12 +106,12 @@ class PowerOffPreconditionsTest {
                 .toList();
     }
 
-    private static FailureAssert assertThatOwed(PowerOffPreconditions debts, BeforePowerOff seen) {
-        return assertThatFailure(debts.first(seen).orElseThrow());
+    private static FailureAssert assertThatOwed(PowerOffPreconditions outstandingItems, BeforePowerOff seen) {
+        return assertThatFailure(outstandingItems.findFirstUnmet(seen).orElseThrow());
     }
 
-    private static Optional<String> owed(PowerOffPreconditions debts, BeforePowerOff seen) {
-        return debts.first(seen).map(Failure::code);
+    private static Optional<String> owed(PowerOffPreconditions outstandingItems, BeforePowerOff seen) {
+        return outstandingItems.findFirstUnmet(seen).map(Failure::code);
     }
 
     // Volumes
@@ -157,8 +157,8 @@ class PowerOffPreconditionsTest {
                 NO_GUESTS,
                 Map.of());
 
-        assertThat(debts().isOnItsWay(seen)).isTrue();
-        assertThat(debts().first(seen).orElseThrow().objects())
+        assertThat(debts().mayClearByWaiting(seen)).isTrue();
+        assertThat(debts().findFirstUnmet(seen).orElseThrow().objects())
                 .as("what one person's skip would exempt")
                 .isEmpty();
     }
@@ -184,7 +184,8 @@ class PowerOffPreconditionsTest {
         assertThatOwed(debts(), withVolume(VolumeState.PENDING, false))
                 .hasReason(SNAPSHOT_IN_TRANSFER)
                 .mentions("vp1/a");
-        assertThat(debts().isOnItsWay(withVolume(VolumeState.PENDING, false))).isTrue();
+        assertThat(debts().mayClearByWaiting(withVolume(VolumeState.PENDING, false)))
+                .isTrue();
         assertThat(owed(debts(), withVolume(VolumeState.PENDING, true))).isEmpty();
         assertThat(owed(debts("vp1/a"), withVolume(VolumeState.PENDING, false))).isEmpty();
     }
@@ -194,7 +195,7 @@ class PowerOffPreconditionsTest {
         VolumeSample silent = new VolumeSample(
                 List.of(), Map.of(), Map.of(), Set.of(), Map.of(new Target("ovs", "e1"), "no answer within 120 s"));
 
-        assertThat(debts().first(new BeforePowerOff(
+        assertThat(debts().findFirstUnmet(new BeforePowerOff(
                         samples(0), FlushConsent.NONE, Set.of(), Optional.of(silent), NO_GUESTS, Map.of())))
                 .hasValueSatisfying(
                         failure -> assertThat(failure.whatSkipMeans()).isEqualTo(PowerOffSentences.ALL_STAY_ON));
@@ -205,7 +206,7 @@ class PowerOffPreconditionsTest {
         assertThatOwed(debts(), withVolume(VolumeState.PRESENT, false, "quiesce-1"))
                 .hasReason(SNAPSHOTS_LEFT)
                 .mentions("vp1/a");
-        assertThat(debts().isOnItsWay(withVolume(VolumeState.PENDING, false, "quiesce-1")))
+        assertThat(debts().mayClearByWaiting(withVolume(VolumeState.PENDING, false, "quiesce-1")))
                 .as("whether time alone mends it")
                 .isFalse();
     }
@@ -285,7 +286,8 @@ class PowerOffPreconditionsTest {
     @Test
     void neitherAnIdleVolumeNorALeftOutVPoolIsAwaited() {
         assertThat(owed(debts(), withVolume(VolumeState.PRESENT, false))).isEmpty();
-        assertThat(debts().isOnItsWay(withVolume(VolumeState.PRESENT, false))).isFalse();
+        assertThat(debts().mayClearByWaiting(withVolume(VolumeState.PRESENT, false)))
+                .isFalse();
         assertThat(owed(debts("vp1"), withVolume(VolumeState.PENDING, false))).isEmpty();
     }
 
@@ -304,9 +306,9 @@ class PowerOffPreconditionsTest {
         VirtualMachine web = new VirtualMachine("web", Optional.of("1-2-3"), DomainState.RUNNING, false, false, false);
         BeforePowerOff seen = withMachines(Map.of(E1, List.of(web)), Map.of());
 
-        assertThat(debts().first(seen))
+        assertThat(debts().findFirstUnmet(seen))
                 .hasValueSatisfying(failure -> assertThat(failure.objects()).containsExactly("e1"));
-        assertThat(debts("e1").first(seen)).isEmpty();
+        assertThat(debts("e1").findFirstUnmet(seen)).isEmpty();
     }
 
     @Test
@@ -314,7 +316,7 @@ class PowerOffPreconditionsTest {
         BeforePowerOff seen = withMachines(Map.of(), Map.of(E1, "libvirt did not answer: no answer in 30 s"));
 
         assertThatOwed(debts(), seen).hasReason(GUESTS_MAY_RUN).isOn("e1").mentions("no answer in 30 s");
-        assertThat(debts("e1").first(seen)).isEmpty();
+        assertThat(debts("e1").findFirstUnmet(seen)).isEmpty();
     }
 
     // Quorum
@@ -323,10 +325,12 @@ class PowerOffPreconditionsTest {
     void noSkipExcusesRunningGuestsOnASingleServer() {
         ShutdownPlan ofM1 = withoutVolumes("m1", entries(), entries("m1"));
         RunningGuests guests = new RunningGuests(
-                Map.of(new Target("ovs", "m1"), List.of(Fixtures.machine("db01", DomainState.RUNNING))), Map.of(), false);
+                Map.of(new Target("ovs", "m1"), List.of(Fixtures.machine("db01", DomainState.RUNNING))),
+                Map.of(),
+                false);
 
         assertThat(new PowerOffPreconditions(ofM1, ShutdownRecord.EMPTY, Set.of("m1"))
-                        .first(new BeforePowerOff(
+                        .findFirstUnmet(new BeforePowerOff(
                                 List.of(), FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), guests, Map.of())))
                 .hasValueSatisfying(failure ->
                         assertThatFailure(failure).hasReason(GUESTS_MAY_RUN).isOn("m1"));
@@ -334,8 +338,10 @@ class PowerOffPreconditionsTest {
 
     // Order
 
-    private static List<String> before(PowerOffPreconditions debts, String... going) {
-        return debts.nodesBefore(Set.of(going)).stream().map(Target::node).toList();
+    private static List<String> before(PowerOffPreconditions outstandingItems, String... going) {
+        return outstandingItems.nodesBefore(Set.of(going)).stream()
+                .map(Target::node)
+                .toList();
     }
 
     @Test
@@ -364,12 +370,12 @@ class PowerOffPreconditionsTest {
         CommandResult answers = new CommandResult.Exited(0, Output.EMPTY, Output.EMPTY);
         CommandResult silent = new CommandResult.NotStarted(CommandResult.Reason.UNREACHABLE, "");
 
-        assertThat(debts().first(earlier(answers)))
+        assertThat(debts().findFirstUnmet(earlier(answers)))
                 .hasValueSatisfying(failure -> assertThat(failure.objects()).containsExactly("m1"));
-        assertThat(withoutMasters("m1").first(earlier(answers)))
+        assertThat(withoutMasters("m1").findFirstUnmet(earlier(answers)))
                 .as("it is up again")
                 .isPresent();
-        assertThat(debts().first(earlier(silent))).isEmpty();
+        assertThat(debts().findFirstUnmet(earlier(silent))).isEmpty();
     }
 
     /** The node's jump host may have gone off after it. Unless the node was seen down, its state is unknown. */
@@ -378,9 +384,9 @@ class PowerOffPreconditionsTest {
         BeforePowerOff noWay =
                 earlier(new CommandResult.NotStarted(CommandResult.Reason.NO_WAY, "the jump host is off"));
 
-        assertThat(debts().first(noWay))
+        assertThat(debts().findFirstUnmet(noWay))
                 .hasValueSatisfying(failure -> assertThat(failure.objects()).containsExactly("m1"));
-        assertThat(withoutMasters("m1").first(noWay)).isEmpty();
+        assertThat(withoutMasters("m1").findFirstUnmet(noWay)).isEmpty();
     }
 
     private static BeforePowerOff earlier(CommandResult probe) {

@@ -30,18 +30,18 @@ class PowerOffSelectionTest {
 
     @Test
     void selectsAllExtras() {
-        assertThat(PowerOffSelection.of(PLAN, "extras", "")).containsExactly(E1);
+        assertThat(PowerOffSelection.select(PLAN, "extras", "")).containsExactly(E1);
     }
 
     @Test
     void selectsOneMasterByItsPlaceInThePlan() {
-        assertThat(PowerOffSelection.of(PLAN, "masters", "0")).containsExactly(M2);
-        assertThat(PowerOffSelection.of(PLAN, "masters", "1")).containsExactly(M1);
+        assertThat(PowerOffSelection.select(PLAN, "masters", "0")).containsExactly(M2);
+        assertThat(PowerOffSelection.select(PLAN, "masters", "1")).containsExactly(M1);
     }
 
     @Test
     void takesAPlanWithoutBackendsAsAFact() {
-        assertThat(PowerOffSelection.of(PLAN, "backend", "")).isEmpty();
+        assertThat(PowerOffSelection.select(PLAN, "backend", "")).isEmpty();
     }
 
     @Test
@@ -69,7 +69,7 @@ class PowerOffSelectionTest {
                 List.of());
 
         for (String group : List.of("server", "extras", "backend", "masters", "")) {
-            assertThat(PowerOffSelection.of(one, group, "7")).as(group).containsExactly(M1);
+            assertThat(PowerOffSelection.select(one, group, "7")).as(group).containsExactly(M1);
         }
     }
 
@@ -79,7 +79,7 @@ class PowerOffSelectionTest {
                 "c1", "b1", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(),
                 List.of());
 
-        assertThatRefusal(() -> PowerOffSelection.of(none, "server", ""))
+        assertThatRefusal(() -> PowerOffSelection.select(none, "server", ""))
                 .hasReason(NO_NODE_SELECTED)
                 .mentions("b1", "0");
     }
@@ -91,7 +91,7 @@ class PowerOffSelectionTest {
     }
 
     private static void refuses(String group, String position, String value) {
-        assertThatRefusal(() -> PowerOffSelection.of(PLAN, group, position))
+        assertThatRefusal(() -> PowerOffSelection.select(PLAN, group, position))
                 .hasReason(NO_NODE_SELECTED)
                 .mentions(value);
     }

@@ -24,10 +24,12 @@ class SecondDrainRulesTest {
     private static final RunningGuests NONE = new RunningGuests(Map.of(), Map.of(), false);
     private static final RunningGuests RUNNING = new RunningGuests(
             Map.of(E1, List.of(new VirtualMachine("db", Optional.empty(), DomainState.RUNNING, false, false, false))),
-            Map.of(), false);
+            Map.of(),
+            false);
     private static final RunningGuests UNREAD = new RunningGuests(
             Map.of(),
-            Map.of(E1, new Reading.NotRead<>("no route", new NotStarted(NotStarted.Reason.UNREACHABLE, "no route"))), false);
+            Map.of(E1, new Reading.NotRead<>("no route", new NotStarted(NotStarted.Reason.UNREACHABLE, "no route"))),
+            false);
 
     private static Set<String> nodes(String node) {
         return node == null ? Set.of() : Set.of(node);

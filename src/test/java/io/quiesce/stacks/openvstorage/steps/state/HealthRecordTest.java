@@ -6,7 +6,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
-import io.quiesce.stacks.openvstorage.health.Subject;
+import io.quiesce.stacks.openvstorage.health.ProblemSubject;
 import io.quiesce.stacks.openvstorage.node.Repair;
 import io.quiesce.stacks.openvstorage.node.Repair.Verb;
 import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
@@ -41,7 +41,7 @@ class HealthRecordTest {
                 .begunAt(EARLY)
                 .withTried(List.of(NGINX))
                 .withProbed(List.of("m1/vp1"))
-                .afresh(LATE);
+                .resetAt(LATE);
 
         assertThat(record.tries()).isEmpty();
         assertThat(record.since()).contains(LATE);
@@ -73,7 +73,7 @@ class HealthRecordTest {
                 HealthRecord.class);
 
         assertThat(record.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.subject()).isEqualTo(Subject.of("Arakoon ovsdb"));
+            assertThat(problem.subject()).isEqualTo(ProblemSubject.of("Arakoon ovsdb"));
             assertThat(problem.services()).containsExactly("ovs-arakoon-ovsdb");
         });
     }
@@ -100,7 +100,13 @@ class HealthRecordTest {
                 .begunAt(EARLY)
                 .withQueues(Optional.of(new QueueSample(Map.of("ovs_generic", 3L), Set.of("odd"))), EARLY)
                 .withProblems(List.of(new Problem(
-                        ProblemSeverity.FAULT, "m1", Subject.of("nginx"), "stopped", "running", true, List.of(NGINX))))
+                        ProblemSeverity.FAULT,
+                        "m1",
+                        ProblemSubject.of("nginx"),
+                        "stopped",
+                        "running",
+                        true,
+                        List.of(NGINX))))
                 .withTried(List.of(NGINX))
                 .withProbed(List.of("m1/vp1"));
 

@@ -32,7 +32,8 @@ class RabbitRecordTest {
 
     @Test
     void aTriedRepairIsNoLongerDue() {
-        RabbitRecord record = RabbitRecord.EMPTY.afterLook(List.of(START), "m3").withTried(List.of(START), EARLY);
+        RabbitRecord record =
+                RabbitRecord.EMPTY.afterCheck(List.of(START), "m3").withTried(List.of(START), EARLY);
 
         assertThat(record.due()).isEmpty();
         assertThat(record.tried()).containsExactly(START);
@@ -44,7 +45,7 @@ class RabbitRecordTest {
         RabbitRecord record = RabbitRecord.EMPTY
                 .begunAt(EARLY)
                 .withTried(List.of(START), EARLY)
-                .afresh(LATE);
+                .resetAt(LATE);
 
         assertThat(record.tried()).isEmpty();
         assertThat(record.quietTime(LATE)).isZero();
@@ -54,7 +55,7 @@ class RabbitRecordTest {
     void survivesJson() {
 
         RabbitRecord record =
-                RabbitRecord.EMPTY.withTried(List.of(START), EARLY).afterLook(List.of(START), "m3");
+                RabbitRecord.EMPTY.withTried(List.of(START), EARLY).afterCheck(List.of(START), "m3");
 
         assertThat(Json.read("the record", Json.write(record), RabbitRecord.class))
                 .isEqualTo(record);

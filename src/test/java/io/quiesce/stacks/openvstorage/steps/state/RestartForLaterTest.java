@@ -14,7 +14,7 @@ class RestartForLaterTest {
     private static WholePlan restart(String shutdown, String... masters) {
         RestartPlan plan = new RestartPlan(
                 "ovs", shutdown, List.of(), List.of(masters), List.of(), List.of(), List.of(), List.of());
-        return new WholePlan(new SurveyedRestart(plan, List.of()), List.of());
+        return new WholePlan(new RestartPreflightResult(plan, List.of()), List.of());
     }
 
     @Test

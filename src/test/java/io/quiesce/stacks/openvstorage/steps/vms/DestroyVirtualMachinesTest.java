@@ -15,18 +15,18 @@ import io.quiesce.record.transcript.decisions.ForceToConfirm;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepRefused;
+import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.run.step.StepServices;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
-import io.quiesce.stacks.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.planning.NewPlans;
@@ -55,14 +55,14 @@ class DestroyVirtualMachinesTest {
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
-    private final ControllersInMemory locks = new ControllersInMemory();
+    private final BmcsInMemory locks = new BmcsInMemory();
     private final NewPlans approved =
             new NewPlans(plans, (run, given) -> PlanFixtures.NOTHING_DRAWN, PlanFixtures.DRAINS);
     private final PlanCheck check = PlanFixtures.planCheck(
             locks,
             plans,
-            SurveyedShutdown.class,
-            () -> plans.of(RUN).orElseThrow().hash(),
+            ShutdownPreflightResult.class,
+            () -> plans.find(RUN).orElseThrow().hash(),
             (run, given) -> PlanFixtures.NOTHING_DRAWN);
     private final OpenChanges openChanges = new OpenChanges(
             jdbc,
@@ -78,10 +78,10 @@ class DestroyVirtualMachinesTest {
         ShutdownPlan plan = new ShutdownPlan(
                 "ovs", "", List.of(), List.of(), List.of(), extras, List.of(), List.of(), List.of(), Map.of(),
                 List.of());
-        approved.keep(
+        approved.save(
                 RUN,
-                new SurveyedShutdown(plan, List.of(), Map.of(), Map.of(), List.of(), List.of(), null),
-                new PlanFixtures.Look(SurveyedShutdown.class),
+                new ShutdownPreflightResult(plan, List.of(), Map.of(), Map.of(), List.of(), List.of(), null),
+                new PlanFixtures.StubPreflight(ShutdownPreflightResult.class),
                 new PlanView("Shut down", "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null));
         plans.approve(RUN, "olga");
 
@@ -101,7 +101,7 @@ class DestroyVirtualMachinesTest {
         assertThat(destroy()).isEqualTo(Outcome.done());
 
         assertThat(destroyed()).containsExactlyInAnyOrderElementsOf(listed);
-        assertThat(openChanges.of("ovs"))
+        assertThat(openChanges.findByCluster("ovs"))
                 .map(change -> change.node() + "/" + change.name())
                 .containsExactlyInAnyOrderElementsOf(listed);
     }
@@ -119,7 +119,7 @@ class DestroyVirtualMachinesTest {
     void refusesWithoutASecondPerson() {
         force(Set.of("e1/vm0"), Optional.empty());
 
-        assertThatThrownBy(this::destroy).isInstanceOf(StepRefused.class);
+        assertThatThrownBy(this::destroy).isInstanceOf(StepRefusedException.class);
 
         assertThat(nodes.asked()).isEmpty();
     }
@@ -147,7 +147,7 @@ class DestroyVirtualMachinesTest {
     /** Returns the guests that got a change, each as {@code node/name}. */
     private List<String> destroyed() {
         return nodes.asked().stream()
-                .filter(asked -> asked.command().kind().isAct())
+                .filter(asked -> asked.command().kind().isChange())
                 .map(asked ->
                         asked.target().node() + "/" + asked.command().id().replaceAll("^vm-destroy-|-[0-9a-f]{8}$", ""))
                 .toList();

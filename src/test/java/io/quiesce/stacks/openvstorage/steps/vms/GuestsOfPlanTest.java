@@ -9,8 +9,8 @@ import io.quiesce.record.transcript.decisions.Answer;
 import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.run.lease.ControllersInMemory;
-import io.quiesce.run.lease.PlansInMemory;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
@@ -43,7 +43,7 @@ class GuestsOfPlanTest {
         ShutdownPlan plan = new ShutdownPlan(
                 "ovs", "", List.of(), List.of(), List.of(), extras, List.of(), List.of(), List.of(), Map.of(),
                 List.of());
-        ControllersInMemory database = new ControllersInMemory();
+        BmcsInMemory database = new BmcsInMemory();
         database.hold("ovs");
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();

@@ -30,7 +30,8 @@ class RunningGuestsTest {
             Map.of(E1, List.of(new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false, false))),
             Map.of(
                     E2, new NotRead<>("libvirt did not answer", new Exited(1, Output.EMPTY, Output.EMPTY)),
-                    M1, new NotRead<>("nothing was sent", new NotStarted(Reason.UNREACHABLE, "no route"))), false);
+                    M1, new NotRead<>("nothing was sent", new NotStarted(Reason.UNREACHABLE, "no route"))),
+            false);
 
     @Test
     void aDeadLibvirtLeavesItUnknownUnlessItsNodeGoesDown() {

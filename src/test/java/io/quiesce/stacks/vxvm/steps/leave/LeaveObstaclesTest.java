@@ -14,7 +14,7 @@ import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.Leaving;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +30,14 @@ class LeaveObstaclesTest {
     private static final DrainRow ORACLE = new DrainRow("pid 4242 (oracle)", "vx3", "oradg/oravol", "process");
 
     private static List<String> obstacles(BeforeLeave before) {
-        return LeaveObstacles.of(Leaving.plan(), before);
+        return LeaveObstacles.find(Leaving.plan(), before);
     }
 
     private static List<String> obstacles(Reading<Membership> own) {
         return obstacles(new BeforeLeave(own, Optional.empty(), read(Leaving.CLOSED), false, List.of()));
     }
 
-    private static List<String> open(Reading<Openness> openness, boolean forced, DrainRow... notAgreed) {
+    private static List<String> open(Reading<VolumeUsage> openness, boolean forced, DrainRow... notAgreed) {
         return obstacles(new BeforeLeave(QUIET, Optional.empty(), openness, forced, List.of(notAgreed)));
     }
 
@@ -78,7 +78,7 @@ class LeaveObstaclesTest {
         LeavePlan plan = Leaving.plan(List.of(new GroupMove("web", "", false)), List.of(), "");
         Reading<Vcs> groups = read(Leaving.vcs("web", false, "Application", "ONLINE", "STOPPING"));
 
-        assertThat(LeaveObstacles.of(
+        assertThat(LeaveObstacles.find(
                         plan, new BeforeLeave(QUIET, Optional.of(groups), read(Leaving.CLOSED), false, List.of())))
                 .containsExactly("the service group web is ONLINE|STOPPING on vx3.lab");
     }
@@ -104,7 +104,7 @@ class LeaveObstaclesTest {
 
     @Test
     void anOpenVolumeIsAnObstacleUnlessTwoPeopleAgreed() {
-        Reading<Openness> mounted = read(Leaving.mounted(Leaving.DATA));
+        Reading<VolumeUsage> mounted = read(Leaving.mounted(Leaving.DATA));
 
         assertThat(open(mounted, false)).containsExactly("shared volumes are open or mounted");
         assertThat(open(mounted, true)).isEmpty();
@@ -120,7 +120,7 @@ class LeaveObstaclesTest {
 
     @Test
     void aRawVolumeThatIsOpenIsAnObstacleAndItsHolderIsNamed() {
-        Openness raw = new Openness(1, List.of(volume("oradg/oravol", true)), List.of(), Map.of());
+        VolumeUsage raw = new VolumeUsage(1, List.of(volume("oradg/oravol", true)), List.of(), Map.of());
 
         assertThat(open(read(raw), false, ORACLE)).singleElement().asString().contains("pid 4242");
     }

@@ -15,8 +15,8 @@ import io.quiesce.stacks.vxvm.steps.leave.MasterHandover.AwaitQuietCluster;
 import io.quiesce.stacks.vxvm.steps.leave.MasterHandover.HandRoleTo;
 import io.quiesce.stacks.vxvm.steps.leave.MasterHandover.NoSuccessor;
 import io.quiesce.stacks.vxvm.steps.leave.MasterHandover.NothingToHandOver;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
-import io.quiesce.stacks.vxvm.steps.state.SurveyedLeave;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,16 +57,16 @@ class MasterHandoverTest {
     /** Below cluster protocol 100 the role cannot be handed on. */
     @Test
     void aMasterLeavesWithoutASuccessorOnlyWithConsent() {
-        Finding consent =
-                Finding.needsConsent("vx3", LeaveCode.PROTOCOL_TOO_OLD, 90, 100).ofKind(LeaveFindings.LEAVES_AS_MASTER);
+        Finding consent = Finding.needsConsent("vx3", LeaveCode.PROTOCOL_TOO_OLD, 90, 100)
+                .withKind(LeaveFindings.LEAVES_AS_MASTER);
 
         assertThat(MasterHandover.asApproved(
-                        new SurveyedLeave(Leaving.plan(), List.of(consent), false, LeaveRecord.EMPTY),
+                        new LeavePreflightResult(Leaving.plan(), List.of(consent), false, LeaveRecord.EMPTY),
                         master,
                         Optional.empty()))
                 .isEqualTo(new NothingToHandOver());
         assertThat(MasterHandover.asApproved(
-                        new SurveyedLeave(Leaving.plan(), List.of(), false, LeaveRecord.EMPTY),
+                        new LeavePreflightResult(Leaving.plan(), List.of(), false, LeaveRecord.EMPTY),
                         master,
                         Optional.empty()))
                 .isEqualTo(new NoSuccessor());
@@ -75,7 +75,7 @@ class MasterHandoverTest {
     @Test
     void noOtherConsentLetsAMasterLeave() {
         List<Finding> other = List.of(Finding.needsConsent("vx3", LeaveCode.ONE_SURVIVOR));
-        SurveyedLeave approved = new SurveyedLeave(Leaving.plan(), other, false, LeaveRecord.EMPTY);
+        LeavePreflightResult approved = new LeavePreflightResult(Leaving.plan(), other, false, LeaveRecord.EMPTY);
 
         assertThat(MasterHandover.asApproved(approved, master, Optional.empty()))
                 .isEqualTo(new NoSuccessor());

@@ -23,7 +23,7 @@ class RebootVetoTest {
     }
 
     private Optional<Failure> veto(String node) {
-        return RebootVeto.of(new Target("vx", node), cvm.look(node));
+        return RebootVeto.check(new Target("vx", node), cvm.look(node));
     }
 
     @Test

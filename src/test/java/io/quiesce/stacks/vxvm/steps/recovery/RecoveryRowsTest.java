@@ -26,7 +26,7 @@ class RecoveryRowsTest {
 
     private static DrainRow row(VolumeLog log, OptionalDouble percent, long blocks) {
         Recovering volume = new Recovering("oradg/archvol", "SYNC", log, percent, blocks);
-        List<DrainRow> rows = RecoveryRows.of(new Recovery(List.of(volume), Map.of()));
+        List<DrainRow> rows = RecoveryRows.volumeRows(new Recovery(List.of(volume), Map.of()));
         assertThat(rows).hasSize(1);
         return rows.get(0);
     }

@@ -9,7 +9,7 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.RunMemosInMemory;
 import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.run.lease.ControllersInMemory;
+import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
@@ -29,7 +29,7 @@ class SampleRecoveryTest {
 
     private static final String RUN = "run of vx";
 
-    private final ControllersInMemory database = new ControllersInMemory();
+    private final BmcsInMemory database = new BmcsInMemory();
     private final LeaveRecords records = new LeaveRecords(RunMemosInMemory.at(Clock.systemUTC()), database.leases());
     private final NodeRounds rounds = new NodeRounds(null, null, null, null, null, null, null, null, null);
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ class HeldVolumesTest {
     private static final Holder MOUNT = new Holder(HolderKind.MOUNT, "/oradata");
     private static final Holder ORACLE = new Holder(HolderKind.PROCESS, "pid 4242 (oracle, user oracle)");
 
-    private static Openness held(Map<String, List<Holder>> holders) {
-        return new Openness(1, List.of(), List.of(), holders);
+    private static VolumeUsage held(Map<String, List<Holder>> holders) {
+        return new VolumeUsage(1, List.of(), List.of(), holders);
     }
 
     @Test
@@ -45,20 +45,21 @@ class HeldVolumesTest {
             value = HolderKind.class,
             names = {"MOUNT", "CHECKPOINT"})
     void aMountOrCheckpointIsAHolderButNotAUser(HolderKind kind) {
-        Openness openness = held(Map.of("oradg/oravol", List.of(new Holder(kind, "/oradata"))));
+        VolumeUsage volumeUsage = held(Map.of("oradg/oravol", List.of(new Holder(kind, "/oradata"))));
 
-        assertThat(HeldVolumes.users("vx-3", openness)).isEmpty();
-        assertThat(HeldVolumes.all("vx-3", openness)).hasSize(1);
+        assertThat(HeldVolumes.users("vx-3", volumeUsage)).isEmpty();
+        assertThat(HeldVolumes.all("vx-3", volumeUsage)).hasSize(1);
     }
 
     @Test
     void listsAHolderOncePerVolumeSortedByVolume() {
-        Openness openness = held(Map.of("webdg/logvol", List.of(ORACLE), "oradg/archvol", List.of(MOUNT, ORACLE)));
+        VolumeUsage volumeUsage =
+                held(Map.of("webdg/logvol", List.of(ORACLE), "oradg/archvol", List.of(MOUNT, ORACLE)));
 
-        assertThat(HeldVolumes.users("vx-3", openness))
+        assertThat(HeldVolumes.users("vx-3", volumeUsage))
                 .extracting(DrainRow::state)
                 .containsExactly("oradg/archvol", "webdg/logvol");
-        assertThat(HeldVolumes.all("vx-3", openness))
+        assertThat(HeldVolumes.all("vx-3", volumeUsage))
                 .extracting(DrainRow::what)
                 .containsExactly(MOUNT.name(), ORACLE.name(), ORACLE.name());
     }
@@ -80,10 +81,10 @@ class HeldVolumesTest {
     void onlyTheNamedNestedMountsStopBeingHolders() {
         Holder ofVcs = new Holder(HolderKind.SUBMOUNT, "/oradata/nfs");
         Holder byHand = new Holder(HolderKind.SUBMOUNT, "/oradata/tmp");
-        Openness open = held(Map.of("oradg/oravol", List.of(MOUNT, ofVcs, byHand)));
+        VolumeUsage open = held(Map.of("oradg/oravol", List.of(MOUNT, ofVcs, byHand)));
 
-        Openness rest = open.withoutSubmounts(List.of("/oradata", "/oradata/nfs"));
-        Openness none = rest.withoutSubmounts(List.of("/oradata/tmp"));
+        VolumeUsage rest = open.withoutSubmounts(List.of("/oradata", "/oradata/nfs"));
+        VolumeUsage none = rest.withoutSubmounts(List.of("/oradata/tmp"));
 
         assertThat(rest.holders().get("oradg/oravol")).containsExactly(MOUNT, byHand);
         assertThat(rest.hasSubmounts()).isTrue();

@@ -8,7 +8,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.lease.Lease;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.PlanView.HeldVolume;
@@ -22,7 +22,7 @@ import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
-import io.quiesce.stacks.vxvm.volumes.Openness;
+import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +33,8 @@ class LeaveWordingTest {
 
     private static final Cluster CLUSTER = new Cluster("vx", Stack.called("any"), List.of(), List.of());
 
-    private static final Reading<Openness> NOTHING_OPEN =
-            new Reading.Read<>(new Openness(3, List.of(), List.of(), Map.of()));
+    private static final Reading<VolumeUsage> NOTHING_OPEN =
+            new Reading.Read<>(new VolumeUsage(3, List.of(), List.of(), Map.of()));
 
     private static final LeavePlan MASTER = new LeavePlan(
             "vx-lab",
@@ -71,8 +71,8 @@ class LeaveWordingTest {
             List.of(),
             List.of());
 
-    private static Lease lease(String runbook) {
-        return new Lease(
+    private static ClusterLock lease(String runbook) {
+        return new ClusterLock(
                 "vx-lab",
                 "run-2",
                 runbook,
@@ -82,16 +82,16 @@ class LeaveWordingTest {
                 Instant.EPOCH);
     }
 
-    private static PlanView leave(LeavePlan plan, Reading<Openness> openness, Finding... findings) {
+    private static PlanView leave(LeavePlan plan, Reading<VolumeUsage> openness, Finding... findings) {
         return LeaveWording.view(
                 lease("vxvm-clean-leave"),
                 CLUSTER,
-                new SurveyedLeave(plan, List.of(findings), false, LeaveRecord.EMPTY),
+                new LeavePreflightResult(plan, List.of(findings), false, LeaveRecord.EMPTY),
                 openness);
     }
 
     private static PlanView rejoin(RejoinPlan plan) {
-        return LeaveWording.view(lease("vxvm-rejoin"), CLUSTER, new SurveyedRejoin(plan, List.of(), null));
+        return LeaveWording.view(lease("vxvm-rejoin"), CLUSTER, new RejoinPreflightResult(plan, List.of(), null));
     }
 
     private static RejoinPlan back(Actor actor, String run, List<String> back) {
@@ -168,10 +168,10 @@ class LeaveWordingTest {
         List<Holder> ofLogs = List.of(new Holder(HolderKind.NFS_EXPORT, "/weblogs"));
         List<Holder> ofDatabase = List.of(
                 new Holder(HolderKind.MOUNT, "/oradata"), new Holder(HolderKind.PROCESS, "pid 7 (vi, user root)"));
-        Openness openness =
-                new Openness(2, List.of(), List.of(), Map.of("webdg/logvol", ofLogs, "oradg/oravol", ofDatabase));
+        VolumeUsage volumeUsage =
+                new VolumeUsage(2, List.of(), List.of(), Map.of("webdg/logvol", ofLogs, "oradg/oravol", ofDatabase));
 
-        assertThat(leave(MASTER, new Reading.Read<>(openness)).volumes())
+        assertThat(leave(MASTER, new Reading.Read<>(volumeUsage)).volumes())
                 .containsExactly(
                         new HeldVolume("oradg/oravol", "/oradata", "mount"),
                         new HeldVolume("oradg/oravol", "pid 7 (vi, user root)", "process"),
@@ -188,9 +188,9 @@ class LeaveWordingTest {
         List<Holder> many = IntStream.range(0, 300)
                 .mapToObj(pid -> new Holder(HolderKind.PROCESS, "pid " + pid))
                 .toList();
-        Openness openness = new Openness(1, List.of(), List.of(), Map.of("oradg/oravol", many));
+        VolumeUsage volumeUsage = new VolumeUsage(1, List.of(), List.of(), Map.of("oradg/oravol", many));
 
-        assertThat(leave(MASTER, new Reading.Read<>(openness)).volumes()).hasSize(300);
+        assertThat(leave(MASTER, new Reading.Read<>(volumeUsage)).volumes()).hasSize(300);
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
-import io.quiesce.remote.hosts.ActReceipt;
+import io.quiesce.remote.hosts.ChangeReceipt;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,11 +20,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class NodeRoundsTest {
 
-    private static Reading<ActReceipt> answered(boolean accepted, String said) {
-        return new Reading.Read<>(new ActReceipt(accepted, said));
+    private static Reading<ChangeReceipt> answered(boolean accepted, String said) {
+        return new Reading.Read<>(new ChangeReceipt(accepted, said));
     }
 
-    private static Reading<ActReceipt> unanswered(CommandResult result) {
+    private static Reading<ChangeReceipt> unanswered(CommandResult result) {
         return new Reading.NotRead<>(Reading.endingText(result), result);
     }
 

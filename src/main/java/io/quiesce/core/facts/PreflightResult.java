@@ -1,0 +1,41 @@
+package io.quiesce.core.facts;
+
+import java.util.List;
+
+/** The result of the pre-flight checks, stored as the plan of a run. Each implementing record is a stored format. */
+public interface PreflightResult extends StackPlan {
+
+    /** Returns the findings that a person should read before approving. */
+    List<Finding> findings();
+
+    /** Whether a step in Java may change this node. The default allows each node that the run has not left out. */
+    default boolean mayChange(String bean, String node) {
+        return true;
+    }
+
+    /** Whether this plan differs from an earlier one only in putting back what Quiesce has changed since. */
+    default boolean onlyRestoresMoreThan(PreflightResult earlier) {
+        return false;
+    }
+
+    /** A result that delegates to the plan of its stack. */
+    interface WithPlan extends PreflightResult {
+
+        StackPlan plan();
+
+        @Override
+        default String cluster() {
+            return plan().cluster();
+        }
+
+        @Override
+        default String hash() {
+            return plan().hash();
+        }
+
+        @Override
+        default List<PlannedAction> actions() {
+            return plan().actions();
+        }
+    }
+}

@@ -1,0 +1,13 @@
+/**
+ * One run per cluster: which run may do maintenance on a cluster, and what exactly this run may do.
+ *
+ * <p>Steps take the cluster, the nodes and the plan from here, never from process variables. Everybody who may complete
+ * a task can write those variables.
+ *
+ * <p>A run can end while one of its jobs is still running on a host that does not answer. Then the run keeps its lock
+ * until an administrator has checked the cluster and released it.
+ */
+@NullMarked
+package io.quiesce.run.lock;
+
+import org.jspecify.annotations.NullMarked;

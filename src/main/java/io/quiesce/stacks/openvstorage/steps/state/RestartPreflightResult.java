@@ -1,0 +1,58 @@
+package io.quiesce.stacks.openvstorage.steps.state;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The result of the pre-flight checks before a restart: the plan, and the findings to read before approving it. */
+public record RestartPreflightResult(RestartPlan plan, List<Finding> findings) implements PreflightResult.WithPlan {
+
+    public static final String RESTART = "open-vstorage-restart";
+
+    public RestartPreflightResult {
+        findings = List.copyOf(findings);
+    }
+
+    /** Returns the keys of the problems from before a shutdown or a reboot, which are left alone. */
+    public static Set<String> oldProblems(StepContext context) {
+        if (!Originals.isOriginalOrCopy(context.lock().runbook(), RESTART)) {
+            return Set.copyOf(ShutdownPreflightResult.findApprovedReboot(context)
+                    .map(ShutdownPreflightResult::known)
+                    .orElse(List.of()));
+        }
+        return Set.copyOf(
+                context.approvedPlan(RestartPreflightResult.class).plan().known());
+    }
+
+    /**
+     * Whether this plan undoes another shutdown than the earlier plan did, but switches on no additional node. The
+     * guests and the order of the masters may differ, because they come from the record of that shutdown.
+     */
+    @Override
+    public boolean onlyRestoresMoreThan(PreflightResult earlier) {
+        return earlier instanceof RestartPreflightResult agreed
+                && !plan.shutdown().equals(agreed.plan.shutdown())
+                && agreed.switchedOn().containsAll(switchedOn());
+    }
+
+    private List<String> switchedOn() {
+        return Stream.of(plan.backends(), plan.masters(), plan.extras())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public boolean mayChange(String bean, String node) {
+        return switch (bean) {
+            case "switchOnNodes", "forceOffNodes" -> !plan.leftAlone().contains(node);
+            case "startVirtualMachines" ->
+                plan.machines().stream().anyMatch(guest -> guest.node().equals(node));
+            default -> true;
+        };
+    }
+}

@@ -1,0 +1,42 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.steps.drain.DrainRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The holders of shared volumes that two people agreed to cut off.
+ *
+ * @param confirmedBy the second person; empty if the leave is not forced
+ */
+public record ForcedLeaveConsent(Optional<String> confirmedBy, Set<String> holders) {
+
+    private static final ForcedLeaveConsent NONE = new ForcedLeaveConsent(Optional.empty(), Set.of());
+
+    /** A retry of these steps starts the drain again, and cancels the earlier consent. */
+    private static final Set<String> CLOSING = Set.of("sampleOpenVolumes", "unmountFileSystems", "proveVolumesClosed");
+
+    /** @param decisions the decisions of the run, oldest first */
+    static ForcedLeaveConsent of(List<Decision> decisions) {
+        ForcedLeaveConsent agreed = NONE;
+        for (Decision decision : decisions) {
+            if (decision.isConfirmed("offline-anyway")) {
+                agreed = new ForcedLeaveConsent(decision.confirmedBy(), decision.objects());
+            } else if (decision.is(Decision.RETRY) && CLOSING.contains(decision.step())) {
+                agreed = NONE;
+            }
+        }
+        return agreed;
+    }
+
+    public boolean isForced() {
+        return confirmedBy.isPresent();
+    }
+
+    /** Returns the current holders that the consent does not cover. */
+    public List<DrainRow> uncovered(List<DrainRow> current) {
+        return current.stream().filter(row -> !holders.contains(row.key())).toList();
+    }
+}

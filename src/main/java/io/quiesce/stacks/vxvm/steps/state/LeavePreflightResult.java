@@ -1,0 +1,82 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.inventory.Application;
+import io.quiesce.stacks.vxvm.plan.LeaveActions;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.RemainingCode;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The result of the pre-flight checks before a leave.
+ *
+ * @param reboots whether the run goes on to reboot the node and bring it back; false in plans of earlier releases
+ * @param earlier what earlier runs stopped or moved on the node, which a reboot restores too. Its progress is
+ *     {@code OUT} if the node has left already
+ */
+public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boolean reboots, LeaveRecord earlier)
+        implements PreflightResult.WithPlan {
+
+    public static final String REBOOT = "vxvm-reboot-node";
+
+    public LeavePreflightResult {
+        findings = List.copyOf(findings);
+        earlier = earlier == null ? LeaveRecord.EMPTY : earlier;
+    }
+
+    public boolean detachesMirrors() {
+        return findings.stream()
+                .anyMatch(finding -> RemainingCode.MIRROR_GOES.id().equals(finding.code()));
+    }
+
+    /** Whether the run finishes the reboot of a node that an earlier run took out of the cluster. */
+    public boolean resumes() {
+        return earlier.leave() == LeaveProgress.OUT;
+    }
+
+    @Override
+    public String hash() {
+        if (!reboots) {
+            return plan.hash();
+        }
+        Canonical text = new Canonical(plan.hash()).add("reboots");
+        // nothing is added without earlier changes, so a plan of an earlier release keeps its hash
+        RejoinPlan.undoing(earlier).forEach(text::add);
+        return (resumes() ? text.add("resumes") : text).sha256();
+    }
+
+    @Override
+    public List<PlannedAction> actions() {
+        return actions(List.of());
+    }
+
+    /** @param applications the inventory's applications, whose commands the rows show */
+    List<PlannedAction> actions(List<Application> applications) {
+        return reboots
+                ? Stream.of(
+                                resumes()
+                                        ? LeaveActions.haltingActions(plan, applications)
+                                        : LeaveActions.list(plan, applications),
+                                RebootActions.beforeReboot(plan),
+                                RebootActions.afterReboot(plan, earlier, applications))
+                        .flatMap(List::stream)
+                        .toList()
+                : LeaveActions.list(plan, applications);
+    }
+
+    /**
+     * Restricts three steps to the leaving node. The other steps move groups, CFS primaries and the master role, so
+     * they may send changes to the remaining members too.
+     */
+    @Override
+    public boolean mayChange(String bean, String node) {
+        return plan.node().equals(node)
+                || !Set.of("haltOtherApplications", "leaveCluster", "closeGabPorts")
+                        .contains(bean);
+    }
+}

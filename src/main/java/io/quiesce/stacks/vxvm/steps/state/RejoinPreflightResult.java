@@ -1,0 +1,21 @@
+package io.quiesce.stacks.vxvm.steps.state;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.PreflightResult;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of the pre-flight checks before a rejoin.
+ *
+ * @param taken what the run puts back; null in plans of earlier releases, which only name the run of the leave
+ */
+public record RejoinPreflightResult(RejoinPlan plan, List<Finding> findings, @Nullable LeaveRecord taken)
+        implements PreflightResult.WithPlan {
+
+    public static final String REJOIN = "vxvm-rejoin";
+
+    public RejoinPreflightResult {
+        findings = List.copyOf(findings);
+    }
+}

@@ -1,0 +1,203 @@
+package io.quiesce.steps.disruption;
+
+import io.quiesce.core.facts.CheckDefinition;
+import io.quiesce.core.facts.CheckHint;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.StopObstacles;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/**
+ * Checks whether the cluster can spare nodes. The plan shows the results, and a warning that the approver has accepted
+ * no longer counts. For a stack written in Java, only the open changes are checked here. Thread-safe.
+ */
+@Component
+final class MayStopChecks {
+
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** The prefix of the ids of these checks. */
+    private static final String ID = "may-stop/";
+
+    /** Quiesce knows nothing of the data on plain hosts, so an approver may accept whatever is found. */
+    private static final CheckDefinition OF_HOSTS =
+            new CheckDefinition("", true, "", Duration.ZERO, true, FindingSeverity.NEEDS_CONSENT);
+
+    private final MayStopScript script;
+    private final RemainingHostsProbe probe;
+    private final CheckResults results;
+    private final Plans plans;
+    private final ChildRuns children;
+    private final HealthBaselines baselines;
+
+    MayStopChecks(
+            MayStopScript script,
+            RemainingHostsProbe probe,
+            CheckResults results,
+            Plans plans,
+            ChildRuns children,
+            HealthBaselines baselines) {
+        this.script = script;
+        this.probe = probe;
+        this.results = results;
+        this.plans = plans;
+        this.children = children;
+        this.baselines = baselines;
+    }
+
+    /**
+     * Runs the checks and stores them for the plan. Returns findings that say where applications were running.
+     *
+     * @param groups the nodes that go together, for each disruption of the runbook
+     */
+    List<Finding> plan(StepContext context, List<List<String>> groups, List<Finding> found) {
+        List<RecordedCheck> checks = new ArrayList<>();
+        List<Finding> running = new ArrayList<>();
+        for (List<String> going : groups) {
+            // the plan of a series merges the checks of its turns by id
+            String id = ID + groups.indexOf(going);
+            Optional<RecordedCheck> ofScript = runScriptCheck(context, id, going);
+            RemainingHosts hosts = ofScript.isPresent()
+                    ? probe.probeCompletedHosts(context, going)
+                    : probe.neighbours(context, going, found);
+            List<CheckResult> problems = new ArrayList<>(hosts.problems());
+            if (ofScript.isEmpty() && !isTurnOfOlderSeries(context.runId())) {
+                problems.addAll(hosts.onlyCopies(going));
+            }
+            problems.addAll(outOfService(context, going, hosts.silent()));
+            ofScript.ifPresent(checks::add);
+            if (ofScript.isEmpty() || !problems.isEmpty()) {
+                checks.add(
+                        hostsCheck(context, id + "/hosts", problems.isEmpty() ? List.of(hosts.allWell()) : problems));
+            }
+            running.addAll(hosts.seenRunning());
+        }
+        results.replace(context.runId(), ID, checks);
+        return running;
+    }
+
+    /** Like {@link #plan}, but checks only the open changes. A stack written in Java probes its hosts itself. */
+    void planOpenChanges(StepContext context, List<List<String>> groups) {
+        List<CheckResult> problems = groups.stream()
+                .flatMap(going -> outOfService(context, going, List.of()).stream())
+                .distinct()
+                .toList();
+        results.replace(
+                context.runId(),
+                ID,
+                problems.isEmpty() ? List.of() : List.of(hostsCheck(context, ID + "hosts", problems)));
+    }
+
+    private List<CheckResult> outOfService(StepContext context, List<String> going, List<String> silent) {
+        HostsInService hosts = probe.inService(context, going);
+        return Stream.concat(hosts.problems().stream(), hosts.noneLeft(silent).stream())
+                .toList();
+    }
+
+    /** Returns the open changes of other hosts that were not accepted. */
+    List<Finding> openChanges(StepContext context, List<String> going, Optional<StoredPlan> approved) {
+        return unaccepted(
+                hostsCheck(context, ID, probe.inService(context, going).problems()), approved);
+    }
+
+    /** Whether the health checks of the other hosts apply, and no baseline has been saved for them yet. */
+    boolean lacksBaseline(StepContext context, List<String> going) {
+        RunScope scope = RunScope.of(context);
+        return scope.remainingNodes("all").stream()
+                        .filter(node -> !going.contains(node))
+                        .anyMatch(
+                                node -> scope.cluster().rebootOf(node).health().isPresent())
+                && !script.exists(context)
+                && baselines.find(context.runId(), going).isEmpty();
+    }
+
+    /**
+     * Runs the checks now, and returns the problems that the approver has not accepted.
+     *
+     * @param isDrainBegun whether this run may already have affected the health of the other hosts
+     * @param takesBaseline whether to save that health as the baseline, provided that nothing else is wrong
+     */
+    StopObstacles obstacles(
+            StepContext context,
+            List<String> going,
+            Optional<StoredPlan> approved,
+            boolean isDrainBegun,
+            boolean takesBaseline) {
+        Optional<RecordedCheck> ofScript = runScriptCheck(context, ID, going);
+        if (ofScript.isPresent()) {
+            List<Finding> obstacles = unaccepted(ofScript.get(), approved);
+            return new StopObstacles(
+                    obstacles,
+                    Map.of(),
+                    !obstacles.isEmpty() && ofScript.get().results().get(0).has(CheckHint.TRANSIENT));
+        }
+        RemainingHosts hosts = probe.neighbours(
+                context, going, approved.map(StoredPlan::findings).orElse(List.of()));
+        RemainingHosts judged = isDrainBegun ? hosts.afterDrain(baselines.find(context.runId(), going)) : hosts;
+        List<CheckResult> problems = new ArrayList<>(judged.problems());
+        // plans of earlier releases lack this warning, so their approver could not accept it
+        if (approved.filter(plan -> !checksOf(plan).isEmpty()).isPresent()) {
+            problems.addAll(hosts.onlyCopies(going));
+        }
+        List<Finding> obstacles = unaccepted(hostsCheck(context, ID, problems), approved);
+        if (takesBaseline && obstacles.isEmpty()) {
+            baselines.save(context, going, hosts.health());
+        }
+        return new StopObstacles(obstacles);
+    }
+
+    private static List<Finding> unaccepted(RecordedCheck now, Optional<StoredPlan> approved) {
+        List<RecordedCheck> accepted = approved.map(MayStopChecks::checksOf).orElse(List.of());
+        return now.obstaclesDespite(accepted).stream()
+                .flatMap(result -> now.finding(result).stream())
+                .toList();
+    }
+
+    /**
+     * Whether an earlier release planned the run's series. Its approver saw which applications stop, but not as a
+     * warning that could be accepted.
+     */
+    private boolean isTurnOfOlderSeries(String runId) {
+        return children.find(runId)
+                .map(ChildRun::planned)
+                .flatMap(planned -> plans.find(planned.runId()))
+                .filter(plan -> checksOf(plan).isEmpty())
+                .isPresent();
+    }
+
+    private Optional<RecordedCheck> runScriptCheck(StepContext context, String id, List<String> going) {
+        return script.ask(context, going)
+                .map(answer -> new RecordedCheck(
+                        id,
+                        MayStopScript.NAME,
+                        CheckDefinition.WITHOUT_COMMAND,
+                        answer.line(),
+                        context.now(),
+                        List.of(answer.result())));
+    }
+
+    private static RecordedCheck hostsCheck(StepContext context, String id, List<CheckResult> results) {
+        return new RecordedCheck(id, RemainingHosts.NAME, OF_HOSTS, "", context.now(), results);
+    }
+
+    private static List<RecordedCheck> checksOf(StoredPlan plan) {
+        return plan.document().checks().stream()
+                .filter(check -> check.id().startsWith(ID))
+                .toList();
+    }
+}

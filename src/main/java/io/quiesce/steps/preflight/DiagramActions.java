@@ -1,0 +1,134 @@
+package io.quiesce.steps.preflight;
+
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.execution.SentSteps.SentPaths;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.WaitingRuns;
+import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.deploy.DiagramCode;
+import io.quiesce.runbooks.release.RunbookVersions;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
+import io.quiesce.runbooks.rules.model.DrawnAction;
+import io.quiesce.steps.applications.StoppedApplications;
+import io.quiesce.steps.check.StatusChecks;
+import io.quiesce.steps.planning.DrawnActions;
+import io.quiesce.steps.planning.ShippedDifferences;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Builds the {@link DrawnPlan} of a run from the diagram that the run was started with. */
+@Component
+final class DiagramActions implements DrawnActions {
+
+    private final ClusterLocks locks;
+    private final Inventory inventory;
+    private final DeployedDiagram diagrams;
+    private final RunValues values;
+    private final SentSteps sentSteps;
+    private final StoppedApplications stopped;
+    private final RunbookVersions versions;
+    private final WaitingRuns waiting;
+    private final StatusChecks status;
+
+    DiagramActions(
+            ClusterLocks locks,
+            Inventory inventory,
+            DeployedDiagram diagrams,
+            RunValues values,
+            SentSteps sentSteps,
+            StoppedApplications stopped,
+            RunbookVersions versions,
+            WaitingRuns waiting,
+            StatusChecks status) {
+        this.stopped = stopped;
+        this.locks = locks;
+        this.inventory = inventory;
+        this.diagrams = diagrams;
+        this.values = values;
+        this.sentSteps = sentSteps;
+        this.versions = versions;
+        this.waiting = waiting;
+        this.status = status;
+    }
+
+    @Override
+    public DrawnPlan plan(String runId, UnaryOperator<DrawnAction> given) {
+        RunScope scope = scope(runId);
+        Map<String, List<String>> known = values.placeholders(scope);
+        DrawnRunbook runbook = diagrams.readForRun(runId).runbook();
+        List<DrawnAction> actions =
+                runbook.outline().actions().stream().map(given).toList();
+        DrawnPlan plan = DrawnPlanner.plan(actions, scope, known);
+        List<DrawnRow> shipped =
+                DrawnPlanner.plan(runbook.shippedActions(), scope, known).rows();
+        List<Finding> findings = new ArrayList<>(plan.findings());
+        waiting.find(runId)
+                .ifPresent(run -> findings.add(Finding.informs(
+                        scope.lock().cluster(),
+                        DiagramCode.STARTS_LATER,
+                        TimeFormat.text(run.notBefore()),
+                        TimeFormat.text(run.missedAt()))));
+        runbook.differences().stream().map(ShippedDifferences::finding).forEach(findings::add);
+        runbook.editedScripts()
+                .forEach(script -> findings.add(Finding.informs(script, DiagramCode.SCRIPT_DIFFERS_FROM_SHIPPED)));
+        for (DrawnAction action : actions) {
+            if (action.bean().equals(SharedSteps.START_APPLICATIONS)) {
+                findings.addAll(stopped.findings(scope.cluster().name(), action.name()));
+            }
+        }
+        List<DrawnRow> rows = withStatus(plan.rows(), actions, sentSteps.findByRun(runId));
+        return new DrawnPlan(
+                ShippedDifferences.marked(rows, shipped),
+                findings,
+                plan.scripts(),
+                plan.idle(),
+                plan.javaSteps(),
+                versions.digest(diagrams.versionOf(runId)),
+                runbook.sequence());
+    }
+
+    private static List<DrawnRow> withStatus(List<DrawnRow> rows, List<DrawnAction> actions, SentPaths sent) {
+        Map<List<String>, DrawnAction> byPath =
+                actions.stream().collect(Collectors.toMap(DrawnAction::path, action -> action));
+        return rows.stream()
+                .map(row -> row.with(DrawnPlanner.statusOf(
+                        row, Objects.requireNonNull(byPath.get(row.details().path())), sent)))
+                .toList();
+    }
+
+    @Override
+    public List<DrawnRow> rowsOf(String runId, UnaryOperator<DrawnAction> given) {
+        RunScope scope = scope(runId);
+        List<DrawnAction> actions =
+                diagrams.readForRun(runId).actions().stream().map(given).toList();
+        return DrawnPlanner.plan(actions, scope, values.placeholders(scope)).rows();
+    }
+
+    @Override
+    public DrawnPlan statusChecks(String runId, String prefix) {
+        RunScope scope = scope(runId);
+        List<DrawnAction> checks = status.checksOf(scope.cluster()).stream()
+                .map(check -> check.named(prefix + check.name()))
+                .toList();
+        return DrawnPlanner.plan(checks, scope, values.placeholders(scope));
+    }
+
+    private RunScope scope(String runId) {
+        ClusterLock lock = locks.requireByRun(runId);
+        return new RunScope(lock, inventory.require(lock.cluster()));
+    }
+}

@@ -1,5 +1,0 @@
-/** The pre-flight checks of a runbook without Java, and the plan of its drawn steps. */
-@NullMarked
-package io.quiesce.steps.survey;
-
-import org.jspecify.annotations.NullMarked;

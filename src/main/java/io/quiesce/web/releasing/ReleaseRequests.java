@@ -1,0 +1,108 @@
+package io.quiesce.web.releasing;
+
+import io.quiesce.core.api.Release;
+import io.quiesce.core.api.Release.ReleaseContent;
+import io.quiesce.core.api.Release.Releaser;
+import io.quiesce.core.basics.SamePerson;
+import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.runbooks.release.EditedRunbooks;
+import io.quiesce.runbooks.release.EditedRunbooks.Edit;
+import io.quiesce.runbooks.release.ReleaseState;
+import io.quiesce.runbooks.release.RunbookVersions;
+import io.quiesce.runbooks.release.RunbookVersions.Standing;
+import io.quiesce.web.control.RunAbort;
+import io.quiesce.web.visitor.Visitor;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Lists edited runbooks and records their release, which is a second person's review of the edit. Thread-safe. */
+@Component
+public final class ReleaseRequests {
+
+    private final EditedRunbooks edited;
+    private final RunbookVersions versions;
+    private final SamePerson same;
+    private final ClusterRules rules;
+
+    ReleaseRequests(EditedRunbooks edited, RunbookVersions versions, SamePerson same, ClusterRules rules) {
+        this.edited = edited;
+        this.versions = versions;
+        this.same = same;
+        this.rules = rules;
+    }
+
+    public List<Release> list(Visitor visitor) {
+        return edited.all().stream().map(edit -> body(edit, visitor, null)).toList();
+    }
+
+    public Release read(String digest, Visitor visitor) {
+        Edit edit = find(digest);
+        String version = edit.definitionId();
+        return body(edit, visitor, ReleaseContents.describe(versions.drawn(version), versions.files(version)));
+    }
+
+    /** @throws RequestRefused if this person may not release it */
+    public void release(String digest, String comment, Visitor visitor) {
+        ReleaseState.refusalByRole(visitor.groups()).ifPresent(why -> {
+            throw RequestRefused.notAllowed(why);
+        });
+        // PostgreSQL cannot store a zero byte in text
+        String text = comment.replace("\0", "").strip();
+        if (text.length() > RunAbort.MAX_REASON) {
+            throw RequestRefused.wrong(
+                    "The comment has %d characters, expected up to %d.".formatted(text.length(), RunAbort.MAX_REASON));
+        }
+        Edit edit = find(digest);
+        edited.release(edit, new Respondent(visitor.person(), visitor.groups()), text)
+                .map(why -> "%s, version %d: %s".formatted(edit.runbook(), edit.version(), why))
+                .ifPresent(why -> {
+                    throw edited.state(edit).missing() == 0
+                            ? RequestRefused.notNow(why)
+                            : RequestRefused.notAllowed(why);
+                });
+    }
+
+    /**
+     * What a person should know before a start.
+     *
+     * @param unreleased the digest of the content that must be released first; empty if there is none
+     */
+    public record BeforeStart(boolean needsSecondApprover, String unreleased) {}
+
+    public BeforeStart beforeStart(String runbook, String cluster) {
+        if (!rules.find(cluster).secondPerson()) {
+            return new BeforeStart(false, "");
+        }
+        String version = versions.newestFirst(runbook).get(0).getId();
+        return new BeforeStart(
+                versions.drawn(version).outline().hasApproval(),
+                versions.standing(version) == Standing.UNRELEASED ? versions.digest(version) : "");
+    }
+
+    private Edit find(String digest) {
+        return edited.all().stream()
+                .filter(edit -> edit.digest().equals(digest))
+                .findFirst()
+                .orElseThrow(() -> RequestRefused.unknown("edited runbook in use with the digest", digest));
+    }
+
+    private Release body(Edit edit, Visitor visitor, @Nullable ReleaseContent content) {
+        ReleaseState state = edited.state(edit);
+        return new Release(
+                edit.digest(),
+                edit.runbook(),
+                edit.name(),
+                edit.version(),
+                edit.clusters(),
+                state.editors(),
+                state.signatures().stream()
+                        .map(signature -> new Releaser(signature.person(), signature.at(), signature.comment()))
+                        .toList(),
+                state.missing(),
+                state.refusal(visitor.person(), visitor.groups(), same).orElse(""),
+                content);
+    }
+}
