@@ -7,7 +7,10 @@ import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.ExecutionListener;
 import org.camunda.spin.plugin.variable.SpinValues;
 
-/** Completes the plan when a run reaches an approval, before anybody can read the task. */
+/**
+ * Adds the check results to the plan and updates its hash when a run reaches an approval, before anybody can read the
+ * task.
+ */
 record CompletePlan(Supplier<PlanCompletion> plans) implements ExecutionListener {
 
     @Override

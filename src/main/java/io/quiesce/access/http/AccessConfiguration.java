@@ -75,7 +75,7 @@ import org.springframework.web.filter.RelativeRedirectFilter;
  * <p>The first of five filter chains that matches decides. Chain 1 is the REST interface (Basic, no session). Chain 2
  * is open: Camunda's pages with their own login, assets, and the lab in lab mode. Chain 3 is our own pages (session or
  * Basic). Chain 4 is monitoring (liveness and readiness are open, the rest needs Basic). Chain 5 denies everything
- * else. A token works wherever Basic does.
+ * else. A token can replace Basic, but cannot change users, groups, tenants or rights through the REST interface.
  *
  * <p>Use {@link PathPatternRequestMatcher}: a plain string matches only Spring's own servlet and misses Camunda's.
  * Error and forward dispatches pass, since a refused error page leaves Tasklist blank.
@@ -207,7 +207,10 @@ class AccessConfiguration {
         return filter;
     }
 
-    /** Runs right after Spring Security, which has found the login and has not read the body. */
+    /**
+     * Limits concurrent requests and refuses deployments by users who may not deploy. Runs right after Spring Security,
+     * which has found the login and has not read the body.
+     */
     @Bean
     FilterRegistrationBean<Admission> admission(ObjectProvider<ProcessEngine> engine, ObjectProvider<AuditLog> audit) {
         var filter = new FilterRegistrationBean<>(new Admission(engine::getObject, audit::getObject));
@@ -256,7 +259,10 @@ class AccessConfiguration {
         return filter;
     }
 
-    /** Runs after Spring Security's filters, which identify the caller of the REST interface. */
+    /**
+     * Zeroes Camunda's statistics for users who may not view runs. Runs after Spring Security's filters, which identify
+     * the caller of the REST interface.
+     */
     @Bean
     FilterRegistrationBean<StatisticsFilter> numbersOfRuns(
             IdentityService identities, AuthorizationService authorizations) {

@@ -2,7 +2,9 @@ package io.quiesce.core.command;
 
 import java.util.List;
 
-/** One probe: its exit code and what it printed on both streams. */
+/**
+ * One probe's part of {@link Sections}: its exit code and what it printed on both streams.
+ */
 public record Section(String name, int code, List<String> lines) {
     public boolean ok() {
         return code == 0;

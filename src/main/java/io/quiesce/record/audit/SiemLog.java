@@ -14,7 +14,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * The file of JSON lines for a SIEM. A thread of its own writes it, so that a full or hanging disk delays no command.
- * Lines wait in memory meanwhile. Thread-safe.
+ * Up to 10,000 lines wait in memory. Further lines are dropped, and their count is logged once the queue is empty.
+ * Thread-safe.
  */
 @Component
 public final class SiemLog implements AutoCloseable {

@@ -51,7 +51,9 @@ public final class SentChanges {
         this.clock = clock;
     }
 
-    /** A transcript line in which this piece of work started or polled a copy of the change. */
+    /**
+     * A transcript line in which this try (one {@code workId}) started or polled a copy of the change.
+     */
     private record Recorded(
             long number,
             String commandId,
@@ -65,7 +67,10 @@ public final class SentChanges {
         }
     }
 
-    /** Polls the copy that this try has sent, or else the one whose end an earlier try did not see. Empty if neither exists. */
+    /**
+     * Polls the copy that this try has sent, or else the one whose end an earlier try did not see. Empty if neither
+     * exists. Starts the change if this try's launch never reached the node; {@link #pollLatestDelivered} does not.
+     */
     public Optional<SentChange> pollLatest(StepContext context, Target target, Command change) {
         List<Recorded> recorded = recorded(context, target, change);
         List<Recorded> own = recorded.stream().filter(Recorded::isOwn).toList();

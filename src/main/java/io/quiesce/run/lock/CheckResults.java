@@ -25,7 +25,9 @@ import org.springframework.stereotype.Component;
 public final class CheckResults {
 
     private final RunMemos memos;
+    /** Only supplies the cluster of a run. {@link RunMemos} serialises the writes. */
     private final ClusterLocks locks;
+
     private final Clock clock;
 
     public CheckResults(RunMemos memos, ClusterLocks locks, Clock clock) {

@@ -55,6 +55,7 @@ public final class Abandonment {
                 || call.diagram().laterThan(call.element()).stream().anyMatch(Activity.class::isInstance);
     }
 
+    /** Whether a sequence flow after the call tests the outcome of the phase. */
     private static boolean isAskedFor(Located<CallActivity> call) {
         Set<FlowNode> after = call.diagram().laterThan(call.element());
         return Outcomes.takenBack(call).stream()

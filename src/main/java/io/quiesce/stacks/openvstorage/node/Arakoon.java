@@ -31,7 +31,10 @@ public final class Arakoon {
     private static final String WHAT = "arakoon --node-state";
     public static final String UNIT = "ovs-arakoon-";
 
-    /** The name in the unit of the configuration store's cluster. The cluster itself may have another name. */
+    /**
+     * The suffix of the configuration store's service, {@code ovs-arakoon-config}. The cluster itself may have another
+     * name.
+     */
     static final String STORE = "config";
 
     private static final String ACCESS = "/opt/OpenvStorage/config/arakoon_cacc.ini";

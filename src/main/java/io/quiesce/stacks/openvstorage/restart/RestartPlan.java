@@ -96,7 +96,8 @@ public record RestartPlan(
      *
      * <p>The master that went down last starts first. Only its broker can start without the others, says the
      * documentation of RabbitMQ 3.3. A master that never went down comes even before it. After a stop of single nodes
-     * the plan includes all nodes. Running nodes are then left alone, and RabbitMQ is checked on all masters.
+     * the plan includes all nodes. Running nodes stay in the list of their role; only {@code staysOff} fills {@code
+     * leftAlone}. RabbitMQ is checked on all masters.
      *
      * @param before the record of the last shutdown; if empty, roles and order come from the inventory
      * @param staysOff the nodes to leave alone

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param tooOld the vPools whose volumedriver is too old to list its clients
  * @param clientsUnread the error of each vPool whose volumedriver failed to list its clients
  * @param disks the display name of each volume by {@link Volume#key()}, such as {@code db01-root.raw of db01}
+ * @param dependencies the node's guest disks, its volumes' metadata servers, and its own addresses
  */
 public record VolumeReport(
         Set<String> listed,

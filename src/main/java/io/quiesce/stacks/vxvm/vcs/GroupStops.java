@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/** Finds the service groups that must stop for a node to leave, and their order. A part of {@link GroupPlanner}. */
+/**
+ * Finds the service groups that must stop for a node to leave, and their order: those active on it, and those elsewhere
+ * that would lose a firm child. The CVM group is excluded. A part of {@link GroupPlanner}.
+ */
 final class GroupStops {
 
     /** A group on one system. */

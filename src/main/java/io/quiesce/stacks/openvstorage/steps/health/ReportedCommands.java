@@ -30,7 +30,7 @@ final class ReportedCommands {
     }
 
     /**
-     * The commands that tell something about the problems, the earliest first.
+     * Returns the repairs and probes that concern a problem other than a notice, the earliest first.
      *
      * @param nodes the names of all nodes of the cluster
      */
