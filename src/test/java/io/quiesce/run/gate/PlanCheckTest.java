@@ -82,7 +82,7 @@ class PlanCheckTest {
                 .save(
                         RUN,
                         new OffPlan("test-ovs", "off", List.of(), List.of()),
-                        new PlanFixtures.StubPreflight(OffPlan.class),
+                        new PlanFixtures.Look(OffPlan.class),
                         new PlanView("a test", "", "olga", "", null, null, List.of(), List.of(), null, null))
                 .hash();
     }

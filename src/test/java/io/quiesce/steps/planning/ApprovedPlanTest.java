@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class ApprovedPlanTest {
 
     private static final String RUN = "run of ovs";
-    private static final PreflightStep LOOK = new PlanFixtures.StubPreflight(StopPlan.class);
+    private static final PreflightStep LOOK = new PlanFixtures.Look(StopPlan.class);
 
     private final BmcsInMemory kept = new BmcsInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());

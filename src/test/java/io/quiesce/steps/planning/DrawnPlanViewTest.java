@@ -86,7 +86,7 @@ class DrawnPlanViewTest {
                 PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()),
                 (run, given) -> DRAWN,
                 PlanFixtures.DRAINS);
-        PreflightStep preflight = new PlanFixtures.StubPreflight(PlanFixtures.StopPlan.class);
+        PreflightStep preflight = new PlanFixtures.Look(PlanFixtures.StopPlan.class);
         return approved.save("run", new PlanFixtures.StopPlan("web", List.of()), preflight, view().withGuests(guests))
                 .hash();
     }

@@ -49,7 +49,7 @@ public final class PlanFixtures {
     private PlanFixtures() {}
 
     /** A pre-flight step that only names the type of its plan. The tests register it as {@code look}. */
-    public record StubPreflight(Class<? extends PreflightResult> planType) implements PreflightStep {
+    public record Look(Class<? extends PreflightResult> planType) implements PreflightStep {
         @Override
         public Outcome run(StepContext context) {
             return Outcome.done();
@@ -152,6 +152,6 @@ public final class PlanFixtures {
     }
 
     static PlanTypes typesOf(Class<? extends PreflightResult> type) {
-        return new PlanTypes(Map.of("look", new StubPreflight(type)));
+        return new PlanTypes(Map.of("look", new Look(type)));
     }
 }

@@ -62,7 +62,7 @@ class PlanWithoutCodesTest {
         List<ShownFinding> shown = List.of(ShownFinding.of(FULL), ShownFinding.of(LATE));
         PlanView view = new PlanView("stop web", "a test", "olga", "30 min", null, null, List.of(), shown, null, null);
         return approved.save(
-                RUN, new StopPlan("web", List.of(FULL, LATE)), new PlanFixtures.StubPreflight(StopPlan.class), view);
+                RUN, new StopPlan("web", List.of(FULL, LATE)), new PlanFixtures.Look(StopPlan.class), view);
     }
 
     @Test

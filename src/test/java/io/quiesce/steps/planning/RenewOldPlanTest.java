@@ -54,7 +54,7 @@ class RenewOldPlanTest {
 
     private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn, PlanFixtures.DRAINS);
 
-    private final CountingPreflight countingPreflight = new CountingPreflight();
+    private final Look countingPreflight = new Look();
     private final StepContext context = new StepContext(
             "run",
             "work",
@@ -73,7 +73,7 @@ class RenewOldPlanTest {
     private RenewOldPlan step;
 
     /** A fake pre-flight step with settable answers, which counts its calls. */
-    private final class CountingPreflight implements PreflightStep {
+    private final class Look implements PreflightStep {
         private String machine = "web";
         private String id = "id-1";
         private int times;

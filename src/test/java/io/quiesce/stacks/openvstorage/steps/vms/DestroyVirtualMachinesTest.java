@@ -81,7 +81,7 @@ class DestroyVirtualMachinesTest {
         approved.save(
                 RUN,
                 new ShutdownPreflightResult(plan, List.of(), Map.of(), Map.of(), List.of(), List.of(), null),
-                new PlanFixtures.StubPreflight(ShutdownPreflightResult.class),
+                new PlanFixtures.Look(ShutdownPreflightResult.class),
                 new PlanView("Shut down", "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null));
         plans.approve(RUN, "olga");
 
