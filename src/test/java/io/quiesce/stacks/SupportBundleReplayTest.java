@@ -61,7 +61,7 @@ class SupportBundleReplayTest {
     @Test
     void everyProbeOfTheStacksHasAReplay() throws IOException {
         Pattern read = Pattern.compile(
-                "(?:Command\\.readOnly\\((?!label,)\\s*(?:CommandLabel\\.of\\()?\"?|\\.send\\(target, \")([\\w-]+)");
+                "(?:Command\\.readOnly\\((?!label,)\\s*(?:CommandLabel\\.build\\()?\"?|\\.send\\(target, \")([\\w-]+)");
         Pattern ofLogs = Pattern.compile("run\\(target, \"([\\w-]+)");
         List<String> labels = new ArrayList<>();
         for (Path source : files(Path.of("src/main/java/io/quiesce/stacks"), ".java")) {
