@@ -260,7 +260,8 @@ final class OpenVStorageModel implements Model {
     @Override
     public List<String> leftovers(String run) {
         String mark = Origin.runPrefix(run).replace(".", "");
-        Map<String, Set<String>> names = Map.of("snapshot", hosts.writes.snapshotNames(), "probe", hosts.testFiles());
+        Map<String, Set<String>> names =
+                Map.of("snapshot", hosts.writes.snapshotNames(), "test files", hosts.testFiles());
         return names.keySet().stream()
                 .filter(kind -> names.get(kind).stream().anyMatch(name -> name.contains(mark)))
                 .toList();
