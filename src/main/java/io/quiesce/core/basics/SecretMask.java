@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  */
 public final class SecretMask {
 
-    /** Every secret that this process has fetched. It is static, because logging is static too. */
+    /**
+     * Every secret that this process has fetched, except those shorter than {@link #MIN_LENGTH}. It is static, because
+     * logging is static too.
+     */
     public static final SecretMask KNOWN = new SecretMask();
 
     /** A shorter value, such as {@code admin}, occurs in ordinary text. Masking it there would give it away. */

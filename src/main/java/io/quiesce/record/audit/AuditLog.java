@@ -65,7 +65,10 @@ public final class AuditLog {
                 : event;
     }
 
-    /** Records an event in the caller's transaction, if there is one. So it is stored only if it takes effect. */
+    /**
+     * Records an event in the caller's transaction, if there is one. So it is stored only if it takes effect. Secrets
+     * are masked and long fields are cut; see {@link AuditRows#fit}.
+     */
     public void record(AuditEvent event) {
         AuditEntry entry = rows.insert(clock.instant(), withToken(event), false);
         hosts.add(entry);

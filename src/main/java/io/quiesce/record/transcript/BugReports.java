@@ -38,10 +38,10 @@ public final class BugReports {
     public record BugReportSummary(int number, Instant at, String title) {}
 
     /**
-     * Stores a report and adds a note to the run. Does nothing if the same piece of work has already stored one, so a
+     * Stores a report and adds a note to the run. Does nothing if the same work item has already stored one, so a
      * step repeated after a crash reports once.
      *
-     * @param begun when the piece of work began
+     * @param begun when the work item began
      * @param note builds the note from the report's number
      */
     public void save(

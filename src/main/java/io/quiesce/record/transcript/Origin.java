@@ -3,7 +3,7 @@ package io.quiesce.record.transcript;
 import io.quiesce.core.basics.Sha256;
 
 /**
- * Where a command comes from: which run, which piece of work in it, which step of the diagram, and who started it.
+ * Where a command comes from: which run, which work item in it, which step of the diagram, and who started it.
  *
  * @param runId the run's root process instance id
  * @param workId identifies one execution of the step; it stays the same when it is repeated after a crash
@@ -22,7 +22,7 @@ public record Origin(String runId, String workId, String step, String person) {
         return id.startsWith(runPrefix(runId)) ? id : prefix(node) + id;
     }
 
-    /** Returns the prefix of all command ids of this piece of work on a node. */
+    /** Returns the prefix of all command ids of this work item on a node. */
     String prefix(String node) {
         return runPrefix(runId) + Sha256.hex(workId).substring(0, 8) + "." + node + ".";
     }

@@ -89,7 +89,7 @@ public final class RefusedAttempts {
                 Transcript.cut(why));
     }
 
-    /** Returns the timer starts that were refused in the last 24 hours, the newest first. */
+    /** Returns up to 100 timer starts that were refused in the last 24 hours, the newest first. */
     public List<RefusedAttempt> findRecentTimerStarts() {
         String sql =
                 """

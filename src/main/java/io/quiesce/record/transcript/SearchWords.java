@@ -42,7 +42,7 @@ public final class SearchWords {
         return extract(text, false);
     }
 
-    /** Returns the words of a text written for people, including numbers such as a ticket's. */
+    /** Returns up to {@value #MAX_WORDS} words of a text written for people, including numbers such as a ticket's. */
     static Set<String> extractWithNumbers(String text) {
         return extract(text, true);
     }

@@ -51,18 +51,22 @@ public final class SentCommands {
      */
     public record Sent(long no, Instant at, String node, String line, String ended, String printed) {}
 
-    /** Returns the commands of a step's latest piece of work, the latest first. */
+    /** Returns the commands of a step's latest work item, the latest first. */
     public List<Sent> findInLastWork(String runId, String step, Collection<String> nodes, int limit) {
         return commands(runId, step, nodes, LAST_WORK, limit);
     }
 
-    /** Returns the changes from all executions of a step, the latest first. */
+    /**
+     * Returns the changes from all executions of a step, the latest first. Covers only {@code Kind.ACT}: not long
+     * changes, changes that take the node down, or BMC requests.
+     */
     public List<Sent> findChanges(String runId, String step, Collection<String> nodes, int limit) {
         return commands(runId, step, nodes, "c.kind = 'act'", limit);
     }
 
     /**
-     * Whether a change of the run may have reached any of these nodes.
+     * Whether a change of the run may have reached any of these nodes. Changes that take the node down
+     * ({@code Kind.LAST_ACT}) and BMC requests do not count.
      *
      * @param nodes at least one
      */

@@ -83,7 +83,7 @@ public final class TranscribingRunner implements CommandRunner {
 
     /**
      * Lets the nodes remove the job files of this step's changes, including those from earlier rounds or from a dead
-     * engine. Call it after the step's final outcome is stored.
+     * engine. Held jobs and long changes keep theirs. Call it after the step's final outcome is stored.
      */
     public void forgetJobs() {
         transcript.findJobs(origin.runId(), origin.workId()).forEach(job -> wire.forget(job.target(), job.id()));

@@ -119,14 +119,14 @@ public final class Transcript {
     /**
      * A runner that writes a line before each command is sent and its outcome after it; see {@link TranscribingRunner}.
      *
-     * @param maySend asks the database, before each line, whether this piece of work may still send anything
+     * @param maySend asks the database, before each line, whether this work item may still send anything
      */
     public TranscribingRunner runner(CommandRunner wire, Origin origin, BooleanSupplier maySend) {
         return new TranscribingRunner(wire, this, origin, maySend);
     }
 
     /**
-     * Runs a piece of work on this thread. Its calls to {@link #write} succeed only while this engine owns the work.
+     * Runs a work item on this thread. Its calls to {@link #write} succeed only while this engine owns the work.
      *
      * @param stillOurs asks the database whether this engine still owns the work
      * @throws SupersededException if the work writes after another engine has taken it over
@@ -139,14 +139,14 @@ public final class Transcript {
      * Changes a run's stored data, in the caller's transaction if there is one. Every write of a step must go through
      * this method, whatever the table.
      *
-     * @throws SupersededException if another engine has taken over this thread's piece of work; the change is rolled back
+     * @throws SupersededException if another engine has taken over this thread's work item; the change is rolled back
      */
     public void write(Runnable change) {
         fence.write(change);
     }
 
     /**
-     * Records that a command is about to be sent, and returns the line's number. Returns empty if the piece of work may
+     * Records that a command is about to be sent, and returns the line's number. Returns empty if the work item may
      * no longer send. The caller must not send the command then, nor if this method throws.
      *
      * @param stopPrefix the common prefix of the ids of the jobs to stop; null unless the command is a stop
@@ -199,7 +199,10 @@ public final class Transcript {
     /** A command line that a step has sent, and the id of its task. */
     public record ChangeLine(String task, String line) {}
 
-    /** Returns the distinct command lines of a run's changes that may have reached a node. */
+    /**
+     * Returns the distinct command lines of a run's changes that may have reached a node. Covers only {@code Kind.ACT}:
+     * not long changes, changes that take the node down, or BMC requests.
+     */
     public Set<ChangeLine> findChangeLines(String runId) {
         String sql =
                 """
@@ -211,7 +214,10 @@ public final class Transcript {
     /** A job whose directory may still exist on a node. */
     public record JobOnNode(Target target, String id) {}
 
-    /** Returns the distinct jobs, from all rounds of a piece of work, that may have reached their nodes. */
+    /**
+     * Returns the distinct jobs, from all rounds of a work item, that may have reached their nodes. Covers only
+     * {@code Kind.ACT}, and omits the jobs that are held.
+     */
     List<JobOnNode> findJobs(String runId, String workId) {
         String sql =
                 """
@@ -332,7 +338,7 @@ public final class Transcript {
                 sample.sentence())));
     }
 
-    /** Replaces a list in the process instance of this piece of work; see {@link ObjectLists}. */
+    /** Replaces a list in the process instance of this work item; see {@link ObjectLists}. */
     public void recordList(String workId, String name, List<ListedObject> objects) {
         ownTransaction.executeWithoutResult(
                 status -> write(() -> new ObjectLists(jdbc).replace(workId, name, objects, Instant.now(clock))));
@@ -402,7 +408,10 @@ public final class Transcript {
         return database.sql(sql, runId).optional(PointOfNoReturn.class);
     }
 
-    /** Adds a sentence to a run, in the caller's transaction if there is one. */
+    /**
+     * Adds a sentence to a run, in the caller's transaction if there is one. Masks known secrets, and cuts the text to
+     * {@value #MAX_TEXT} characters.
+     */
     public void note(String runId, String text) {
         String masked = SecretMask.KNOWN.hide(text);
         write(() -> {
@@ -423,7 +432,7 @@ public final class Transcript {
         }
     }
 
-    /** Returns the nodes that have accepted a power-off request of this piece of work. */
+    /** Returns the nodes that have accepted a power-off request of this work item. */
     public Set<String> acceptedPowerOffs(String workId) {
         String sql = "select node from command where work_id = ? and kind = 'last_act' and exit_code = 0";
         return database.sql(sql, workId).set(String.class);
@@ -462,7 +471,7 @@ public final class Transcript {
 
     /**
      * Returns the nodes where a job of this run may still be running. The job's end is unknown, and no later stop
-     * reported zero processes.
+     * reported zero processes. Covers only {@code Kind.ACT}, so a running long change does not count.
      */
     public Set<Target> findNodesWithOpenJobs(String runId) {
         return Set.copyOf(database.sql(

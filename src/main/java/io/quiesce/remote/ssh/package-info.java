@@ -11,6 +11,7 @@
  *       process of a command, even one that called {@code setsid}.
  *   <li>A process group would lose such a child, and a closed connection ends no process. Control groups need root,
  *       and hosts with upstart do not use them.
+ *   <li>The runner may miss a daemon that was started with {@code env -i}, which removes the mark.
  *   <li>A read-only command on a silent host can end some 20 s after its deadline. The runner first opens a new
  *       connection, to end the command there.
  * </ul>

@@ -15,7 +15,7 @@ public record Hold(String cluster, LocalDate until, String reason, String person
         return today.isAfter(until);
     }
 
-    /** Tells somebody why a run does not start. */
+    /** Returns the sentence that explains why a run does not start. */
     public String refusal() {
         return "%s is on hold, so no run starts there until somebody lifts the hold. %s placed it until %s: %s"
                 .formatted(cluster, person, until, reason);

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 /**
  * Lets a step wait for a change that an earlier try left running, instead of starting a second copy. Thread-safe.
  *
- * <p>Each try of a step is a piece of work with command ids of its own, and its job directories are removed when it
+ * <p>Each try of a step is a {@link WorkItem} with command ids of its own, and its job directories are removed when it
  * ends. A change that is sent through this class is held while its end is unknown: its directory stays on the node
  * until a later try has collected the result, or the run is over.
  *
@@ -40,7 +40,7 @@ public final class HeldJobs {
         this.transcript = transcript;
     }
 
-    /** Starts or polls a change of this piece of work. Call {@link #awaitEarlier} first. */
+    /** Starts or polls a change of this work item. Call {@link #awaitEarlier} first. */
     public CommandResult run(StepContext context, Target target, String job, Command change) {
         CommandResult result = context.runner().run(target, change);
         String sql =
@@ -60,7 +60,8 @@ public final class HeldJobs {
 
     /**
      * Waits for the copy that an earlier try left on the node. Never starts one: a change whose launch did not reach
-     * the node must pass its checks again. Once the copy has ended, each call of this piece of work returns the same result.
+     * the node must pass its checks again. Once the copy has ended, each call of this work item returns the same
+     * result.
      *
      * @return the copy's result, which is never {@link NotStarted}; empty if there is no such copy
      */

@@ -19,7 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Runs the timed tasks of this engine. Their failures tell when a database outage begins and ends. Thread-safe. */
+/**
+ * Runs the timed tasks of this engine. Their failures show when a database outage begins and ends. When it ends, this
+ * class unlocks the Camunda jobs that the engine held during it. Thread-safe.
+ */
 @Component
 final class ScheduledTasks {
 

@@ -50,7 +50,7 @@ public final class SentSteps {
         return sent;
     }
 
-    /** Returns the ids of the calls that led to a piece of work, then the id of its step. */
+    /** Returns the ids of the calls that led to a work item, then the id of its step. */
     public List<String> pathOf(String workId) {
         return jdbc
                 .sql("select instance_id, step from work where id = ?")

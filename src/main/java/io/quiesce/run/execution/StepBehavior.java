@@ -93,6 +93,10 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
         return SpinValues.jsonValue(value.toString()).create();
     }
 
+    /**
+     * Collects the step's inputs. A variable is silently left out if it is not a string, number or boolean, or has more
+     * than {@value #MAX_INPUT} characters.
+     */
     private Map<String, String> inputs(ActivityExecution execution) {
         Map<String, String> inputs = new TreeMap<>();
         for (String name : execution.getVariableNames()) {

@@ -35,6 +35,7 @@ final class StepEndings {
         this.transcript = transcript;
     }
 
+    /** Postpones the work, or stores its final outcome, moves the token and lets the nodes remove its job files. */
     Optional<Duration> settle(WorkItem item, Outcome outcome, TranscribingRunner runner) {
         if (outcome instanceof Outcome.Again again) {
             return postpone(item, again.after(), 0);

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of the work table.
+ * One execution of a step, over all its rounds: one row of the work table.
  *
  * @param id stays the same when the work is taken over or repeated
  * @param activityInstanceId the waiting task; null for work outside the diagram, such as the clean-up after a deletion

@@ -29,7 +29,7 @@ final class WorkRows {
     private static final String OPEN = "('QUEUED', 'RUNNING', 'ENDED', 'STUCK')";
     private static final int MAX_PROBLEM = 4000;
 
-    /** One round of a piece of work. */
+    /** One round of a work item. */
     record WorkRound(String id, int round) {}
 
     private static final String SELECT =

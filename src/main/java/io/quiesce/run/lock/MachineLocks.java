@@ -47,7 +47,8 @@ public final class MachineLocks {
     }
 
     /**
-     * Locks all of these machines for a run, or none of them. A run that works without the cluster lock locks none, and is never refused.
+     * Locks all of these machines for a run, or none of them. A run that works without the cluster lock locks none, and
+     * is never refused. A machine with neither a machine id nor a boot id is skipped.
      *
      * @return for each node whose machine another run holds, a sentence that names that run; empty on success
      */

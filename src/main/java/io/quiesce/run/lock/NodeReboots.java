@@ -77,7 +77,7 @@ public final class NodeReboots {
     }
 
     /**
-     * Returns the node's reboot in progress. Returns a newly planned one if there is none, or if another piece of work
+     * Returns the node's reboot in progress. Returns a newly planned one if there is none, or if another work item
      * has closed the last.
      */
     public NodeReboot current(String runId, String node, String workId) {

@@ -59,7 +59,10 @@ public final class RunRows {
 
     private record Ended(String id, StateCandidates.Kind kind, boolean mayDecide, boolean hasPlan) {}
 
-    /** Returns the rows by id. A run that does not exist has no entry. */
+    /**
+     * Returns the rows by id. A run that does not exist has no entry. First writes the rows that this transaction has
+     * passed to {@link #markChanged}.
+     */
     public Map<String, RunRow> findByIds(Collection<String> ids) {
         pendingWrite().ifPresent(pending -> write(pending.ids));
         return ids.isEmpty()

@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a step could not do its work, for the person who decides how to continue.
+ * Why a step could not do its work, for the person who decides how to continue. The command, output and text are each
+ * cut to {@value #MAX_TEXT} characters.
  *
  * @param step the display name of the step
  * @param node the affected nodes, separated by commas, or empty

@@ -65,7 +65,7 @@ final class EventLines {
                 number.lookingAt() ? "It claims to be event " + number.group(1) + "." : "");
     }
 
-    /** Keeps no line in memory, because it may have any length. */
+    /** Keeps no line in memory, because it may have any length. Stops after {@link #MAX_LINES} lines. */
     private static List<Line> read(InputStream in) throws IOException {
         List<Line> lines = new ArrayList<>();
         MessageDigest digest = Sha256.newDigest();
