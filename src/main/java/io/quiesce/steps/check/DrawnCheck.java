@@ -31,7 +31,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Runs a check that is defined in a diagram. In a status runbook, and before the approval of a plan, it only records
- * the results. Anywhere else it is a {@link CheckGate}, so a bad result is never ignored. Thread-safe.
+ * the results. Anywhere else it is a {@link CheckGate}. A shutdown on battery ignores results that do not
+ * {@linkplain Finding#countsOnBattery count on battery}, and {@link #accepted} may let new warnings pass. Thread-safe.
  */
 @Component
 final class DrawnCheck implements RepeatedChecks {

@@ -50,7 +50,7 @@ final class CommandRetries {
         this.decisions = decisions;
     }
 
-    /** Returns the progress of this work item. A retry begins where the failed try ended. */
+    /** Returns the progress of this try (one {@code workId}). A retry begins where the failed try ended. */
     CommandProgress progress(StepContext context, ParsedCommand order, CommandChecks checks) {
         return values.progress(context)
                 .or(() -> values.failedTry(context.runId(), key(context, order))

@@ -128,7 +128,10 @@ public final class HostCheck {
         return Stream.concat(ofStack.stream(), ofHosts.stream()).sorted().toList();
     }
 
-    /** Checks the nodes of the cluster, for a runbook that has no probes of a stack. */
+    /**
+     * Checks the nodes of the cluster, for a runbook that has no probes of a stack. A runbook that reboots but shuts
+     * nothing down checks only {@link PlannedReboots#nodesToCheck}.
+     */
     public List<Finding> checkAllNodes(StepContext context, boolean mayBeOff) {
         List<String> all =
                 PlannedReboots.nodesToCheck(diagrams.readForRun(context.runId()).actions(), RunScope.of(context));

@@ -29,6 +29,7 @@ import org.springframework.stereotype.Component;
 /**
  * Proves before each change that the node is the approved machine, that no other run holds that machine, and that it
  * has not rebooted unexpectedly. Before the first change of a step, all nodes of the run are checked for reboots.
+ * Reboots are checked only once a plan is approved, and only in steps whose failure reaches a person.
  */
 @Component
 final class SameMachines implements MachineCheck {

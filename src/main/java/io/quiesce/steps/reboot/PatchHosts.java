@@ -228,6 +228,7 @@ final class PatchHosts implements Step {
         return Patch.command(line, packages.findPatterns(context), settings.patchTimeout());
     }
 
+    /** Records each node whose command succeeded as patched. Returns empty if all succeeded. */
     private Optional<Outcome> judge(StepContext context, Map<Target, SentChange> sent) {
         NodeProblems problems = new NodeProblems();
         List<String> outputs = new ArrayList<>();

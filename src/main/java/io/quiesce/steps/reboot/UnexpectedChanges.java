@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Collects unexpected changes on nodes, such as failed units, that a person may accept. <i>Skip</i> accepts exactly the
- * changes that the question names, and leaves no node out. Not thread-safe.
+ * Collects unexpected changes on nodes, such as failed systemd units, that a person may accept. <i>Skip</i> accepts
+ * exactly the changes that the question names, and leaves no node out. Not thread-safe.
  */
 final class UnexpectedChanges {
 

@@ -88,7 +88,7 @@ public final class RunValues {
         }
     }
 
-    /** Returns empty until the work item has stored some progress. */
+    /** Returns empty until this try (one {@code workId}) has stored some progress. */
     public Optional<CommandProgress> progress(StepContext context) {
         return Optional.ofNullable(records.find(context.runId()).visits().get(context.workId()));
     }

@@ -54,7 +54,7 @@ public enum StepFailureReason implements FailureReason {
     BOOT_NOT_FINISHED,
     /** A node has another host name after its reboot. */
     RENAMED,
-    /** Units have failed after a reboot that had not failed when the plan was made. */
+    /** Systemd units have failed after a reboot that had not failed when the plan was made. */
     UNITS_FAILED,
     /** A node has rebooted, and does not say that it needs no further reboot. */
     STILL_NEEDS_REBOOT,

@@ -57,7 +57,8 @@ public final class PowerWait {
     }
 
     /**
-     * Probes nodes that the run has told to shut down.
+     * Probes nodes that the run has asked to shut down. For each that is down, records the shutdown and closes its
+     * entry in {@link SentShutdowns}.
      *
      * @param step the step name to use in a failure
      * @param wentOff called for each node that is down

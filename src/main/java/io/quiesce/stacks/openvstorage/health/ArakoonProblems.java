@@ -35,7 +35,7 @@ final class ArakoonProblems {
         return problems;
     }
 
-    /** Only members whose unit runs are reported here, because {@link ServiceProblems} reports stopped units. */
+    /** Only members whose service runs are reported here, because {@link ServiceProblems} reports stopped services. */
     private static boolean unitRuns(ClusterAnswers answers, ArakoonCluster arakoon, ArakoonMember member) {
         return answers.nodesWhere(facts -> facts.runs(Arakoon.UNIT + arakoon.name())).stream()
                 .anyMatch(target -> target.node().equals(member.node()));

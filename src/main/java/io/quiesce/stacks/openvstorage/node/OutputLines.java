@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells the facts in a program's output from the comments, separators and warnings around them. */
+/** Separates the facts in a program's output from the comments, separators and warnings around them. */
 public final class OutputLines {
 
     private static final Pattern NOISE = Pattern.compile(

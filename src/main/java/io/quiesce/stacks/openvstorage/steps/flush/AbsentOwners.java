@@ -34,7 +34,8 @@ public final class AbsentOwners {
     }
 
     /**
-     * Finds the volumes that a shutdown need not wait for, because their node is down.
+     * Finds the volumes that a shutdown need not wait for, because their node is down. Also deletes the stored proof of
+     * flush of each volume that the sample shows running.
      *
      * @param sample the listed volumes, except those whose owner the run already knows
      * @param asked the nodes that were asked for the sample, or that serve no vPool

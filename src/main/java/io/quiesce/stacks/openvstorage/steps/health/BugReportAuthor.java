@@ -92,7 +92,10 @@ final class BugReportAuthor {
                 .formatted(answers.size(), since, record.tried().size(), silence);
     }
 
-    /** Returns the decisions made at <i>Resolve services</i>, the earliest first. */
+    /**
+     * Returns the decisions made at <i>Resolve services</i>, the earliest first. Only the run's last
+     * {@link #MAX_DECISIONS} decisions are searched.
+     */
     private List<BugReportDecision> decisions(String runId) {
         List<BugReportDecision> decisions = new ArrayList<>(transcript.lastDecisions(runId, MAX_DECISIONS).stream()
                 .filter(decision -> decision.task().equals(RESOLVE))

@@ -88,7 +88,10 @@ final class ClusterExaminer {
         return new ClusterAnswers(current.cluster(), nodes, current.queues(), apart, Map.of());
     }
 
-    /** Probes the vPools only when everything else is healthy, because the probe volume needs all services. */
+    /**
+     * Stores the problems in the health record. Tests the vPools with a write, but only when everything else is
+     * healthy, because the probe volume needs all services.
+     */
     Diagnosis diagnose(ClusterAnswers answers, StepContext context) {
         Set<String> oldProblems = RestartPreflightResult.oldProblems(context);
         Diagnosis services = Diagnosis.of(answers, oldProblems);

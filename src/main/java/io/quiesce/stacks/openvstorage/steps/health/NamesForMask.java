@@ -33,7 +33,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class NamesForMask implements StackNames {
 
-    /** More names would make the masking pattern slow. No team is this large. */
+    /**
+     * Users beyond this number are not masked, except for the logins of the people in the run. More names would make
+     * the masking pattern slow. No team is this large.
+     */
     private static final int MAX_PEOPLE = 1_000;
 
     private final NodeMachines machines;

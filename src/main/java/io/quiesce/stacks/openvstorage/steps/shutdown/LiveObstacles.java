@@ -44,6 +44,10 @@ public final class LiveObstacles {
         this.transcript = transcript;
     }
 
+    /**
+     * Probes the cluster. Also marks a second flush as due if the first has begun and the storage of the node is still
+     * in use from elsewhere.
+     */
     public StopObstacles find(StepContext context, Collection<Target> going) {
         if (going.size() != 1) {
             List<String> nodes = going.stream().map(Target::node).toList();

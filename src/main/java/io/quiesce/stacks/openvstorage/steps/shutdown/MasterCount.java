@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Counts the healthy masters of every Arakoon cluster, and checks whether enough remain without one node. */
+/** Counts the healthy members of every Arakoon cluster, and checks whether enough remain without one node. */
 final class MasterCount {
 
     private MasterCount() {}

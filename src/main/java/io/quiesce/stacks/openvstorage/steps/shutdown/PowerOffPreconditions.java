@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 /**
  * Decides whether nodes may be powered off. Their volumes must be flushed, the run's snapshots deleted, the guests
  * stopped and the earlier nodes down, except for what people have knowingly left out. The result does not depend on
- * which diagram or request led to the power-off. Pure.
+ * which diagram or request led to the power-off. The first flush is checked only until a node has been asked to go off,
+ * and the deletion of snapshots only until a master is off. Pure.
  *
  * @param plan the approved plan
  * @param record the progress of the run

@@ -62,7 +62,11 @@ final class PowerOffProbe {
         return new BeforePowerOff(flush, consents.find(runId, flush), off, volumes, machines, sightings);
     }
 
-    /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
+    /**
+     * Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence.
+     * Skips up to {@link Volumes#MAX_IDS} volumes of nodes that were asked to go off; an old client may wait for each
+     * further one.
+     */
     private VolumeSample volumes(ShutdownPlan plan, Set<String> off, StepContext context) {
         Volumes volumes = new Volumes(context.runner());
         String snapshot = LeftoverNames.snapshot(context.runId());

@@ -54,6 +54,7 @@ final class WaitForVirtualMachines implements Step {
                         Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));
     }
 
+    /** Ends the wait, and deletes the run's shutdown record unless the run has left snapshots or stopped nodes. */
     private Outcome allRun(StepContext context) {
         records.deleteIfRestored(context.runId());
         return Outcome.done();
