@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the groups of the approval rules wherever the engine checks a permission, whichever interface has called it.
- * It implements the engine's checker as a proxy, since that has a method for each of about a hundred operations.
+ * It restricts tasks, the deletion of runs and {@link #CHANGES_ANY_RUN}; reads and starts are not checked here. It
+ * implements the engine's checker as a proxy, since that has a method for each of about a hundred operations.
  */
 final class ClusterChecks implements InvocationHandler {
 

@@ -40,7 +40,7 @@ import org.springframework.util.ReflectionUtils;
  *   <li>The right to work on a task does not include reassigning it or writing its variables directly.
  *   <li>A user who deploys may not delete the deployment, which would delete runs and their history with it.
  *   <li>Only administrators may start a runbook in the middle, which could skip the approval.
- *   <li>The groups of a cluster narrow all rights on its runs: see {@link ClusterChecks}.
+ *   <li>The groups of a cluster narrow the rights to change its runs, but not to read them: see {@link ClusterChecks}.
  *   <li>Nobody changes a user, a group or a membership without an event in the audit log.
  * </ul>
  */

@@ -21,10 +21,10 @@ import org.camunda.bpm.engine.authorization.Resources;
 import org.camunda.bpm.engine.identity.Group;
 
 /**
- * Gives our groups exactly the rights that {@link WorkGroup} lists.
+ * Gives our groups the rights that {@link WorkGroup} lists.
  *
- * <p>Rights added to one of these groups are revoked at the next startup; use a separate group for further rights. The
- * engine's grants for single tasks are left alone.
+ * <p>Rights added to one of these groups are revoked at the next startup; use a separate group for further rights.
+ * Rights on a single resource other than an application are left alone, including the engine's grants for single tasks.
  */
 public final class Rights {
 

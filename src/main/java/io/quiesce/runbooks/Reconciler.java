@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Finds cluster locks whose run has disappeared, and starts the clean-up. Also deletes phases that have outlived their
- * run, because they would go on unwatched.
+ * run, because they would go on unwatched. Stops read-only runs that are stuck or overdue.
  */
 @Component
 final class Reconciler {
@@ -85,6 +85,7 @@ final class Reconciler {
         }
     }
 
+    /** Starts the clean-up for each lock whose run is gone, unless other work is open or an effect is unknown. */
     private void checkLocks() {
         for (ClusterLock lock : locks.findForAllRuns()) {
             // a run that has ended since the list was read released its lock in the same transaction

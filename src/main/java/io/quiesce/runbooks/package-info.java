@@ -12,7 +12,7 @@
  *   <li>A claim tells the others who is working on the task. It does not keep them from answering.
  *   <li>An answer may set only the fields that the task asks for, not the variables that steps write.
  *   <li>The second person of a forced change reads the first one's decision from the database, not from a variable.
- *   <li>{@code RefusalInterceptor} records every refused attempt and tells the requester the reason.
+ *   <li>{@code RefusalInterceptor} records every refused attempt, except reads, and gives the requester the reason.
  * </ul>
  *
  * <p>How {@code WatchedFolder} treats its folder:

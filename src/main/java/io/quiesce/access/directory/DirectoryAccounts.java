@@ -47,7 +47,11 @@ public final class DirectoryAccounts {
         this.clock = clock;
     }
 
-    /** Admits a person who has proved who they are, and returns their user's id. Creates the user at the first login. */
+    /**
+     * Admits a person who has proved who they are, and returns their user's id. Creates the user at the first login. A
+     * refused login can write too: it updates a known account, which may end its sessions and tokens, or files a
+     * request to join a namesake's account.
+     */
     public String admit(DirectoryPerson person) throws NotAdmittedException {
         Optional<DirectorySubject> known = rows.find(person.source(), person.subject());
         known.ifPresent(subject -> update(subject.user(), person, Instant.MAX));
@@ -78,7 +82,8 @@ public final class DirectoryAccounts {
     }
 
     /**
-     * Renews the rights of a person who has logged in before. A person without groups is withdrawn.
+     * Renews the rights of a person who has logged in before. A person without groups is withdrawn. A lock or a new
+     * password at the source also ends their sessions and tokens.
      *
      * @param asked when the source was asked; its answer does not undo a later login
      */

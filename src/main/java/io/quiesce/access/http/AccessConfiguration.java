@@ -164,7 +164,11 @@ class AccessConfiguration {
         return new EngineLogin(identities, tokens, passwords, accounts, events);
     }
 
-    /** Runs before the first request. Without an administrator, Camunda's setup page lets anybody create one. */
+    /**
+     * Sets up the built-in groups, revokes their unlisted rights, narrows the groups of doubtfully joined accounts, and
+     * creates the Tasklist filter and the initial logins. Runs before the first request: without an administrator,
+     * Camunda's setup page lets anybody create one.
+     */
     @Bean
     SmartInitializingSingleton firstPeople(
             ProcessEngine engine, AuditLog audit, AccessSettings settings, DirectoryAccounts accounts) {
@@ -192,7 +196,7 @@ class AccessConfiguration {
         return new OrderedRequestContextFilter();
     }
 
-    /** Runs before any filter that reads the body. */
+    /** Refuses oversized request bodies with 413. Runs before any filter that reads the body. */
     @Bean
     FilterRegistrationBean<BodyLimit> bodyLimit() {
         var filter = new FilterRegistrationBean<>(new BodyLimit());
@@ -243,7 +247,10 @@ class AccessConfiguration {
         return filter;
     }
 
-    /** Runs before the filters of Camunda's pages and of Spring Security. */
+    /**
+     * Makes the content security policy of a Camunda page match that page's nonce. Runs before the filters of Camunda's
+     * pages and of Spring Security.
+     */
     @Bean
     FilterRegistrationBean<PageNonceFilter> pageNonce() {
         var filter = new FilterRegistrationBean<>(new PageNonceFilter());

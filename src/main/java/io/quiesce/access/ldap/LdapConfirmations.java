@@ -17,7 +17,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 
-/** Periodically confirms all LDAP accounts with the directory. Has its own thread, because the server may hang. */
+/**
+ * Periodically confirms all LDAP accounts with the directory, and withdraws those that it no longer finds. Has its own
+ * thread, because the server may hang.
+ */
 final class LdapConfirmations implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(LdapConfirmations.class);

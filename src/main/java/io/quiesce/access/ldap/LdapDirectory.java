@@ -116,7 +116,7 @@ final class LdapDirectory implements PasswordDirectory {
     /**
      * Returns the people who still exist, by their subjects.
      *
-     * @throws RequestRefused if that cannot be told for all of them
+     * @throws RequestRefused if the lookup is inconclusive for any of them
      */
     Map<String, DirectoryPerson> lookUp(Collection<String> subjects) {
         return connected(directory -> {

@@ -35,7 +35,7 @@ public final class Tokens {
     static final int MAX_NAME = 64;
     static final int MAX_ACTIVE = 50;
 
-    /** Lets scanners for secrets find a token, and tells it from a password. */
+    /** Lets scanners for secrets find a token, and distinguishes it from a password. */
     private static final String PREFIX = "qsc_";
 
     private static final int SECRET_BYTES = 32;

@@ -57,7 +57,10 @@ public final class Start {
         spring.run(arguments.forSpring().toArray(String[]::new));
     }
 
-    /** Runs when the configuration files are read, and before anything is started. */
+    /**
+     * Exits the JVM if an option is unknown. Runs when the configuration files are read, and before anything is
+     * started.
+     */
     private record OptionCheck(ServerArguments arguments)
             implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
         @Override

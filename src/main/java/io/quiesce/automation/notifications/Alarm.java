@@ -74,7 +74,10 @@ public final class Alarm {
         return true;
     }
 
-    /** Tells all groups something, once per key, without opening an alarm. The parameters are those of {@link #raise}. */
+    /**
+     * Queues a notification to all groups, once per key, without opening an alarm. The parameters are those of {@link
+     * #raise}.
+     */
     public void inform(String key, String run, String cluster, String what, String detail) {
         Instant now = Instant.now(clock);
         threads.recordOnce(NotificationKind.MESSAGE, "info-" + key, run, now).ifPresent(thread -> {

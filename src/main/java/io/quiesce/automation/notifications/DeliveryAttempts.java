@@ -18,7 +18,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tries to send queued notifications, and records the result of each try in the queue and in the run. */
+/**
+ * Tries to send queued notifications, and records the result of each try in the queue and in the run. Gives up on a
+ * notification after {@value #MAX_TRIES} tries.
+ */
 @Component
 final class DeliveryAttempts {
 

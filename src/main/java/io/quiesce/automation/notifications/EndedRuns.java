@@ -16,7 +16,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Records the end of a run in the engine's transaction, so that people hear only of a committed end. Listens to history
- * events, because the engine fires one for every end, including a deletion in Cockpit.
+ * events, because the engine fires one for every end, including a deletion in Cockpit. The ends of read-only runs and
+ * child runs are not recorded.
  */
 @Component
 final class EndedRuns extends AbstractProcessEnginePlugin {

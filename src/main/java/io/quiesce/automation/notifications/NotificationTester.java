@@ -58,7 +58,7 @@ public final class NotificationTester {
     }
 
     /**
-     * Tells all groups at the same time and waits for the servers.
+     * Sends the test notification to all groups in parallel, and waits for the servers.
      *
      * @param person who asked for it
      * @return one result for each message; empty if no group has an address

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells steps about power failures, from the stored reports and approvals. It must not depend on the engine, because
- * the engine depends on the steps.
+ * Answers queries from steps about power failures, from the stored reports and approvals. It must not depend on the
+ * engine, because the engine depends on the steps.
  */
 @Component
 final class BatteryState implements Battery {

@@ -59,7 +59,10 @@ public final class DeploymentCheck implements Deployer {
         this.shipped = shipped;
     }
 
-    /** Throws {@link DeploymentRefusedException} if a new deployment breaks a rule. */
+    /**
+     * Adds the shipped scripts that a new deployment lacks, and clears a blank tenant. Throws {@link
+     * DeploymentRefusedException} if the deployment then breaks a rule.
+     */
     @Override
     public void deploy(DeploymentEntity deployment) {
         // the engine also calls this method when it reloads an old deployment

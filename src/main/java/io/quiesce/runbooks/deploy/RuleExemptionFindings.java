@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/** Tells the approver of a plan which rules the run's diagrams break on purpose. */
+/** Provides plan findings that show the approver which rules the run's diagrams break on purpose. */
 @Component
 final class RuleExemptionFindings implements DiagramFindings {
 

@@ -21,8 +21,8 @@ import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Reads the versions of a runbook, and tells the site's own files from shipped ones. Checks no rights. Thread-safe;
- * uses the caller's transaction.
+ * Reads the versions of a runbook, and distinguishes the user's own files from shipped ones. Checks no rights.
+ * Thread-safe; uses the caller's transaction.
  */
 @Component
 public final class VersionHistory {
@@ -106,7 +106,7 @@ public final class VersionHistory {
 
     /**
      * The deployments of the shipped runbooks record what earlier releases shipped. A file that is in none of them
-     * counts as the site's own, so it is never replaced by mistake.
+     * counts as the user's own, so it is never replaced by mistake.
      */
     private boolean wasShipped(RunbookFile file) {
         String sql =

@@ -13,8 +13,8 @@ import org.camunda.bpm.engine.impl.interceptor.Command;
 import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
 
 /**
- * Intercepts the engine commands of people, and records each refused attempt. Passes on the message of the step or rule
- * that refused, which the engine would bury in its own exceptions.
+ * Intercepts the engine commands of people, and records each refused attempt, unless only a read permission was
+ * missing. Passes on the message of the step or rule that refused, which the engine would bury in its own exceptions.
  */
 public final class RefusalInterceptor extends CommandInterceptor {
 

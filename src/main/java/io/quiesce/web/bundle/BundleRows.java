@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads the record of a run and of all runs below it, unmasked. */
+/**
+ * Reads the record of a run and of all runs below it, unmasked. Each list of steps or commands holds only the newest
+ * {@value #MAX_ROWS}, and long texts are truncated.
+ */
 @Component
 final class BundleRows {
 

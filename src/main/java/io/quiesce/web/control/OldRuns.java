@@ -33,8 +33,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * Removes runs that ended long ago, if a setting asks for it. Always removes all but the latest routine runs.
  *
- * <p>One transaction removes both the engine's history and our evidence, so a run is never half visible. A seal names it first. These runs
- * stay, however old they are:
+ * <p>One transaction removes both the engine's history and our evidence, so a run is never half visible. A removal by
+ * age is sealed first; that of a surplus routine run is neither sealed nor audited. These runs stay, however old they
+ * are:
  *
  * <ul>
  *   <li>one that is active, holds its cluster, still has work to do, or belongs to an active series;

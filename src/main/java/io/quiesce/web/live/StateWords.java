@@ -23,7 +23,10 @@ public final class StateWords {
                 + (problems.isEmpty() || state.shutDown() ? "." : ": " + sentenceWithHosts(state, problems.get(0)));
     }
 
-    /** Like {@link #headline}, for whoever decides while a run is at work. It always says whether data is served. */
+    /**
+     * Like {@link #headline}, for whoever decides while a run is active. It always says whether data is served.
+     * Problems beyond the first {@value #MAX_PROBLEMS} are silently omitted.
+     */
     public static String duringRun(ClusterState state) {
         return duringRun(state, List.of());
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Tells the status of listed runs, with a fixed number of queries. Thread-safe. */
+/** Determines the status of listed runs, with a fixed number of queries. Thread-safe. */
 @Component
 public final class RunTones {
 

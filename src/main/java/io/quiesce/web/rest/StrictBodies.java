@@ -12,7 +12,10 @@ import org.springframework.http.converter.json.MappingJackson2HttpMessageConvert
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Refuses unknown fields in every request body of the API: a mistyped {@code planOnly} must not start a real run. */
+/**
+ * Refuses unknown fields in every request body of the API: a mistyped {@code planOnly} must not start a real run.
+ * Applies only to body types in the package of {@link Routes}, so not to those of the pages' own routes.
+ */
 @Component
 final class StrictBodies implements WebMvcConfigurer {
 

@@ -16,8 +16,9 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Guards every route that shows runs or clusters. An editor is refused, except for reading below one of their own
- * plan-only runs and for the routes listed here. A new route therefore needs no check of its own, provided that one
+ * Guards the routes that show runs or clusters; the front page and the audit log have their own privileges. An editor
+ * is refused, except for reading below one of their own plan-only runs and for the routes listed here. A new route
+ * within the paths for which this interceptor is registered therefore needs no check of its own, provided that one
  * below {@code /runs/{runId}} shows nothing but that run and its children.
  */
 @Component
