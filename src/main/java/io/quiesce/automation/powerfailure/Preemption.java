@@ -154,7 +154,7 @@ final class Preemption {
                 lock.filter(held -> held.settings().containsKey(NodeSelector.NODE))
                         .isPresent(),
                 // an approved shutdown yields only after its hosts have booted, which has ended all its changes
-                !transcript.findChangeLines(run).isEmpty()
+                transcript.hasSentChange(run)
                         && lock.filter(shutdowns::isUnderWay).isEmpty(),
                 !transcript.findNodesWithOpenJobs(run).isEmpty(),
                 !tasks.isEmpty(),

@@ -48,6 +48,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public final class Transcript {
 
+    /** Matches commands that may have changed something. A query to a BMC counts as read-only. */
+    public static final String CHANGES = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
+
     /** The last line that a stop command prints if no process is left. */
     static final String NOTHING_LEFT = "0";
 
@@ -194,6 +197,16 @@ public final class Transcript {
                 script,
                 command.script().map(call -> call.script().sentence()).orElse(null),
                 command.byUser());
+    }
+
+    /** Whether a change of any kind, including a BMC request, may have reached a node. */
+    public boolean hasSentChange(String runId) {
+        String sql =
+                """
+                select no from command c where root_id = ? and %s and kind <> 'stop'
+                  and (outcome is null or outcome <> 'not started') limit 1"""
+                        .formatted(CHANGES);
+        return database.sql(sql, runId).optional(Long.class).isPresent();
     }
 
     /** A command line that a step has sent, and the id of its task. */

@@ -1,6 +1,7 @@
 package io.quiesce.web.evidence;
 
 import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.record.transcript.Transcript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -68,7 +69,7 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
             conditions.add(how.condition);
         }
         if (changesOnly) {
-            conditions.add(Evidence.CHANGES);
+            conditions.add(Transcript.CHANGES);
         }
         if (!text.isEmpty()) {
             conditions.add(

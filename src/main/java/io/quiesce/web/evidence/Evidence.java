@@ -9,6 +9,7 @@ import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.transcript.BugReports;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.OutputDelta;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.Decision.Confirmation;
 import io.quiesce.web.evidence.LeftOut.Treatment;
@@ -38,9 +39,6 @@ public final class Evidence {
     /** How much of an output is returned with its command. {@link #output} returns the whole stored text. */
     static final int FIRST_CHARACTERS = 4096;
 
-    /** Matches commands that may have changed something. A query to a BMC counts as read-only. */
-    public static final String CHANGES = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
-
     /** Order these by {@code root_id} first, as the index does. Otherwise H2 reads the whole run for each portion. */
     private static final String COMMANDS =
             """
@@ -49,7 +47,7 @@ public final class Evidence {
                 (select w.instance_id from work w where w.id = c.work_id) as instance_id,
                 (select t.bytes from script_text t where t.sha256 = c.script_sha256) as script_bytes
             from command c"""
-                    .formatted(CHANGES);
+                    .formatted(Transcript.CHANGES);
 
     private static final String SIZES =
             """
@@ -382,7 +380,7 @@ public final class Evidence {
                   and (c.kind <> 'stop' or exists (
                     select 1 from command a where a.root_id = c.root_id and a.node = c.node and a.kind = 'act'))
                 group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc"""
-                        .formatted(CHANGES);
+                        .formatted(Transcript.CHANGES);
         return database.sql(sql, runId)
                 .list((row, index) -> new ChildChange(
                         row.getString(1),

@@ -1,8 +1,8 @@
 package io.quiesce.web.history;
 
 import io.quiesce.core.database.SqlTimes;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.finalcheck.FinalChecks;
-import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.evidence.SpanKind;
 import io.quiesce.web.evidence.TimelineSpan;
 import java.sql.ResultSet;
@@ -205,7 +205,7 @@ public final class ActivityQueries {
                 select w.instance_id, c.node from command c join work w on w.id = c.work_id
                 where c.root_id = :root and %s
                 group by w.instance_id, c.node order by min(c.no)"""
-                        .formatted(Evidence.CHANGES),
+                        .formatted(Transcript.CHANGES),
                 (row, index) -> row.getString(2));
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.web.search;
 
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.run.row.StateCandidates;
-import io.quiesce.web.evidence.Evidence;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class ClusterHistory {
             """
             select n.root_id from plan n where n.root_id in (:ids) and n.approved_by is null
                 and not exists (select 1 from command c where c.root_id = n.root_id and %s)"""
-                    .formatted(Evidence.CHANGES);
+                    .formatted(Transcript.CHANGES);
 
     private final JdbcClient jdbc;
     private final RunRows runs;

@@ -2,10 +2,10 @@ package io.quiesce.web.search;
 
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.record.transcript.SearchWords;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.row.OwnPlanRuns;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.evidence.CommandQuery;
-import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.visitor.Visitor;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -27,7 +27,7 @@ final class RunConditions {
             (exists (select 1 from command c where c.root_id = p.id and %1$s and (? = '' or c.node = ?))
                 or exists (select 1 from child_run k join command c on c.root_id = k.child_id
                     where k.parent_id = p.id and %1$s and (? = '' or c.node = ?)))"""
-                    .formatted(Evidence.CHANGES);
+                    .formatted(Transcript.CHANGES);
 
     private final List<String> conditions = new ArrayList<>(List.of("true"));
     private final List<Object> parameters = new ArrayList<>();

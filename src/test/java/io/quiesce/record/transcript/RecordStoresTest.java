@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 class RecordStoresTest extends StoreFixture {
@@ -146,6 +148,24 @@ class RecordStoresTest extends StoreFixture {
         assertThat(transcript.lastRequest("run", "step", at(1))).isEmpty();
         assertThat(transcript.hasSent("run", NODE, Command.change("other", "line", Duration.ofSeconds(1))))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "act, stop, exited, true",
+        "act, stop, not started, false",
+        "long_act, leave, exited, true",
+        "last_act, shutdown, exited, true",
+        "power, power on, exited, true",
+        "power, power state, exited, false",
+        "read, uptime, exited, false",
+        "stop, kill, exited, false"
+    })
+    void everyKindOfChangeCountsAsSent(String kind, String line, String outcome, boolean isChange) {
+        insert("command", "root_id, kind, line, outcome", "run", kind, line, outcome);
+
+        assertThat(transcript.hasSentChange("run")).isEqualTo(isChange);
+        assertThat(transcript.hasSentChange("other")).isFalse();
     }
 
     @Test

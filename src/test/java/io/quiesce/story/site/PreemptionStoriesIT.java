@@ -128,6 +128,25 @@ class PreemptionStoriesIT extends BatteryStory {
     }
 
     @Test
+    void aHostThatIsBeingSwitchedOnIsPutBackAndThenShutDownWithTheOthers() {
+        ups.approveInAdvance("cluster=ceph" + GO_ON);
+        startOn("ceph", "ceph-stop-host", Map.of("node", "ce-4")).approve().endsAt("End_HostIsOff");
+        hosts.ceph.fault("ce-4", Fault.HANGS_IN_BOOT);
+        StoryRun start =
+                startOn("ceph", "ceph-start-host", Map.of("node", "ce-4")).approve();
+        start.until("the power-on", () -> hosts.ceph.off().isEmpty());
+
+        ups.report("ceph");
+        passUnattended(2);
+        hosts.ceph.fix("ce-4", Fault.HANGS_IN_BOOT);
+        hosts.ceph.rebootByHand("ce-4");
+        untilUnlocked(start);
+
+        assertThat(hosts.ceph.off()).isEqualTo(ScriptedCeph.SERVERS);
+        start.endsAt("End_HostIsBack");
+    }
+
+    @Test
     void otherClustersOfTheTierDoNotWaitForABusyOne() {
         ups.approveInAdvance("cluster=campus");
         hosts.ceph.fault("ce-2", Fault.HANGS_IN_BOOT);
