@@ -76,16 +76,36 @@ class LastGuestStoriesIT extends BatteryStory {
         hosts.ovs.fault("ovs-e1", Fault.DEAF_GUESTS);
         StoryRun run = waitsWithAllElseFlushed();
 
+        assertThat(restartPlanAfterEmptyBattery(run))
+                .contains("It had flushed 4 volumes", "before it had flushed 1 volume: web01.raw");
+    }
+
+    @Test
+    void whileAnNfsClientIsConnectedNoVolumeCountsAsFlushed() {
+        hosts.ovs.fault("ovs-e1", Fault.DEAF_GUESTS);
+        ups.approveInAdvance("cluster=ovs" + GO_ON);
+        StoryRun run = report("ovs");
+        unattended(run, "the first guest's shutdown", () -> !hosts.ovs
+                .changes("vm-shutdown")
+                .isEmpty());
+
+        hosts.ovs.rewriteOutput("ovs-e2", "@nfs 0", "$0\n|090200C0:0300");
+        run.asks(QUESTION);
+
+        assertThat(restartPlanAfterEmptyBattery(run))
+                .contains("before it had flushed 5 volumes")
+                .doesNotContain("It had flushed");
+    }
+
+    private String restartPlanAfterEmptyBattery(StoryRun shutdown) {
         hosts.ovs.nodes().forEach(hosts.ovs::rebootByHand);
         passUnattended(2);
-        run.abort();
-        untilUnlocked(run);
-
-        assertThat(startOn("ovs", "open-vstorage-restart", Map.of())
-                        .asks(PLAN)
-                        .shows("planView")
-                        .toString())
-                .contains("It had flushed 4 volumes", "before it had flushed 1 volume: web01.raw");
+        shutdown.abort();
+        untilUnlocked(shutdown);
+        return startOn("ovs", "open-vstorage-restart", Map.of())
+                .asks(PLAN)
+                .shows("planView")
+                .toString();
     }
 
     @Test
