@@ -105,7 +105,7 @@ class AuditBench {
                 statement.execute(FILL.formatted(EVENTS, numbers));
                 statement.execute("insert into sealed_event select x, x / 1000 from " + numbers);
             }
-            statement.execute("analyze");
+            // as in an upgrade, the index tables have no statistics; those of empty tables would cause full scans
             long began = System.nanoTime();
             connection.setAutoCommit(false);
             new HostIndexMigration(connection).run();
