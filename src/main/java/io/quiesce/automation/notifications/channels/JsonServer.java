@@ -51,7 +51,7 @@ public record JsonServer(WebhookAddress address, Optional<WebhookProxy> proxy) {
     }
 
     /**
-     * Sends one request, and waits at most {@code answerWithin} for the whole response.
+     * Sends one request, and waits at most {@code timeout} for the whole response.
      *
      * @param path is appended to the address
      * @param json empty for a request without a body
