@@ -83,4 +83,13 @@ class HostChangesTest {
 
         assertThat(events()).hasSize(1);
     }
+
+    @Test
+    void aRepeatedPollIsOneEvent() {
+        send(Command.change("first", "count", DEADLINE).describedAsPoll("the queue"), DONE);
+        send(Command.change("second", "count", DEADLINE).describedAsPoll("the queue"), DONE);
+        send(Command.change("third", "count", DEADLINE).describedAsPoll("the cache"), DONE);
+
+        assertThat(events()).extracting(event -> event.detail("command")).containsExactly("1", "3");
+    }
 }

@@ -2,7 +2,10 @@ package io.quiesce.runbooks.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.support.StoreFixture;
+import java.nio.charset.StandardCharsets;
+import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.Test;
 
 class DeploymentStoresTest extends StoreFixture {
@@ -48,5 +51,28 @@ class DeploymentStoresTest extends StoreFixture {
                 .containsExactly("instance_id");
         assertThat(deleted.describeDeletedPhases("run"))
                 .containsExactly("The history of the phase 'Flush' was deleted.");
+    }
+
+    @Test
+    void tellsAFileOfAnEarlierReleaseFromAnAddedOne() {
+        createEngineTables();
+        deploy("retired", DeploymentSource.SHIPPED.sourceName());
+        deploy("own", "modeler");
+        VersionHistory history = new VersionHistory(jdbc, ShippedFiles.inJar());
+
+        assertThat(history.findFiles(history.findCurrent("retired").orElseThrow()))
+                .extracting(DeployedFile::status)
+                .containsExactly(DeployedFile.Status.OUTDATED);
+        assertThat(history.findFiles(history.findCurrent("own").orElseThrow()))
+                .extracting(DeployedFile::status)
+                .containsExactly(DeployedFile.Status.ADDED);
+    }
+
+    private void deploy(String id, String sourceName) {
+        var diagram = Bpmn.createExecutableProcess(id).startEvent().endEvent().done();
+        byte[] bytes = Bpmn.convertToString(diagram).getBytes(StandardCharsets.UTF_8);
+        insert("ACT_RE_DEPLOYMENT", "ID_, SOURCE_, DEPLOY_TIME_", id, sourceName, NOW);
+        insert("ACT_RE_PROCDEF", "ID_, KEY_, DEPLOYMENT_ID_", id, id, id);
+        insert("ACT_GE_BYTEARRAY", "ID_, DEPLOYMENT_ID_, NAME_, BYTES_", id, id, "processes/" + id + ".bpmn", bytes);
     }
 }
