@@ -37,6 +37,14 @@ class WordsOfEarlierRunsTest extends StoreFixture {
                 .list();
         assertThat(words)
                 .containsOnly(
-                        "node:alpha", "uptime", "printed", "warned", "agreed", "noted", "firmware", "beta", "node:beta");
+                        "node:alpha",
+                        "uptime",
+                        "printed",
+                        "warned",
+                        "agreed",
+                        "noted",
+                        "firmware",
+                        "beta",
+                        "node:beta");
     }
 }
