@@ -28,7 +28,7 @@ class FollowAcrossRestartIT {
                     Terminal terminal = terminal(first.awaitPort())) {
                 terminal.type("quiesce run hosts-rolling-reboot hosts-lab --reason restart\n")
                         .expect("Your answer");
-                terminal.type("approve\n").expect("db-1 begins");
+                terminal.type("approve\n").expect("db-1 started");
 
                 first.kill();
                 terminal.expect("Trying again");
