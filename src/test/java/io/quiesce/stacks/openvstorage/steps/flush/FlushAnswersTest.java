@@ -11,7 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
 import io.quiesce.steps.support.StepFailureReason;
@@ -74,6 +76,16 @@ class FlushAnswersTest {
 
         assertThat(secondFlush(SILENT, "nothing")).contains(StepFailureReason.NO_ANSWER.code());
         assertThat(secondFlush(garbled, "nothing")).contains(OpenVStorageFailureReason.OUTPUT_UNREADABLE.code());
+    }
+
+    @Test
+    void aStepContinuesOnlyIfNoNodeIsSilent() {
+        FlushAnswers answered = new FlushAnswers(PLAN, sample(), Set.of(), Set.of());
+        FlushAnswers silent = new FlushAnswers(PLAN, Flush.sample(Map.of(E1, SILENT)), Set.of(), Set.of("e1"));
+        Failure silence = silent.findSilenceFailure("Flush").orElseThrow();
+
+        assertThat(answered.unlessSilent("Flush", any -> Outcome.done())).isEqualTo(Outcome.done());
+        assertThat(silent.unlessSilent("Flush", any -> Outcome.done())).isEqualTo(Outcome.transientFailure(silence));
     }
 
     @Test
