@@ -121,10 +121,11 @@ class Packages(Steps):
 
     def test_setting_careless(self) -> None:
         self.begin_whole(with_quiesce=False)
-        self.ceph.ceph("osd pool set vms min_size 1")
+        # Unlike a new size or min_size, a quota does not make the PGs peer, which the judge would report first.
+        self.ceph.ceph("osd pool set-quota vms max_objects 1000000")
         self.ceph.slate.run("systemctl disable ceph-mgr@slate")
 
-        with self.must_fail("pools/vms/min_size was 2, and is 1; units/slate/enabled"):
+        with self.must_fail("pools/vms/quota_max_objects was 0, and is 1000000; units/slate/enabled"):
             self.judge_whole()
 
     def test_stop_careless(self) -> None:
