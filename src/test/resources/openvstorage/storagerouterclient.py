@@ -49,9 +49,11 @@ class LocalStorageRouterClient(object):
         self.volumes = self.all[config]
 
     def save(self):
-        with open(PATH + '.new', 'w') as f:
+        # the probe asks from several processes at once
+        draft = '%s.%d' % (PATH, os.getpid())
+        with open(draft, 'w') as f:
             json.dump(self.all, f)
-        os.rename(PATH + '.new', PATH)
+        os.rename(draft, PATH)
 
     def volume(self, name, call):
         assert type(name) is str
