@@ -15,22 +15,23 @@ def root_cause(trace: str) -> list[str]:
 
 
 def main() -> None:
-    run = failed = skipped = 0
+    passed = skipped = 0
     classes: list[tuple[float, str]] = []
     failures: list[tuple[str, str]] = []
     skips: set[str] = set()
     for file in sorted(glob.glob("target/*-reports/TEST-*.xml")):
         suite = xml.parse(file).getroot()
-        run += int(suite.get("tests", 0))
-        failed += int(suite.get("failures", 0)) + int(suite.get("errors", 0))
-        skipped += int(suite.get("skipped", 0))
         classes.append((float(suite.get("time", "0").replace(",", "")), suite.get("name", file)))
+        # a suite's own totals can be lower than the number of its cases
         for case in suite.iter("testcase"):
-            for skip in case.findall("skipped"):
+            if faults := case.findall("failure") + case.findall("error"):
+                failures.append((f"{case.get('classname')}.{case.get('name')}", faults[0].text or ""))
+            elif (skip := case.find("skipped")) is not None:
+                skipped += 1
                 reason = root_cause(skip.get("message") or skip.text or "")
                 skips.add(f"{case.get('classname')}: {' '.join(reason[:2])}")
-            for fault in case.findall("failure") + case.findall("error"):
-                failures.append((f"{case.get('classname')}.{case.get('name')}", fault.text or ""))
+            else:
+                passed += 1
 
     print("The slowest twenty classes, in seconds:")
     for seconds, name in sorted(classes, reverse=True)[:20]:
@@ -39,7 +40,7 @@ def main() -> None:
         print(f"Skipped in {line}")
     for name, trace in failures[:MAX_FAILURES]:
         print(f"Root cause of {name}:", *root_cause(trace), sep="\n    ")
-    print(f"{run - failed - skipped} passed, {failed} failed, {skipped} skipped")
+    print(f"{passed} passed, {len(failures)} failed, {skipped} skipped")
 
 
 if __name__ == "__main__":

@@ -123,7 +123,10 @@ class ReleaseScriptIT {
         when(
                 "-Dpart=ssh",
                 "mkdir -p target/failsafe-reports; "
-                        + "echo '<testsuite tests=\"5\" skipped=\"2\"/>' >target/failsafe-reports/TEST-a.xml");
+                        + "echo '<testsuite tests=\"1\" skipped=\"0\"><testcase/>%s</testsuite>' >%s"
+                                .formatted(
+                                        "<testcase><skipped/></testcase>".repeat(2),
+                                        "target/failsafe-reports/TEST-a.xml"));
 
         Result result = shell(".ci/release system-ssh mutation");
 
