@@ -6,6 +6,7 @@ import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.scenario.engines.LeftBehind;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
 import io.quiesce.steps.children.SeriesPlan;
 import io.quiesce.steps.preflight.DiagramPreflightResult;
 import java.io.IOException;
@@ -28,7 +29,9 @@ class FrozenPlansIT {
         LeftBehind.FORMAT_2 + ", CHANGES_ONLY",
         LeftBehind.FORMAT_3 + ", EVERY_COMMAND",
         LeftBehind.FORMAT_4 + ", PERMITS",
-        LeftBehind.FORMAT_5 + ", PERMITS"
+        LeftBehind.FORMAT_5 + ", PERMITS",
+        LeftBehind.FORMAT_6 + ", PERMITS",
+        LeftBehind.FORMAT_6_MIXED + ", PERMITS"
     })
     void eachPlanHasTheFingerprintThatWasStoredWithIt(
             String archive, PlanDocument.Format format, @TempDir Path directory) throws IOException {
@@ -56,6 +59,9 @@ class FrozenPlansIT {
         if (cluster.startsWith("ovs-")) {
             return ShutdownPreflightResult.class;
         }
-        return cluster.startsWith("vx-") ? LeavePreflightResult.class : DiagramPreflightResult.class;
+        if (cluster.startsWith("vx-")) {
+            return plan.text().contains("\"taken\":") ? RejoinPreflightResult.class : LeavePreflightResult.class;
+        }
+        return DiagramPreflightResult.class;
     }
 }

@@ -4,6 +4,7 @@ import static io.quiesce.scenario.engines.Upgrade.BARE;
 import static io.quiesce.scenario.engines.Upgrade.CEPH;
 import static io.quiesce.scenario.engines.Upgrade.HOSTS;
 import static io.quiesce.scenario.engines.Upgrade.OVS;
+import static io.quiesce.scenario.engines.Upgrade.VX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -71,6 +72,28 @@ abstract class ChangesLeftOpen {
         assertThat(hosts.off()).isEmpty();
         assertThat(hosts.services()).containsOnlyOnce("ledger running");
         assertThat(stillInEffect(restart)).isEmpty();
+    }
+
+    final void assertOnlyItsRunbookIsNew(Run restart) {
+        assertThat(new Desk(upgrade.port(), "auditor")
+                        .get("/runs/" + restart.id() + "/plan.json")
+                        .body()
+                        .path("changes"))
+                .singleElement()
+                .asString()
+                .contains("new version");
+    }
+
+    final void assertVcsNodeRejoinsAndTakesBackItsGroup() {
+        assertThat(stillInEffect(upgrade.earlierRun(VX + "/vx-3")).toString()).contains("oradb", "vx-3");
+        int startsBefore = upgrade.hosts(VX).effects("group online").size();
+
+        Run rejoin = bringBack("vxvm-rejoin", VX, "vx-3");
+
+        assertThat(rejoin.end()).isEqualTo("End_NodeIsBack");
+        assertThat(upgrade.hosts(VX).objectsOf("group online").stream().skip(startsBefore))
+                .containsOnlyOnce("ora_mnt", "web_mnt", "oradb");
+        assertThat(stillInEffect(rejoin)).isEmpty();
     }
 
     @Test

@@ -48,4 +48,12 @@ class CopiedReleasesIT {
             return Store.POSTGRESQL;
         }
     }
+
+    @Nested
+    class Format6 extends UpgradeFromFormat6IT {
+        @Override
+        Store store() {
+            return Store.POSTGRESQL;
+        }
+    }
 }

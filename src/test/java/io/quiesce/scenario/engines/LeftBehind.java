@@ -40,6 +40,15 @@ public final class LeftBehind {
     /** Another archive of release 1.2.0, with open changes and with runs that wait for their time. */
     public static final String FORMAT_5_OPEN = "/previous-release/left-behind-5-open.zip";
 
+    /** The archive of release 1.3.0, commit 2db3f382. */
+    public static final String FORMAT_6 = "/previous-release/left-behind-6.zip";
+
+    /** Another archive of release 1.3.0, with open changes and with runs that wait for their time. */
+    public static final String FORMAT_6_OPEN = "/previous-release/left-behind-6-open.zip";
+
+    /** A third archive of release 1.3.0, whose Veritas clusters have a group with both a program and a mount. */
+    public static final String FORMAT_6_MIXED = "/previous-release/left-behind-6-mixed.zip";
+
     public static final String DATABASE = "db.mv.db";
 
     private static final Set<String> MADE_ANEW = Set.of("bin", "node.json", ".lock", "vpools");

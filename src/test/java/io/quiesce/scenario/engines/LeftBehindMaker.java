@@ -2,6 +2,7 @@ package io.quiesce.scenario.engines;
 
 import static io.quiesce.scenario.engines.Upgrade.BARE;
 import static io.quiesce.scenario.engines.Upgrade.CEPH;
+import static io.quiesce.scenario.engines.Upgrade.FAILOVER;
 import static io.quiesce.scenario.engines.Upgrade.HOSTS;
 import static io.quiesce.scenario.engines.Upgrade.OVS;
 import static io.quiesce.scenario.engines.Upgrade.SYSTEMD;
@@ -9,6 +10,8 @@ import static io.quiesce.scenario.engines.Upgrade.VX;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -34,16 +37,26 @@ final class LeftBehindMaker {
 
     @Test
     void keepsRunsInFlight() throws IOException, SQLException {
-        keep(LeftBehind.FORMAT_5, (labPort, port) -> {
+        keep(LeftBehind.FORMAT_6, (labPort, port) -> {
             startRuns(labPort, port);
-            Path list = resource(LeftBehind.FORMAT_5.replace(".zip", "-runs.json"));
+            Path list = resource(LeftBehind.FORMAT_6.replace(".zip", "-runs.json"));
             Files.writeString(list, Upgrade.listRuns(port).toPrettyString() + "\n");
         });
     }
 
     @Test
     void keepsOpenChangesAndRunsThatWaitForTheirTime() throws IOException, SQLException {
-        keep(LeftBehind.FORMAT_5_OPEN, (labPort, port) -> leaveChangesOpen(port));
+        keep(LeftBehind.FORMAT_6_OPEN, (labPort, port) -> leaveChangesOpen(port));
+    }
+
+    @Test
+    void keepsLeavesAndRejoinsWithMixedGroups() throws IOException, SQLException {
+        keep(LeftBehind.FORMAT_6_MIXED, (labPort, port) -> {
+            defineMixedGroup(labPort, VX, Map.of("parallel", true));
+            defineMixedGroup(labPort, FAILOVER, Map.of("parallel", false, "onlineOn", "vf-2"));
+            defineMixedGroup(labPort, BARE, Map.of("parallel", false, "onlineOn", "vb-2"));
+            moveMixedGroups(labPort, port);
+        });
     }
 
     private interface Work {
@@ -72,6 +85,43 @@ final class LeftBehindMaker {
         LeftBehind.keep(directory, resource(archive));
     }
 
+    /** Puts a cluster under VCS, with only the CVM group and {@code db_grp}. Its nodes and applications stay. */
+    private void defineMixedGroup(int labPort, String cluster, Map<String, Object> placement) throws IOException {
+        ObjectMapper json = new ObjectMapper();
+        ObjectNode mixed = (ObjectNode)
+                json.readTree(resource("/previous-release/mixed-group.json").toFile());
+        mixed.withObject("/groups/1").setAll(json.<ObjectNode>valueToTree(placement));
+        Path file = directory.resolve("lab/programs/clusters/" + cluster + ".json");
+        ObjectNode definition = (ObjectNode) json.readTree(file.toFile());
+        definition.withArray("diskGroups").add(mixed.remove("diskGroup"));
+        definition.setAll(mixed);
+        json.writeValue(file.toFile(), definition);
+        new LabHosts(labPort, cluster).reset();
+    }
+
+    private static void moveMixedGroups(int labPort, int port) {
+        List<Run> leaves = List.of(
+                start(port, "vxvm-clean-leave", FAILOVER, Map.of("node", "vf-2")),
+                start(port, "vxvm-clean-leave", BARE, Map.of("node", "vb-2")));
+        leaves.forEach(Run::approve);
+        holdBeforeTheGroupMoves(
+                start(port, "vxvm-clean-leave", VX, Map.of("node", "vx-3")), new LabHosts(labPort, VX), "vx-1");
+        assertThat(leaves).map(Run::end).containsOnly("End_NodeHasLeftCleanly");
+        holdBeforeTheGroupMoves(
+                start(port, "vxvm-rejoin", BARE, Map.of("node", "vb-2")), new LabHosts(labPort, BARE), "vb-1");
+    }
+
+    /**
+     * The group is frozen after the plan was made, so the run asks before it sends the group's command. Unlike a run
+     * that waits for its approval or its time, it will not make its plan again.
+     */
+    private static void holdBeforeTheGroupMoves(Run run, LabHosts hosts, String member) {
+        run.awaitTask("Task_ApprovePlan");
+        hosts.fault(member, "frozen-group", Map.of("group", "db_grp"));
+        run.approve();
+        assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("db_grp is frozen");
+    }
+
     private static void leaveChangesOpen(int port) {
         List<Run> runs = List.of(
                 start(port, "hosts-shutdown", HOSTS, Map.of()),
@@ -86,8 +136,10 @@ final class LeftBehindMaker {
 
         Instant soon = Instant.now().plusSeconds(120);
         Map<String, Object> later = Map.of("notBefore", soon.toString());
-        List<Run> waiting =
-                List.of(start(port, "hosts-restart", HOSTS, later), start(port, "open-vstorage-shutdown", OVS, later));
+        Map<String, Object> briefly =
+                Run.with(later, "notAfter", soon.plusSeconds(1).toString());
+        List<Run> waiting = List.of(
+                start(port, "hosts-restart", HOSTS, later), start(port, "open-vstorage-shutdown", OVS, briefly));
         waiting.forEach(Run::approve);
         waiting.forEach(run -> await().atMost(Duration.ofMinutes(1)).until(() -> new Desk(port, "admin")
                 .get("/runs/" + run.id() + "/live")

@@ -1,10 +1,7 @@
 package io.quiesce.scenario.engines;
 
 import static io.quiesce.scenario.engines.Upgrade.HOSTS;
-import static io.quiesce.scenario.engines.Upgrade.VX;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.support.Part;
 import org.junit.jupiter.api.Tag;
@@ -22,13 +19,7 @@ class OpenChangesOfFormat5IT extends ChangesLeftOpen {
     void aWaitingRestartAsksAgainOnlyBecauseItsRunbookIsNew() {
         Run restart = upgrade.earlierRun(HOSTS, "hosts-restart");
         restart.awaitTask("Task_ApprovePlan");
-        assertThat(new Desk(upgrade.port(), "auditor")
-                        .get("/runs/" + restart.id() + "/plan.json")
-                        .body()
-                        .path("changes"))
-                .singleElement()
-                .asString()
-                .contains("new version");
+        assertOnlyItsRunbookIsNew(restart);
 
         restart.approve();
 
@@ -37,14 +28,6 @@ class OpenChangesOfFormat5IT extends ChangesLeftOpen {
 
     @Test
     void aVcsNodeRejoinsAndTakesBackTheGroupThatWasSwitched() {
-        assertThat(stillInEffect(upgrade.earlierRun(VX + "/vx-3")).toString()).contains("oradb", "vx-3");
-        int startsBefore = upgrade.hosts(VX).effects("group online").size();
-
-        Run rejoin = bringBack("vxvm-rejoin", VX, "vx-3");
-
-        assertThat(rejoin.end()).isEqualTo("End_NodeIsBack");
-        assertThat(upgrade.hosts(VX).objectsOf("group online").stream().skip(startsBefore))
-                .containsOnlyOnce("ora_mnt", "web_mnt", "oradb");
-        assertThat(stillInEffect(rejoin)).isEmpty();
+        assertVcsNodeRejoinsAndTakesBackItsGroup();
     }
 }

@@ -24,6 +24,7 @@ final class Upgrade implements AutoCloseable {
     static final String OVS = LabHosts.CLUSTER;
     static final String SYSTEMD = "ovs-lab-systemd";
     static final String VX = "vx-lab";
+    static final String FAILOVER = "vx-lab-failover";
     static final String BARE = "vx-lab-bare";
     static final String CEPH = "ceph-lab";
     static final String HOSTS = "hosts-lab";
