@@ -5,8 +5,8 @@ from pathlib import Path
 from harness import REPOSITORY, HarnessError, image, sandbox
 from harness.machine import attempt, execute
 
-VERSION = "1.2.0"
-COMMIT = "7c1019dbd853311a6a2a710071d15b63d5e0fb9f"
+VERSION = "1.3.0"
+COMMIT = "2db3f3829b08dd6562828ab9c58358344e4273eb"
 
 
 def package() -> Path:
