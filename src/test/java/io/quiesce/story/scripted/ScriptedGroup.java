@@ -9,31 +9,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The configuration of a service group of {@link ScriptedVcs}. By default it may run on all nodes, prefers them in their
- * order, and starts and stops at once.
+ * order, and starts and stops at once. A resource that is added to a running group runs too.
  */
 public final class ScriptedGroup {
 
-    /**
-     * @param program the name of its process, or empty
-     * @param path the mount point of a CFSMount, or the file that the program has open, or empty
-     */
-    record Resource(String name, String type, String program, String path) {
-
-        boolean isMount() {
-            return type.equals("CFSMount");
-        }
-    }
-
     final String name;
     final boolean isParallel;
-    final List<Resource> resources = new ArrayList<>();
+    final List<ScriptedResource> resources = new ArrayList<>();
     final Map<String, Integer> priorities = new LinkedHashMap<>();
     final Map<String, Dependency> children = new LinkedHashMap<>();
     final Map<String, Duration> startTimes = new HashMap<>();
     final Set<String> failingStarts = new HashSet<>();
+    final Set<String> disabledSystems = new HashSet<>();
+    final Set<String> autoDisabledSystems = new HashSet<>();
     Duration stopTime = Duration.ZERO;
     boolean isFrozen;
 
@@ -59,23 +51,109 @@ public final class ScriptedGroup {
         return this;
     }
 
+    /** Sets Enabled to 0 on these systems, and to 1 on the others. */
+    public ScriptedGroup disabledOn(String... systems) {
+        disabledSystems.clear();
+        disabledSystems.addAll(List.of(systems));
+        return this;
+    }
+
+    /** Sets AutoDisabled to 1 on these systems, and to 0 on the others. */
+    public ScriptedGroup autoDisabledOn(String... systems) {
+        autoDisabledSystems.clear();
+        autoDisabledSystems.addAll(List.of(systems));
+        return this;
+    }
+
+    // Resources
+
     /** Adds an Application resource that is named after its program, and uses no shared storage. */
     public ScriptedGroup program(String program) {
         return program(program, "");
     }
 
-    /** @param openFile a file below a mount point, or {@link ScriptedVxvm#JOURNAL_DEVICE} */
+    /**
+     * The program runs as a user of its own name. It requires the mount of this group that has its file.
+     *
+     * @param openFile a file below a mount point, or {@link ScriptedVxvm#JOURNAL_DEVICE}
+     */
     public ScriptedGroup program(String program, String openFile) {
-        resources.add(new Resource(program, "Application", program, openFile));
+        return program(program, "Application", program, program, openFile);
+    }
+
+    /** Like {@link #program(String, String)}, with an agent such as Oracle or CSSD. Only Application names its program. */
+    public ScriptedGroup program(String name, String type, String program, String user, String openFile) {
+        return add(name, type, resource -> {
+            resource.program = program;
+            resource.user = user;
+            resource.path = openFile;
+            resource.namesProgram = type.equals("Application");
+        });
+    }
+
+    /** Adds a Share resource, which exports the path while it is online. */
+    public ScriptedGroup share(String name, String path) {
+        return add(name, ScriptedResource.SHARE, resource -> resource.path = path);
+    }
+
+    /** Adds a resource without a process, such as an IP or a NIC. */
+    public ScriptedGroup resource(String name, String type) {
+        return add(name, type, resource -> {});
+    }
+
+    /** For /db, adds the CFSMount db_mnt_res on the CVMVolDg db_voldg_res. Any other group then requires cvm. */
+    public ScriptedGroup mount(String point) {
+        String stem = point.replace("/", "");
+        hosts.mounts.create(point);
+        resource(stem + "_voldg_res", "CVMVolDg");
+        add(stem + "_mnt_res", ScriptedResource.MOUNT, resource -> resource.path = point);
+        link(stem + "_mnt_res", stem + "_voldg_res");
+        hosts.nodes().stream()
+                .filter(system -> hosts.groupsOn(system).contains(name))
+                .forEach(system -> hosts.mounts.mount(system, point));
+        return isCvm() ? link(stem + "_voldg_res", "cvm_res") : requires(ScriptedVcs.CVM, Dependency.ONLINE_LOCAL_FIRM);
+    }
+
+    private ScriptedGroup add(String name, String type, Consumer<ScriptedResource> settings) {
+        ScriptedResource added = new ScriptedResource(this, name, type);
+        settings.accept(added);
+        for (ScriptedResource other : resources) {
+            if (other.isMount() && added.uses(other.path)) {
+                added.children.add(other);
+            } else if (added.isMount() && other.uses(added.path)) {
+                other.children.add(added);
+            }
+        }
+        resources.add(added);
         return this;
     }
 
-    /** Adds a CFSMount resource with a volume of its own. The group then requires cvm. */
-    public ScriptedGroup mount(String point) {
-        hosts.mounts.create(point);
-        resources.add(new Resource(point.replace("/", "") + "_mnt_res", "CFSMount", "", point));
-        return requires(ScriptedVcs.CVM, Dependency.ONLINE_LOCAL_FIRM);
+    /** Lets one resource require another, as {@code hares -link} does. */
+    public ScriptedGroup link(String parent, String child) {
+        hosts.resource(parent).children.add(hosts.resource(child));
+        return this;
     }
+
+    /** The resource never starts, nor does what requires it. The group is then PARTIAL at best. */
+    public ScriptedGroup disabled(String resource) {
+        hosts.resource(resource).isEnabled = false;
+        return this;
+    }
+
+    /** The resource is offline until it is started alone. */
+    public ScriptedGroup withoutAutoStart(String resource) {
+        hosts.resource(resource).isAutoStart = false;
+        hosts.nodes().forEach(system -> hosts.stopResourceByHand(resource, system));
+        return this;
+    }
+
+    /** If the resource stops under the other one, as Clusterware under a database, that is cut off and its group faults. */
+    public ScriptedGroup takesDown(String resource, String other) {
+        hosts.resource(resource).takesDown.add(other);
+        return this;
+    }
+
+    // Links and times
 
     public ScriptedGroup requires(String child, Dependency dependency) {
         children.put(hosts.group(child).name, dependency);
@@ -92,6 +170,7 @@ public final class ScriptedGroup {
         return this;
     }
 
+    /** Each resource that is stopped alone takes this long too. */
     public ScriptedGroup stopTakes(Duration time) {
         stopTime = time;
         return this;
@@ -123,7 +202,7 @@ public final class ScriptedGroup {
                 .formatted(
                         isParallel ? "parallel" : "failover",
                         name,
-                        resources.stream().map(Resource::type).toList(),
+                        resources,
                         priorities,
                         children,
                         startTimes,
@@ -136,7 +215,31 @@ public final class ScriptedGroup {
                 .toList();
     }
 
-    List<String> mountPoints() {
-        return resources.stream().filter(Resource::isMount).map(Resource::path).toList();
+    public List<String> mountPoints() {
+        return resources.stream()
+                .filter(ScriptedResource::isMount)
+                .map(resource -> resource.path)
+                .toList();
+    }
+
+    boolean isCvm() {
+        return name.equals(ScriptedVcs.CVM);
+    }
+
+    /** What {@code hagrp -online} starts, from the bottom up. */
+    List<ScriptedResource> startedWithGroup() {
+        return resources.stream()
+                .filter(resource -> resource.isAutoStart && resource.canStart())
+                .flatMap(ScriptedResource::withChildren)
+                .distinct()
+                .toList();
+    }
+
+    /** Whether a chain of firm or hard links leads to the other group. */
+    boolean needs(ScriptedGroup other) {
+        return children.entrySet().stream()
+                .filter(link -> link.getValue().isBinding())
+                .map(link -> hosts.group(link.getKey()))
+                .anyMatch(child -> child == other || child.needs(other));
     }
 }

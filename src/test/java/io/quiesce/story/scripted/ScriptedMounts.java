@@ -15,6 +15,10 @@ final class ScriptedMounts {
         return point.replace("/", "") + "vol";
     }
 
+    static boolean contains(String point, String path) {
+        return (path + "/").startsWith(point + "/");
+    }
+
     void create(String point) {
         nodesByPoint.putIfAbsent(point, new HashSet<>());
     }

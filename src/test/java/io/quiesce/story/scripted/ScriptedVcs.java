@@ -4,7 +4,7 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
 import io.quiesce.stacks.vxvm.probes.Framed;
-import io.quiesce.story.scripted.ScriptedGroup.Resource;
+import io.quiesce.story.scripted.ScriptedHolders.Holder;
 import io.quiesce.story.scripted.VcsEngine.Instance;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The hosts of {@link ScriptedVxvm} under VCS. The parallel groups cvm and data_mnt control the membership and /data. The
@@ -23,11 +24,14 @@ import java.util.Set;
  * hosts.failoverGroup("web").program("httpd").requires(DATABASE, ONLINE_GLOBAL_FIRM).onlineOn("vb-1");
  * hosts.failoverGroup("logs").mount("/logs").onlineOn("vb-2");
  * hosts.group(CVM).program("voterd", JOURNAL_DEVICE);
+ * hosts.failoverGroup("sales").mount("/db").program("salesd", "/db/orders").onlineOn("vb-2");
+ * hosts.holders().start("vb-2", "tar", "/db/orders");
  * hosts.mountByHand("vb-2", "/data/old");
  * }</pre>
  *
  * <p>A request that {@link VcsRules} allow is a change such as "switch web vb-1" or "offline web vb-2". For cvm it reads
- * "join" or "leave", and takes no time. For data_mnt it reads "mount" or "unmount".
+ * "join" or "leave", and takes no time. For data_mnt it reads "mount" or "unmount". For one resource it reads like
+ * "stop-resource salesd vb-2" or "start-resource salesd vb-2". VCS unmounts by force: see {@link ScriptedHolders#cutOff}.
  */
 public final class ScriptedVcs extends ScriptedVxvm {
 
@@ -41,7 +45,6 @@ public final class ScriptedVcs extends ScriptedVxvm {
     private final VcsTables tables;
     private final Set<String> askedToJoin = new HashSet<>();
     private final Set<String> stopped = new HashSet<>();
-    private final Set<List<String>> stoppedResources = new HashSet<>();
     private final List<String> refusals = new ArrayList<>();
     private boolean joinsAtBoot;
     private String engineShutdown = "Enable";
@@ -54,9 +57,9 @@ public final class ScriptedVcs extends ScriptedVxvm {
         super(clock, nodes);
         engine = new VcsEngine(this, clock);
         tables = new VcsTables(this, engine);
-        parallelGroup(CVM).resources.add(new Resource("cvm_res", "CVMCluster", "", ""));
+        parallelGroup(CVM).resource("cvm_res", "CVMCluster");
         parallelGroup(MOUNT).mount(DATA);
-        failoverGroup(DATABASE).resources.add(database("Oracle"));
+        failoverGroup(DATABASE).program("oradb_res", "Oracle", "oracle", "root", "/data/system.dbf");
         group(DATABASE).requires(MOUNT, Dependency.ONLINE_LOCAL_FIRM).onlineOn("vb-2");
 
         on(".*ask programs .*", (node, line) -> prints(new Framed().part("programs", tables.programs())));
@@ -64,16 +67,18 @@ public final class ScriptedVcs extends ScriptedVxvm {
             String[] words = line.substring(line.lastIndexOf("hagrp -")).strip().split(" ");
             return request(words[1].substring(1), group(words[2]), words[4]);
         });
+        on(".*\nhares -(online|offline) \\S+ -sys \\S+\\s*", (node, line) -> {
+            String[] words = line.substring(line.lastIndexOf("hares -")).strip().split(" ");
+            return words[1].equals("-online")
+                    ? online(resource(words[2]), words[4])
+                    : offline(resource(words[2]), words[4]);
+        });
         on(".*\nhastop -local -noautodisable", (node, line) -> {
             stopped.add(node);
             engine.groups.values().forEach(group -> engine.setOffline(new Instance(group, node)));
             engine.advance();
             return changed("stop-vcs", node);
         });
-    }
-
-    private static Resource database(String type) {
-        return new Resource("oradb_res", type, "oracle", "/data/system.dbf");
     }
 
     // The configuration
@@ -93,6 +98,10 @@ public final class ScriptedVcs extends ScriptedVxvm {
                 .orElseThrow(() -> new AssertionError("VCS has no group %s, only %s".formatted(name, groups())));
     }
 
+    ScriptedResource resource(String name) {
+        return engine.resources.named(name);
+    }
+
     public synchronized void joinAtBoot() {
         joinsAtBoot = true;
     }
@@ -103,7 +112,7 @@ public final class ScriptedVcs extends ScriptedVxvm {
 
     /** Gives oradb an agent that does not tell which programs it stops. */
     public synchronized void hideProgramsOfDatabase() {
-        group(DATABASE).resources.set(0, database("Application"));
+        resource("oradb_res").type = "Application";
     }
 
     // What happens behind the back of a run
@@ -145,7 +154,7 @@ public final class ScriptedVcs extends ScriptedVxvm {
         engine.advance();
         boolean isAllowed = engine.rules.againstOnline(group(group), node).isEmpty();
         if (isAllowed) {
-            engine.setOnline(new Instance(group(group), node));
+            engine.setOnline(new Instance(group(group), node), group(group).startedWithGroup());
         }
         return isAllowed;
     }
@@ -166,8 +175,21 @@ public final class ScriptedVcs extends ScriptedVxvm {
 
     /** Like {@code hares -offline}: the group is PARTIAL on the node until it is brought online again. */
     public synchronized void stopResourceByHand(String resource, String node) {
-        stoppedResources.add(List.of(resource, node));
+        engine.resources.setOfflineAlone(resource(resource), node);
         catchUp();
+    }
+
+    /** Like {@code hares -online} in a group that runs on the node, but at once. */
+    public synchronized void startResourceByHand(String resource, String node) {
+        resource(resource).withChildren().forEach(each -> engine.resources.setOnline(each, node));
+    }
+
+    /** The programs and mounts of cvm start with the membership. */
+    @Override
+    public synchronized void joinByHand(String node) {
+        super.joinByHand(node);
+        engine.resources.setOnlineOnly(
+                new Instance(group(CVM), node), group(CVM).startedWithGroup());
     }
 
     // What a story asks
@@ -183,10 +205,20 @@ public final class ScriptedVcs extends ScriptedVxvm {
         return groups().stream().filter(name -> engine.runs(group(name), node)).toList();
     }
 
-    /** The nodes on which the group is online, and neither starting nor stopping. */
+    /** The nodes on which the group runs with all that starts with it, and is neither starting nor stopping. */
     public synchronized List<String> nodesOf(String group) {
         engine.advance();
-        return engine.onlineOn(group(group));
+        return engine.onlineOn(group(group)).stream()
+                .filter(node -> engine.resources.isComplete(group(group), node))
+                .toList();
+    }
+
+    /** The resources of the group that are online on the node, other than those that VCS never stops. */
+    public synchronized List<String> resourcesOn(String group, String node) {
+        engine.advance();
+        return engine.resources.onlineOf(group(group), node).stream()
+                .map(resource -> resource.name)
+                .toList();
     }
 
     /** Such as {@code ONLINE}, {@code OFFLINE|STARTING} or {@code OFFLINE|FAULTED}. */
@@ -220,8 +252,7 @@ public final class ScriptedVcs extends ScriptedVxvm {
                     default -> engine.rules.againstSwitch(group, node);
                 };
         if (refusal.isPresent()) {
-            refusals.add("%s %s %s: %s".formatted(verb, group.name, node, refusal.get()));
-            return exits(1, "VCS WARNING V-16-1-10163 " + refusal.get());
+            return refuse(verb, group.name, node, refusal.get());
         }
         CommandResult result =
                 switch (verb) {
@@ -236,22 +267,57 @@ public final class ScriptedVcs extends ScriptedVxvm {
         return result;
     }
 
+    private CommandResult refuse(String verb, String name, String node, String reason) {
+        refusals.add("%s %s %s: %s".formatted(verb, name, node, reason));
+        return exits(1, "VCS WARNING V-16-1-10163 " + reason);
+    }
+
+    private CommandResult online(ScriptedResource resource, String node) {
+        Optional<String> refusal = engine.rules.againstOnline(resource, node);
+        if (refusal.isPresent()) {
+            return refuse("start-resource", resource.name, node, refusal.get());
+        }
+        start(resource.group, node, resource.withChildren().toList(), false);
+        engine.advance();
+        return changed("start-resource", resource.name + " " + node);
+    }
+
+    private CommandResult offline(ScriptedResource resource, String node) {
+        Optional<String> refusal = engine.rules.againstOffline(resource, node);
+        if (refusal.isPresent()) {
+            return refuse("stop-resource", resource.name, node, refusal.get());
+        }
+        if (!(resource.group.name.equals(DATABASE) && has(node, Fault.GROUP_DOES_NOT_STOP))) {
+            engine.resources.stop(resource, node);
+        }
+        engine.advance();
+        return changed("stop-resource", resource.name + " " + node);
+    }
+
     private CommandResult online(ScriptedGroup group, String node) {
-        startResources(group, node);
-        if (group.name.equals(CVM)) {
+        if (group.isCvm() && !state(group, node).startsWith("PARTIAL")) {
             // VCS accepts the request at once. A refusal by the members shows later, as a fault of the group.
             askedToJoin.add(node);
             join(node);
             return prints("");
         }
-        if (!engine.activeOn(group).contains(node)) {
-            engine.start(group, node);
-        }
+        start(group, node, group.startedWithGroup(), true);
         return group.name.equals(MOUNT) ? changed("mount", node) : changed("online", group.name + " " + node);
     }
 
+    private void start(ScriptedGroup group, String node, List<ScriptedResource> resources, boolean isOfGroup) {
+        if (engine.onlineOn(group).contains(node)) {
+            engine.resources.start(resources, node, isOfGroup);
+        } else if (!engine.activeOn(group).contains(node)) {
+            engine.start(group, node, resources);
+        }
+    }
+
     private CommandResult offline(ScriptedGroup group, String node) {
-        if (group.name.equals(CVM)) {
+        if (group.isCvm()) {
+            if (!isStuck(group, node)) {
+                engine.resources.setOffline(new Instance(group, node));
+            }
             return leave(node);
         }
         stop(group, node, "");
@@ -277,10 +343,6 @@ public final class ScriptedVcs extends ScriptedVxvm {
                 || points.stream().anyMatch(point -> !points.containsAll(mounts.below(node, point)));
     }
 
-    void startResources(ScriptedGroup group, String node) {
-        group.resources.forEach(resource -> stoppedResources.remove(List.of(resource.name(), node)));
-    }
-
     @Override
     public void catchUp() {
         super.catchUp();
@@ -292,7 +354,6 @@ public final class ScriptedVcs extends ScriptedVxvm {
         super.booted(node);
         stopped.remove(node);
         engine.faulted.removeIf(instance -> instance.system().equals(node));
-        startResources(group(CVM), node);
         if (joinsAtBoot) {
             joinByHand(node);
         }
@@ -317,16 +378,10 @@ public final class ScriptedVcs extends ScriptedVxvm {
         if (!runs) {
             return "OFFLINE";
         }
-        return group.resources.stream().allMatch(resource -> isOnline(group, resource, node)) ? "ONLINE" : "PARTIAL";
-    }
-
-    /** VCS stops the programs of cvm before the node begins to leave. */
-    boolean isOnline(ScriptedGroup group, Resource resource, String node) {
-        return engine.runs(group, node)
-                && !stoppedResources.contains(List.of(resource.name(), node))
-                && !(group.name.equals(CVM)
-                        && isLeaving(node)
-                        && !resource.program().isEmpty());
+        if (engine.resources.isCompleting(group, node)) {
+            return "PARTIAL|STARTING";
+        }
+        return engine.resources.isPartial(group, node) ? "PARTIAL" : "ONLINE";
     }
 
     String systemState(String node) {
@@ -344,15 +399,23 @@ public final class ScriptedVcs extends ScriptedVxvm {
     }
 
     @Override
+    String exports(String node) {
+        return engine.resources
+                .all()
+                .filter(resource -> resource.type.equals(ScriptedResource.SHARE))
+                .filter(share -> engine.resources.isOnline(share, node))
+                .map(share -> share.path + " *(rw,sync)")
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Override
     public String openFiles(String node) {
         StringBuilder files = new StringBuilder(super.openFiles(node));
         int pid = FIRST_PID;
-        for (ScriptedGroup group : engine.groups.values()) {
-            for (Resource resource : group.resources) {
-                if (!resource.program().isEmpty() && !resource.path().isEmpty()) {
-                    String file = openFile(pid++, resource.program(), resource.path());
-                    files.append(isOnline(group, resource, node) ? file : "");
-                }
+        for (ScriptedResource resource : engine.resources.all().toList()) {
+            if (!resource.program.isEmpty() && !resource.path.isEmpty()) {
+                Holder process = new Holder(pid++, resource.program, resource.user, resource.path);
+                files.append(engine.resources.isOnline(resource, node) ? process.asListed() : "");
             }
         }
         return files.toString();

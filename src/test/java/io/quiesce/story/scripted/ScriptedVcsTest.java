@@ -10,6 +10,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Target;
 import io.quiesce.scenario.MovableClock;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,5 +111,95 @@ class ScriptedVcsTest {
         assertThat(hosts.openFiles("vb-1")).contains("voterd");
         assertThat(hosts.openFiles("vb-2")).doesNotContain("voterd");
         assertThat(hosts.stateOf(CVM, "vb-2")).isEqualTo("PARTIAL");
+    }
+
+    private ScriptedGroup addSales() {
+        return hosts.failoverGroup("sales")
+                .mount("/db")
+                .program("salesd", "/db/orders")
+                .program("listener")
+                .link("listener", "salesd")
+                .onlineOn("vb-2");
+    }
+
+    @Test
+    void resourcesStopFromTheTopDownAndStartFromTheBottomUp() {
+        addSales();
+
+        assertThat(accepts("hares -offline salesd -sys vb-2")).isFalse();
+        assertThat(accepts("hares -offline listener -sys vb-2")).isTrue();
+        assertThat(accepts("hares -offline salesd -sys vb-2")).isTrue();
+        assertThat(hosts.stateOf("sales", "vb-2")).isEqualTo("PARTIAL");
+        assertThat(hosts.mountsOn("vb-2")).contains("/db");
+        assertThat(accepts("hares -online listener -sys vb-2")).isTrue();
+
+        assertThat(hosts.nodesOf("sales")).containsExactly("vb-2");
+    }
+
+    @Test
+    void aSwitchStartsOnlyWhatWasOnline() {
+        addSales();
+        hosts.stopResourceByHand("listener", "vb-2");
+
+        assertThat(accepts("hagrp -switch sales -to vb-1")).isTrue();
+
+        assertThat(hosts.resourcesOn("sales", "vb-1")).containsExactly("db_voldg_res", "db_mnt_res", "salesd");
+    }
+
+    @Test
+    void anOfflineCutsOffWhatStillHoldsTheMount() {
+        addSales();
+        hosts.holders().start("vb-2", "tar", "/db/orders");
+        Set<String> collectors = hosts.holders().application("collector", "/db/spool", "vb-1", "vb-2");
+
+        assertThat(accepts("hagrp -offline sales -sys vb-2")).isTrue();
+
+        assertThat(hosts.holders().cutOff()).containsExactly("tar vb-2", "collectord vb-2");
+        assertThat(collectors).containsExactly("vb-1");
+    }
+
+    @Test
+    void theMountsOfCvmGoWithTheMembership() {
+        hosts.group(CVM).mount("/vote").program("cssd", "/vote/disk");
+        hosts.holders().start("vb-1", "tar", "/vote/disk");
+
+        assertThat(accepts("hagrp -offline data_mnt -sys vb-1")).isTrue();
+        assertThat(accepts("hagrp -offline cvm -sys vb-1")).isTrue();
+        assertThat(hosts.isMember("vb-1")).isFalse();
+        assertThat(accepts("hagrp -online cvm -sys vb-1")).isTrue();
+
+        assertThat(hosts.holders().cutOff()).containsExactly("tar vb-1");
+        assertThat(hosts.stateOf(CVM, "vb-1")).isEqualTo("ONLINE");
+    }
+
+    @Test
+    void clusterwareTakesARunningDatabaseDown() {
+        hosts.group(CVM).program("cssd").takesDown("cssd", "oradb_res");
+
+        assertThat(accepts("hares -offline cssd -sys vb-2")).isTrue();
+
+        assertThat(hosts.holders().cutOff()).containsExactly("oracle vb-2");
+        assertThat(hosts.stateOf(DATABASE, "vb-2")).isEqualTo("OFFLINE|FAULTED");
+    }
+
+    @Test
+    void onlyADisabledResourceKeepsItsGroupPartial() {
+        ScriptedGroup sales = addSales().program("report").withoutAutoStart("report");
+        assertThat(hosts.stateOf("sales", "vb-2")).isEqualTo("ONLINE");
+
+        sales.disabled("listener");
+
+        assertThat(hosts.stateOf("sales", "vb-2")).isEqualTo("PARTIAL");
+        assertThat(hosts.nodesOf("sales")).containsExactly("vb-2");
+    }
+
+    @Test
+    void aFailoverGroupThatIsAutoDisabledAnywhereStartsNowhere() {
+        hosts.group(DATABASE).disabledOn("vb-1");
+        assertThat(accepts("hagrp -switch oradb -to vb-1")).isFalse();
+
+        hosts.group(DATABASE).autoDisabledOn("vb-1");
+
+        assertThat(accepts("hagrp -switch oradb -to vb-3")).isFalse();
     }
 }

@@ -3,9 +3,11 @@ package io.quiesce.story.scripted;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.stacks.vxvm.Samples;
 import io.quiesce.stacks.vxvm.probes.Framed;
+import io.quiesce.story.scripted.ScriptedHolders.Holder;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +32,7 @@ public class ScriptedVxvm extends ScriptedCluster {
     private static final String NO_VCS = "timeout: failed to run command 'hastatus': No such file or directory";
 
     final ScriptedMounts mounts = new ScriptedMounts();
+    final ScriptedHolders holders;
 
     private final Set<String> members = new HashSet<>(nodes());
     private final Set<String> leaving = new HashSet<>();
@@ -53,6 +56,7 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     public ScriptedVxvm(Clock clock, String... nodes) {
         super("vx", clock, nodes);
+        holders = new ScriptedHolders(this, clock);
         mounts.create(DATA);
         nodes().forEach(node -> mounts.mount(node, DATA));
         application("batch", "vb-2");
@@ -111,6 +115,10 @@ public class ScriptedVxvm extends ScriptedCluster {
         return disks;
     }
 
+    public ScriptedHolders holders() {
+        return holders;
+    }
+
     public synchronized boolean isMember(String node) {
         return members.contains(node);
     }
@@ -163,6 +171,16 @@ public class ScriptedVxvm extends ScriptedCluster {
         return false;
     }
 
+    /** The lines of {@code /var/lib/nfs/etab}. */
+    String exports(String node) {
+        return "";
+    }
+
+    void unmountByForce(String node, String point) {
+        holdersOf(node, point).forEach(holder -> holders.cutOff(node, holder));
+        mounts.unmount(node, point);
+    }
+
     public final boolean isLeaving(String node) {
         return leaving.contains(node);
     }
@@ -189,6 +207,7 @@ public class ScriptedVxvm extends ScriptedCluster {
         if (!isUp("vb-2") && runs("batch")) {
             stopWorkload("batch");
         }
+        holders.catchUp();
     }
 
     private void crash(String node) {
@@ -257,8 +276,7 @@ public class ScriptedVxvm extends ScriptedCluster {
     }
 
     private CommandResult unmount(String node, String point) {
-        if ((point.equals(DATA) && has(node, Fault.MOUNT_HELD))
-                || !mounts.below(node, point).isEmpty()) {
+        if (!holdersOf(node, point).isEmpty() || !mounts.below(node, point).isEmpty()) {
             return exits(32, "umount: %s: target is busy.".formatted(point));
         }
         mounts.unmount(node, point);
@@ -380,7 +398,7 @@ public class ScriptedVxvm extends ScriptedCluster {
         Framed sections = new Framed()
                 .part("nodestate", nodeState(node))
                 .part("mode", mode(node))
-                .part("exports", "")
+                .part("exports", exports(node))
                 .part("swaps", "Filename Type Size Used Priority")
                 .part("loops", "")
                 .part("mounts", mountTable(node));
@@ -466,13 +484,30 @@ public class ScriptedVxvm extends ScriptedCluster {
     }
 
     public String openFiles(String node) {
-        return (runsBatch(node) ? openFile(4200, "batchd", JOURNAL_DEVICE) : "")
-                + (runsDd(node) ? openFile(4201, "dd", JOURNAL_DEVICE) : "")
-                + (has(node, Fault.MOUNT_HELD) ? openFile(4202, "rman", "/data/backup") : "");
+        return processes(node).stream().map(Holder::asListed).collect(Collectors.joining());
     }
 
-    public static String openFile(int pid, String program, String path) {
-        return "p%d\nc%s\nLroot\nf3u\nn%s\n".formatted(pid, program, path);
+    /** Those that no service group owns. */
+    private List<Holder> processes(String node) {
+        List<Holder> all = new ArrayList<>();
+        if (runsBatch(node)) {
+            all.add(new Holder(4200, "batchd", "root", JOURNAL_DEVICE));
+        }
+        if (runsDd(node)) {
+            all.add(new Holder(4201, "dd", "root", JOURNAL_DEVICE));
+        }
+        if (has(node, Fault.MOUNT_HELD)) {
+            all.add(new Holder(4202, "rman", "root", "/data/backup"));
+        }
+        all.addAll(holders.on(node));
+        return all;
+    }
+
+    /** The processes with a file on this mount, other than those of service groups. */
+    public synchronized List<Holder> holdersOf(String node, String point) {
+        return processes(node).stream()
+                .filter(holder -> mountsOn(node).contains(point) && ScriptedMounts.contains(point, holder.file()))
+                .toList();
     }
 
     private boolean isAnyVolumeOpen(String node) {

@@ -18,12 +18,17 @@ final class VcsEngine {
 
     record Instance(ScriptedGroup group, String system) {}
 
-    /** @param next the target of a switch, or empty */
-    private record Transition(Instance instance, boolean isStart, Instant ends, String next) {}
+    /**
+     * @param next the target of a switch, or empty
+     * @param starting the resources that then start, here or on that target
+     */
+    private record Transition(
+            Instance instance, boolean isStart, Instant ends, String next, List<ScriptedResource> starting) {}
 
     final Map<String, ScriptedGroup> groups = new LinkedHashMap<>();
     final Set<String> frozenSystems = new HashSet<>();
     final Set<Instance> faulted = new HashSet<>();
+    final VcsResources resources;
     final VcsRules rules;
 
     private final ScriptedVcs hosts;
@@ -37,6 +42,7 @@ final class VcsEngine {
     VcsEngine(ScriptedVcs hosts, Clock clock) {
         this.hosts = hosts;
         this.clock = clock;
+        this.resources = new VcsResources(hosts, this, clock);
         this.rules = new VcsRules(hosts, this);
     }
 
@@ -54,6 +60,14 @@ final class VcsEngine {
                 || (group.name.equals(ScriptedVcs.CVM) && hosts.isLeaving(system));
     }
 
+    boolean isStarting(ScriptedResource resource, String system) {
+        Transition transition = transitions.get(new Instance(resource.group, system));
+        return transition != null
+                && transition.isStart()
+                && transition.starting().contains(resource);
+    }
+
+    /** Also has the systems on which the group is PARTIAL. */
     List<String> onlineOn(ScriptedGroup group) {
         return activeOn(group).stream()
                 .filter(system -> !isMoving(group, system))
@@ -67,33 +81,37 @@ final class VcsEngine {
                 .toList();
     }
 
-    void start(ScriptedGroup group, String system) {
-        start(new Instance(group, system), clock.instant());
+    /** Starts these resources of a group that is offline. */
+    void start(ScriptedGroup group, String system, List<ScriptedResource> starting) {
+        start(new Instance(group, system), clock.instant(), starting);
     }
 
-    private void start(Instance instance, Instant now) {
+    private void start(Instance instance, Instant now, List<ScriptedResource> starting) {
         Duration time = instance.group().startTimes.getOrDefault(instance.system(), Duration.ZERO);
-        transitions.put(instance, new Transition(instance, true, now.plus(time), ""));
+        transitions.put(instance, new Transition(instance, true, now.plus(time), "", starting));
     }
 
-    /** @param next the system on which the group then starts, or empty */
+    /** @param next the system on which the resources that are online now then start, or empty */
     void stop(ScriptedGroup group, String system, String next) {
         Instance instance = new Instance(group, system);
-        transitions.put(
-                instance, new Transition(instance, false, clock.instant().plus(group.stopTime), next));
+        Instant ends = clock.instant().plus(group.stopTime);
+        transitions.put(instance, new Transition(instance, false, ends, next, resources.onlineOf(group, system)));
     }
 
-    void setOnline(Instance instance) {
+    void setOnline(Instance instance, List<ScriptedResource> starting) {
         transitions.remove(instance);
-        online.add(instance);
-        instance.group().mountPoints().forEach(point -> hosts.mounts.mount(instance.system(), point));
-        hosts.startResources(instance.group(), instance.system());
+        if (runs(instance.group(), instance.system())) {
+            starting.forEach(resource -> resources.setOnline(resource, instance.system()));
+        } else {
+            online.add(instance);
+            resources.setOnlineOnly(instance, starting);
+        }
     }
 
     void setOffline(Instance instance) {
         transitions.remove(instance);
+        resources.setOffline(instance);
         online.remove(instance);
-        instance.group().mountPoints().forEach(point -> hosts.mounts.unmount(instance.system(), point));
     }
 
     void fault(Instance instance) {
@@ -110,6 +128,7 @@ final class VcsEngine {
 
     /** Plays all that has happened up to now, in its order. */
     void advance() {
+        resources.advance();
         failOver(clock.instant());
         for (Optional<Transition> due = nextDue(); due.isPresent(); due = nextDue()) {
             finish(due.get());
@@ -132,12 +151,12 @@ final class VcsEngine {
         if (transition.isStart() && group.failingStarts.contains(instance.system())) {
             fault(instance);
         } else if (transition.isStart()) {
-            setOnline(instance);
+            setOnline(instance, transition.starting());
         } else if (transition.next().isEmpty()) {
             setOffline(instance);
         } else if (rules.againstSystem(group, transition.next()).isEmpty()) {
             setOffline(instance);
-            start(new Instance(group, transition.next()), transition.ends());
+            start(new Instance(group, transition.next()), transition.ends(), transition.starting());
         } else {
             displace(instance);
         }
@@ -156,7 +175,7 @@ final class VcsEngine {
                     .findFirst()
                     .ifPresent(system -> {
                         displaced.remove(instance);
-                        start(new Instance(group, system), now);
+                        start(new Instance(group, system), now, group.startedWithGroup());
                     });
         }
     }

@@ -43,13 +43,35 @@ final class VcsRules {
                 .or(() -> againstSystem(group, target));
     }
 
+    Optional<String> againstOnline(ScriptedResource resource, String system) {
+        ScriptedGroup group = resource.group;
+        return when(!resource.canStart(), "Resource %s or one of its children is not enabled", resource.name)
+                .or(() -> when(engine.isMoving(group, system), "Group %s is in transition", group.name))
+                .or(() -> when(group.isCvm() && !hosts.isMember(system), "System %s is not a member", system))
+                .or(() -> againstOnline(group, system));
+    }
+
+    Optional<String> againstOffline(ScriptedResource resource, String system) {
+        boolean isNeeded = engine.resources.onlineOf(resource.group, system).stream()
+                .anyMatch(parent -> parent.children.contains(resource));
+        return when(resource.group.isFrozen, "Group %s is frozen", resource.group.name)
+                .or(() -> when(!hosts.runsMonitor(system), "System %s is not running", system))
+                .or(() -> when(resource.isPersistent(), "Resource %s cannot be taken offline", resource.name))
+                .or(() -> when(isNeeded, "A parent of resource %s is online on system %s", resource.name, system));
+    }
+
     /** Why the group cannot run on this system, wherever it runs now. */
     Optional<String> againstSystem(ScriptedGroup group, String system) {
         boolean isFaulted = engine.faulted.contains(new VcsEngine.Instance(group, system));
+        boolean isDisabled = group.disabledSystems.contains(system);
+        boolean isAutoDisabled =
+                group.isParallel ? group.autoDisabledSystems.contains(system) : !group.autoDisabledSystems.isEmpty();
         return when(group.isFrozen, "Group %s is frozen", group.name)
                 .or(() -> when(!group.priorities.containsKey(system), "System %s is not in the SystemList", system))
                 .or(() -> when(!hosts.runsMonitor(system), "System %s is not running", system))
                 .or(() -> when(engine.frozenSystems.contains(system), "System %s is frozen", system))
+                .or(() -> when(isDisabled, "Group %s is not enabled on system %s", group.name, system))
+                .or(() -> when(isAutoDisabled, "Group %s is auto-disabled in the cluster", group.name))
                 .or(() -> when(isFaulted, "Group %s is faulted on system %s", group.name, system))
                 .or(() -> when(
                         !suitsChildren(group, system) || !suitsParents(group, system),
