@@ -1,36 +1,21 @@
-"""The VCS engine. It takes groups online and offline, one resource after the other (reference vxvm.md, sections 2.9 and 3).
-
-An operation takes one group to one state on one node. It is in state/vxvm.json, so that it goes on without its caller.
-A resource that does not go offline blocks the operation for ever; flushing the group ends it.
-"""
+"""The VCS engine: the states of groups, and the requests that it accepts (reference vxvm.md, sections 2.9 and 3).
+vcs_operations.py carries the requests out."""
 import cvm
 import group_links
 import inferred_vxvm
 import node_state
-from cvm import EXITED, FAULTED, LEAVING, MEMBER, OFFLINE, ONLINE, OUT, RUNNING, groups
-from cvm_changes import RECOVERY_IN_PROGRESS, Changes, lock_key
+from cvm import EXITED, FAULTED, LEAVING, OFFLINE, ONLINE, RUNNING, groups
+from vcs_agents import ON_ONLY
+from vcs_operations import ADMIN_WAIT, UNABLE, Operations
 
-RESOURCE_SECONDS = 2
 ENGINE_START_SECONDS = 2
-# How often the engine tries again, once it has started, while what the node had open is being recovered.
-RETRY_SECONDS = 30
-UNABLE = "UNABLE_TO_OFFLINE"
-ADMIN_WAIT = "ADMIN_WAIT"
-# Section 3: started, restarted, never stopped; it does not count for whether its group is offline.
-ON_ONLY = ("CVMVxconfigd", "ProcessOnOnly")
-
-
-def start_seconds(resource: dict, node: str) -> float:
-    """Reads "startSeconds", which is one number, or a number for each slow node."""
-    seconds = resource.get("startSeconds", RESOURCE_SECONDS)
-    return seconds.get(node, RESOURCE_SECONDS) if isinstance(seconds, dict) else seconds
 
 
 def counted(group):
     return [each for each in group["resources"] if each["type"] not in ON_ONLY]
 
 
-class Vcs(Changes):
+class Vcs(Operations):
     # Reading
 
     def group_state(self, name, node):
@@ -61,25 +46,9 @@ class Vcs(Changes):
     def is_active(self, name: str, node: str) -> bool:
         return self.is_anything_online(name, node) or "STARTING" in self.group_state(name, node)
 
-    def operation(self, group, node):
-        for each in self.saved["operations"]:
-            if each["group"] == group and each["node"] == node and not self._is_after_others(each):
-                return each
-        return None
-
-    def _is_after_others(self, operation):
-        return any(each["id"] in operation["after"] for each in self.saved["operations"])
-
     def resource_state(self, name, node):
         found = self.resource(name, node)
         return inferred_vxvm.VCS_FLAG.join([found["state"]] + found["flags"])
-
-    def waiting_for_administrator(self, group):
-        for each in cvm.group(group)["resources"]:
-            for node in node_state.nodes():
-                if ADMIN_WAIT in self.resource(each["name"], node)["flags"]:
-                    return each["name"]
-        return None
 
     def groups_online(self, node):
         return [each["name"] for each in groups() if self.is_anything_online(each["name"], node)]
@@ -205,9 +174,6 @@ class Vcs(Changes):
                 if fault:
                     found["flags"].append(UNABLE if found["state"] == ONLINE else "FAULTED")
 
-    def _clear(self, found, *flags):
-        found["flags"] = [flag for flag in found["flags"] if flag not in flags]
-
     # The engine
 
     def stop_engine(self, node, force, evacuate):
@@ -266,234 +232,3 @@ class Vcs(Changes):
         for group in groups():
             if group["autoStart"] and not self.is_frozen(node) and not self.is_online(group["name"], node) and group["name"] not in self.saved["frozen"]:
                 self._begin_operation("online", group["name"], node, [], by_itself=True)
-
-    def _is_there(self, resource, node):
-        kind = resource["type"]
-        if kind in ON_ONLY:
-            return True
-        if kind in ("CVMCluster", "CFSfsckd"):
-            return self.node(node)["cvm"] == MEMBER
-        if kind == "CFSMount":
-            return self.mount_at(node, resource["mountPoint"]) is not None
-        if kind == "CVMVolDg":
-            return any(each["volume"].startswith(resource["diskGroup"] + "/") for each in self.mounts(node))
-        return bool(self.processes_of(node, resource["name"]))
-
-    # Operations
-
-    def _begin_operation(self, kind, group, node, after, then=None, by_itself=False, only=None):
-        self.saved["operations"] = [each for each in self.saved["operations"] if each["group"] != group or each["node"] != node]
-        for each in cvm.group(group)["resources"]:
-            self._clear(self.resource(each["name"], node), UNABLE)
-        names = [only] if only else [each["name"] for each in cvm.group(group)["resources"]]
-        number = self.saved["nextOperation"]
-        self.saved["nextOperation"] += 1
-        self.saved["operations"].append({
-            "id": number, "kind": kind, "group": group, "node": node, "todo": names if kind == "online" else names[::-1], "doing": None, "at": None,
-            "after": after, "then": then, "stuck": False, "byItself": by_itself, "only": only,
-        })
-        return number
-
-    def operations_due(self):
-        return [each["at"] for each in self.saved["operations"] if each["at"] is not None and not self._is_held(each)]
-
-    def _is_held(self, operation):
-        """Whether the group keeps stopping for ever, or waits for an administrator."""
-        never = self.parameters(operation["node"], "group-will-not-stop")
-        if operation["kind"] == "offline" and operation["doing"] is not None and never is not None and never["group"] == operation["group"]:
-            return True
-        return self.waiting_for_administrator(operation["group"]) is not None
-
-    def step_operations(self):
-        for operation in list(self.saved["operations"]):
-            if not self._is_after_others(operation) and not self._is_held(operation) and self._step_operation(operation):
-                return True
-        for node in node_state.nodes():
-            if self.engine(node) == LEAVING and not any(each["node"] == node for each in self.saved["operations"]) and not self.groups_online(node):
-                self._engine_stopped(node)
-                return True
-        return self._step_failover()
-
-    def _step_operation(self, operation):
-        node = operation["node"]
-        if operation["doing"] is None:
-            return self._begin_next_resource(operation, node)
-        kind = cvm.resource(operation["doing"])[1]["type"]
-        if self.resource(operation["doing"], node)["state"] == (ONLINE if operation["kind"] == "online" else OFFLINE):
-            return self._resource_done(operation, None)
-        if kind == "CVMCluster":
-            return self._step_with_cluster(operation)
-        if kind == "CFSMount" and operation["kind"] == "offline" and self._mount(operation) is None:
-            return self._resource_done(operation, OFFLINE)
-        if operation["at"] is None or operation["at"] > self.at:
-            return False
-        if operation["kind"] == "online":
-            return self._bring_online(operation)
-        if self._is_unable(operation) or not self._bring_offline(operation):
-            self._stuck(operation)
-            return True
-        return self._resource_done(operation, OFFLINE)
-
-    def _begin_next_resource(self, operation, node):
-        if not operation["todo"]:
-            self._operation_done(operation)
-            return True
-        name = operation["todo"].pop(0)
-        wanted = ONLINE if operation["kind"] == "online" else OFFLINE
-        kind = cvm.resource(name)[1]["type"]
-        if self.resource(name, node)["state"] == wanted or kind in ON_ONLY:
-            return True
-        seconds = start_seconds(cvm.resource(name)[1], node) if wanted == ONLINE else RESOURCE_SECONDS
-        operation.update({"doing": name, "at": self.in_a_while(seconds)})
-        if kind == "CVMCluster":
-            self._begin_with_cluster(operation, name)
-        return True
-
-    def _is_unable(self, operation):
-        unable = self.parameters(operation["node"], "unable-to-offline")
-        return unable is not None and unable["resource"] == operation["doing"]
-
-    def _stuck(self, operation):
-        operation.update({"at": None, "stuck": True})
-        flags = self.resource(operation["doing"], operation["node"])["flags"]
-        if UNABLE not in flags:
-            flags.append(UNABLE)
-
-    def _resource_done(self, operation, state):
-        found = self.resource(operation["doing"], operation["node"])
-        if state is not None:
-            found["state"] = state
-        self._clear(found, UNABLE, "FAULTED")
-        operation.update({"doing": None, "at": None, "stuck": False})
-        return True
-
-    def _operation_done(self, operation):
-        self.saved["operations"].remove(operation)
-        only = operation.get("only")
-        self.tell(("resource " if only else "group ") + operation["kind"], only or operation["group"], operation["node"])
-        if operation["then"] is not None and self.can_run(operation["group"], operation["then"]):
-            self._begin_operation("online", operation["group"], operation["then"], [])
-
-    # The cluster itself as a resource
-
-    def _begin_with_cluster(self, operation, name):
-        node = operation["node"]
-        if operation["kind"] == "online":
-            self._join(operation)
-        elif not self._is_unable(operation):
-            refuses = self.parameters(node, "stopnode-refuses") is not None and self.open_volumes(node)
-            operation["at"] = self.at if refuses else self.in_a_while(inferred_vxvm.OFFLINE_TIMEOUT_SECONDS)
-            if not refuses:
-                self.leave(node, "vcs")
-
-    def _join(self, operation):
-        operation["at"] = None
-        refused = self.join(operation["node"], "vcs")
-        if refused == RECOVERY_IN_PROGRESS and operation["byItself"]:
-            operation["at"] = self.in_a_while(RETRY_SECONDS)
-        elif refused is not None:
-            self.cluster_joined(operation["node"], False)
-
-    def _step_with_cluster(self, operation):
-        node = operation["node"]
-        cluster = self.node(node)["cvm"]
-        if operation["kind"] == "online":
-            if operation["at"] is not None and operation["at"] <= self.at:
-                self._join(operation)
-                return True
-            return cluster == MEMBER and self._resource_done(operation, ONLINE)
-        if cluster == OUT:
-            return self._resource_done(operation, OFFLINE)
-        if operation["at"] is not None and operation["at"] <= self.at:
-            self._stuck(operation)
-            return True
-        return False
-
-    def cluster_left(self, node, expected):
-        """Updates the resources of a node that has left CVM. `expected` says whether VCS asked for the leave."""
-        if not cvm.has_vcs() or not self.is_up(node):
-            return
-        for each in cvm.resources_of_type("CFSfsckd"):
-            self.resource(each["name"], node)["state"] = OFFLINE
-        for each in cvm.resources_of_type("CVMCluster"):
-            if expected or any(operation["doing"] == each["name"] and operation["node"] == node for operation in self.saved["operations"]):
-                found = self.resource(each["name"], node)
-                found["state"] = OFFLINE
-                self._clear(found, UNABLE)
-            else:
-                self.resource_gone(each["name"], node)
-
-    def cluster_joined(self, node, joined):
-        if not cvm.has_vcs():
-            return
-        for each in cvm.resources_of_type("CVMCluster"):
-            found = self.resource(each["name"], node)
-            if joined:
-                found["state"] = ONLINE
-                self._clear(found, "FAULTED")
-                continue
-            operations = [operation for operation in self.saved["operations"] if operation["node"] == node and operation["doing"] == each["name"]]
-            for operation in operations:
-                self.saved["operations"].remove(operation)
-            if operations and "FAULTED" not in found["flags"]:
-                found["flags"].append("FAULTED")
-                self.tell("resource faulted", each["name"], node)
-
-    def check_mounts(self, node):
-        """Faults each mount resource whose file system was unmounted outside VCS."""
-        for each in cvm.resources_of_type("CFSMount"):
-            if self.mount_at(node, each["mountPoint"]) is None and self.engine(node) == RUNNING:
-                self.resource_gone(each["name"], node)
-
-    # One resource
-
-    def _mount(self, operation):
-        return self.mount_at(operation["node"], cvm.resource(operation["doing"])[1]["mountPoint"])
-
-    def _bring_offline(self, operation):
-        """Takes the operation's current resource offline. Returns whether that succeeded."""
-        node, resource = operation["node"], cvm.resource(operation["doing"])[1]
-        if resource["type"] == "Application":
-            for process in self.processes_of(node, resource["name"]):
-                self.end_process(process, by_itself=True)
-        elif resource["type"] == "CFSMount":
-            mount = self._mount(operation)
-            key = lock_key(mount)
-            if self.obstacle(mount, force=True, key=inferred_vxvm.CFS_VCS_KEY if key is not None else None, moves_primary=True) is not None:
-                return False
-            self.unmount(mount)
-        elif resource["type"] == "CVMVolDg":
-            self._deport(resource)
-        return True
-
-    def _deport(self, resource):
-        wanted = any(fault["parameters"]["resource"] == resource["name"] for _, fault in self.anywhere("deport-on-offline"))
-        name = resource["diskGroup"]
-        in_use = any(self.openers(node, name + "/" + each["name"]) for node in node_state.nodes() for each in cvm.disk_group(name)["volumes"])
-        if wanted and not in_use and name not in self.saved["deported"] and self.master() is not None:
-            self.saved["deported"].append(name)
-            self.tell("disk group deported", name, self.master())
-
-    def _bring_online(self, operation):
-        node, (_, resource) = operation["node"], cvm.resource(operation["doing"])
-        if resource["type"] == "CVMVolDg" and resource["diskGroup"] in self.saved["deported"] and self.master() is not None:
-            self.saved["deported"].remove(resource["diskGroup"])
-            self.tell("disk group imported", resource["diskGroup"], self.master())
-        elif resource["type"] == "CFSMount":
-            if not self.is_accessible(node, resource["volume"]):
-                return self._failed_online(operation)
-            if self._mount(operation) is None:
-                self.mount(node, resource["mountPoint"], resource["volume"], True)
-        elif resource["type"] == "Application":
-            if any(self.mount_containing(node, file) is None for file in resource.get("process", {}).get("files", [])):
-                return self._failed_online(operation)
-            if "holds" in resource and not self.is_accessible(node, resource["holds"]["volume"]):
-                return self._failed_online(operation)
-            self.add_processes_of(node, resource)
-        return self._resource_done(operation, ONLINE)
-
-    def _failed_online(self, operation):
-        self.saved["operations"].remove(operation)
-        self.resource(operation["doing"], operation["node"])["flags"].append("FAULTED")
-        self.tell("resource faulted", operation["doing"], operation["node"])
-        return True
