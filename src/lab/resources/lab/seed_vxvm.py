@@ -8,6 +8,7 @@ import os
 import cvm
 import cvm_changes
 import node_state
+import vcs_resources
 import vx_files
 from seed_files import fresh_root, write
 
@@ -16,7 +17,7 @@ PRETENDED = (
     "df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo systemctl journalctl rpm yum needs-restarting"
     " vxclustadm vxdctl vxdg vxprint vxtask vxstat vxvol vxfenadm gabconfig fsclustadm mount umount vxumount exportfs losetup"
 ).split()
-OF_VCS = "hastatus hagrp hares hasys haclus hastop hastart cfscluster cfsmntadm cfsdgadm cfsmount cfsumount".split()
+OF_VCS = "hastatus hagrp hares hatype hasys haclus hastop hastart cfscluster cfsmntadm cfsdgadm cfsmount cfsumount".split()
 
 
 def pretended_names(node):
@@ -63,25 +64,34 @@ def initial_state(moment):
     return saved
 
 
-def initial_systems(group: dict) -> list[str]:
-    return list(cvm.system_list(group["name"])) if group["parallel"] else [group["onlineOn"]]
+def initial_systems(name: str) -> list[str]:
+    """The systems on which a resource is online."""
+    group, resource = cvm.resource(name)
+    systems = list(cvm.system_list(group["name"]))
+    if vcs_resources.is_persistent(resource):
+        return systems
+    if name not in vcs_resources.started_with(group):
+        return []
+    return [node for node in systems if node not in group.get("disabledOn", [])] if group["parallel"] else [group["onlineOn"]]
 
 
 def start_resources(saved, cluster, names):
     changes = cvm_changes.Changes(saved)
     for each in cluster.get("groups", []):
         for thing in each["resources"]:
-            runs = initial_systems(each)
+            runs = initial_systems(thing["name"])
             saved["resources"][thing["name"]] = {node: {"state": cvm.ONLINE if node in runs else cvm.OFFLINE, "flags": []} for node in names}
             for node in runs:
                 changes.add_processes_of(node, thing)
+                if "exports" in thing:
+                    changes.export(node, thing["exports"])
     for where, name, managed in cvm.mount_definitions():
-        for node in names if managed is None else initial_systems(cvm.resource(managed)[0]):
+        for node in names if managed is None else initial_systems(managed):
             changes.add_mount(node, where, name, managed is not None)
     for each in cluster.get("applications", []):
         saved["applications"][each["name"]] = {node: {"state": "running" if node in each["nodes"] else "stopped", "at": None} for node in names}
         for node in each["nodes"]:
-            changes.add_process(node, each["command"], each["user"], [], each["volume"], each["name"])
+            changes.add_application(node, each)
 
 
 def make_state(state, moment):

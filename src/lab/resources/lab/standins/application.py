@@ -1,7 +1,8 @@
 """collectorctl and its like: status, stop, start of an application that no cluster monitor manages (reference vxvm.md 1.1).
 
-It has a shared volume's raw device open while it runs. Stopping takes a while, and goes on after the caller has gone.
+While it runs, it has the raw device of its "volume" and its "files" open. Stopping takes a while, and goes on after the caller has gone.
 """
+import cvm_changes
 import node_state
 import vx_programs
 from exits import fail
@@ -26,15 +27,18 @@ def main(program, arguments):
             vx_programs.act(lambda now: now.saved["applications"][name].update({node_state.NODE: {"state": "stopping", "at": now.in_a_while(application["stopSeconds"])}}))
         vx_programs.wait_while(lambda now: now.saved["applications"][name][node_state.NODE]["state"] != "stopped")
         return 0
-    if state != "stopped" or vx_programs.act(lambda now: start(now, application)):
-        return 0
-    return fail("%s: cannot open /dev/vx/rdsk/%s: No such device or address\n" % (name, application["volume"]))
+    missing = None if state != "stopped" else vx_programs.act(lambda now: start(now, application))
+    return 0 if missing is None else fail("%s: cannot open %s\n" % (name, missing))
 
 
-def start(now, application):
-    if not now.is_accessible(node_state.NODE, application["volume"]):
-        return False
-    now.add_process(node_state.NODE, application["command"], application["user"], [], application["volume"], application["name"])
+def start(now: cvm_changes.Changes, application: dict) -> "str | None":
+    """Returns what it cannot open and why, or None."""
+    if "volume" in application and not now.is_accessible(node_state.NODE, application["volume"]):
+        return "/dev/vx/rdsk/%s: No such device or address" % application["volume"]
+    for file in application.get("files", []):
+        if not now.is_mounted(node_state.NODE, [file]):
+            return "%s: No such file or directory" % file
+    now.add_application(node_state.NODE, application)
     now.saved["applications"][application["name"]][node_state.NODE] = {"state": "running", "at": None}
     now.tell("application started", application["name"], node_state.NODE)
-    return True
+    return None

@@ -238,7 +238,12 @@ def exportfs(arguments):
     found = vx_programs.here()
     if arguments[:1] == ["-u"] and len(arguments) == 2:
         where = arguments[1].partition(":")[2] or arguments[1]
-        vx_programs.act(lambda now: now.saved.update({"exports": [each for each in now.saved["exports"] if each["node"] != node_state.NODE or each["mount"] != where]}))
+
+        def work(now):
+            now.unexport(node_state.NODE, where)
+            now.check_mounts(node_state.NODE)
+
+        vx_programs.act(work)
         return 0
     if arguments not in ([], ["-v"], ["-s"]):
         return fail("exportfs: %s: not pretended here\n" % " ".join(arguments))

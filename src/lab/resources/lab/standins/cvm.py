@@ -8,13 +8,15 @@ Effects, in the effects.jsonl of the node they happen to, with their objects:
 
     leave begun, left cluster, left cluster uncleanly, join begun, joined cluster, join refused     the node
     leave asked again (stopnode of a node that is leaving or out)                                   the node
-    offline asked again (hagrp -offline of a group that is going offline or is so)                  the group
-    online asked again (hagrp -online of a group that is starting)                                  the group
+    offline asked again (of a group that is going offline or is so, or a resource that is going)    the group; the resource
+    online asked again (of a group or a resource that is starting)                                  the group; the resource
     master moved                                                                                    the node that is the master now
-    group offline, group online; resource offline, resource faulted                                 the group; the resource
+    group offline, group online                                                                     the group
+    resource offline, resource online (both by hares), resource faulted                             the resource
     mounted, bound, unmounted, forced unmount, primary moved                                        the mount point
     application started, application stopped                                                        the application
     volume opened; process ended                                                                    group/volume; the program
+    cut off (by a forced unmount)                                                                   the program
     resync begun, resync done                                                                       group/volume, on the master
     disk group deported, disk group imported                                                        the group, on the master
     engine started, engine stopped                                                                  the node
@@ -155,6 +157,12 @@ class Cvm(SavedState):
         """The innermost cluster mount on which a path lies."""
         above = [each for each in self.mounts(node) if (path + "/").startswith(each["mount"] + "/")]
         return max(above, key=lambda each: len(each["mount"]), default=None)
+
+    def is_mounted(self, node: str, paths: list[str]) -> bool:
+        return all(self.mount_containing(node, each) is not None for each in paths)
+
+    def is_exported(self, node: str, path: str) -> bool:
+        return {"node": node, "mount": path} in self.saved["exports"]
 
     def mounts_below(self, mount: dict) -> list[dict]:
         return [each for each in self.mounts(mount["node"]) if each["mount"].startswith(mount["mount"] + "/")]

@@ -52,7 +52,13 @@ class Changes(cvm.Cvm):
         return [each for each in self.mounts(mount["node"]) if each.get("checkpoint") and each["volume"] == mount["volume"]]
 
     def exports_of(self, mount):
-        return [each for each in self.saved["exports"] if each["node"] == mount["node"] and each["mount"] == mount["mount"]]
+        return [each for each in self.saved["exports"] if self.mount_containing(each["node"], each["mount"]) == mount]
+
+    def export(self, node: str, path: str) -> None:
+        self.saved["exports"].append({"node": node, "mount": path})
+
+    def unexport(self, node: str, path: str) -> None:
+        self.saved["exports"] = [each for each in self.saved["exports"] if each["node"] != node or each["mount"] != path]
 
     def loops_of(self, mount):
         return [each for each in self.saved["loops"] if each["node"] == mount["node"] and each["mount"] == mount["mount"]]
@@ -83,6 +89,7 @@ class Changes(cvm.Cvm):
         self.saved["loops"] = [each for each in self.saved["loops"] if each["node"] != node or each["mount"] != where]
         self.tell("forced unmount" if forced else "unmounted", where, node)
         for process in users:
+            self.tell("cut off", process["command"], node)
             self.end_process(process)
         self.pass_primary_on(mount)
 
@@ -114,6 +121,9 @@ class Changes(cvm.Cvm):
         """Adds a resource's "process", which uses files, and the one that "holds" a raw volume."""
         for process in (resource[key] for key in ("process", "holds") if key in resource):
             self.add_process(node, process["command"], process.get("user", "root"), process.get("files", []), process.get("volume"), resource["name"])
+
+    def add_application(self, node: str, application: dict) -> None:
+        self.add_process(node, application["command"], application["user"], application.get("files", []), application.get("volume"), application["name"])
 
     def end_process(self, process, by_itself=False):
         """Removes a process that exited, lost its files or was killed."""

@@ -95,7 +95,7 @@ class Faults(Changes):
         if mount is None:
             return
         if name == "nfs-export":
-            self.saved["exports"].append({"node": node, "mount": given["mount"]})
+            self.export(node, given["mount"])
         elif name == "loop-on-mount":
             self.saved["loops"].append({"node": node, "mount": given["mount"]})
         elif name == "checkpoint-mounted":

@@ -1,4 +1,4 @@
-"""The clients of VCS's engine but for hagrp and hares: hastatus, hasys, haclus, hastop, hastart (reference vxvm.md 2.9).
+"""The clients of VCS's engine but for hagrp and hares: hastatus, hatype, hasys, haclus, hastop, hastart (reference vxvm.md 2.9).
 
 Only one fact is known about the prompt of hastop: it hangs a session without a terminal. So this one waits for an answer
 on standard input, and ignores the end of input.
@@ -10,6 +10,7 @@ import cvm
 import inferred_vxvm
 import node_state
 import vcs
+import vcs_resources
 import vx_programs
 from exits import fail
 
@@ -73,7 +74,7 @@ def hastatus(arguments):
     print("\n-- GROUP STATE\n-- %-15s %-20s %-10s %-15s %-15s\n" % ("Group", "System", "Probed", "AutoDisabled", "State"))
     for group in cvm.groups():
         for node in cvm.systems_of(group["name"], node_state.nodes()):
-            print("B  %-15s %-20s %-10s %-15s %-15s" % (group["name"], node, "Y" if found.engine(node) == cvm.RUNNING else "N", "N", found.group_state(group["name"], node)))
+            print("B  %-15s %-20s %-10s %-15s %-15s" % (group["name"], node, "Y" if found.engine(node) == cvm.RUNNING else "N", "Y" if found.is_auto_disabled(group["name"], node) else "N", found.group_state(group["name"], node)))
     _section(inferred_vxvm.HASTATUS_FROZEN, ["C  %s" % name for name in found.saved["frozen"]])
     print_resource_sections(found)
     return 0
@@ -119,7 +120,16 @@ def print_value(rows, attribute, systems):
     return fail("VCS WARNING V-16-1-10131 Attribute %s does not exist\n" % attribute)
 
 
-# hasys and haclus
+# hatype, hasys and haclus
+
+
+def hatype(found: vcs.Vcs, arguments: list[str]) -> int:
+    if arguments != ["-display", "-attribute", "Operations"]:
+        return fail("VCS ERROR V-16-1-10000 hatype %s: not pretended here\n" % " ".join(arguments))
+    print(inferred_vxvm.HATYPE_ROW % ("#Type", "Attribute", "Value"))
+    for kind in sorted({each["type"] for group in cvm.groups() for each in group["resources"]} | set(inferred_vxvm.VCS_OPERATIONS)):
+        print(inferred_vxvm.HATYPE_ROW % (kind, "Operations", vcs_resources.operations(kind)))
+    return 0
 
 
 def hasys(found, arguments):
@@ -215,14 +225,16 @@ def hastop(arguments):
         waiting = next((each for each in (found.waiting_for_administrator(group["name"]) for group in cvm.groups()) if each is not None), None)
         if waiting is not None:
             return fail(inferred_vxvm.VCS_STOP_ADMIN_WAIT % waiting)
-    return stop_engines(nodes, force, "-evacuate" in arguments)
+    return stop_engines(nodes, force, "-evacuate" in arguments, "-noautodisable" in arguments)
 
 
-def stop_engines(nodes, force, evacuate):
+def stop_engines(nodes, force, evacuate, stays_enabled):
     def stop(now):
         for node in nodes:
             if now.engine(node) == cvm.RUNNING:
                 now.stop_engine(node, force, evacuate)
+                if stays_enabled and not force:
+                    now.auto_enable([each["name"] for each in cvm.groups()], node)
 
     vx_programs.act(stop)
     return 0
@@ -241,7 +253,7 @@ def agreed():
 
 
 def main(program, arguments):
-    queries = {"hasys": hasys, "haclus": haclus}
+    queries = {"hatype": hatype, "hasys": hasys, "haclus": haclus}
     if program in queries:
         found = engine()
         return 1 if found is None else queries[program](found, arguments)

@@ -77,7 +77,8 @@ def rows(found, name, systems):
     found_rows = [(name, attribute, "global", value) for attribute, value in values]
     for node in cvm.systems_of(name, systems):
         found_rows += [
-            (name, "AutoDisabled", node, "0"), (name, "Enabled", node, "1"), (name, "IntentOnline", node, "1" if found.is_online(name, node) else "0"), (name, "Probed", node, "1"),
+            (name, "AutoDisabled", node, "%d" % found.is_auto_disabled(name, node)), (name, "Enabled", node, "%d" % found.is_enabled(name, node)),
+            (name, "IntentOnline", node, "1" if found.is_online(name, node) else "0"), (name, "Probed", node, "1"),
             (name, "State", node, "|%s|" % found.group_state(name, node)),
         ]
     return found_rows
@@ -201,7 +202,12 @@ def clear_admin_wait(found, words, given, systems):
     return 0
 
 
+def auto_enable(found: vcs.Vcs, words: list[str], given: dict, systems: list[str]) -> int:
+    return answer(vx_programs.act(lambda now: now.auto_enable(words[:1], systems[0]))) if systems else usage()
+
+
 READING = {"-state": state, "-list": listing, "-display": display, "-value": value, "-dep": dependencies, "-resources": resources, "-wait": wait}
 ACTING = {
     "-offline": offline, "-online": online, "-switch": switch, "-freeze": freeze, "-unfreeze": unfreeze, "-flush": flush, "-clear": clear, "-clearadminwait": clear_admin_wait,
+    "-autoenable": auto_enable,
 }

@@ -1,10 +1,15 @@
-"""hares: the resources of VCS (reference vxvm.md 2.9 and 3)."""
+"""hares: the resources of VCS (reference vxvm.md 2.9 and 3). -offline and -online only begin it and return at once."""
 import cvm
 import hacli
 import inferred_vxvm
 import node_state
+import vcs
+import vcs_resources
 import vx_programs
 from exits import fail
+
+# Other types, such as Oracle and CSSD, do not name their processes.
+PROGRAM_ATTRIBUTES = {"Application": "MonitorProcesses", "Process": "PathName", "ProcessOnOnly": "PathName"}
 
 
 def main(program, arguments):
@@ -42,8 +47,8 @@ def hares_verb(found, arguments, verb, words, given, names, systems):
         return hacli.print_value(resource_rows(found, words[0], systems), words[1], words[2:] or given.get("-sys") or [])
     if verb == "-dep":
         return print_dependencies(words)
-    if verb == "-offline" and len(words) == 1 and len(given.get("-sys", [])) == 1:
-        refusal = vx_programs.act(lambda now: now.offline_resource(words[0], systems[0]))
+    if verb in ("-offline", "-online") and len(words) == 1 and len(given.get("-sys", [])) == 1:
+        refusal = vx_programs.act(lambda now: (now.offline_resource if verb == "-offline" else now.online_resource)(words[0], systems[0]))
         return 0 if refusal is None else fail(refusal)
     if verb == "-clear" and len(words) == 1:
         vx_programs.act(lambda now: now.clear(words, systems))
@@ -65,21 +70,29 @@ def list_resources(words, names, systems):
 
 
 def print_dependencies(words):
-    print("%-12s %-20s %s" % ("#Group", "Parent", "Child"))
-    for group in cvm.groups():
-        for each in group["resources"]:
-            for child in each["requires"]:
-                if not words or each["name"] in words or child in words:
-                    print("%-12s %-20s %s" % (group["name"], each["name"], child))
+    links = [(group["name"], each["name"], child) for group in cvm.groups() for each in group["resources"] for child in each["requires"]]
+    rows = [link for link in links if not words or link[1] in words or link[2] in words]
+    if not rows:
+        return fail(inferred_vxvm.VCS_NO_RESOURCE_LINKS)
+    for row in [("#Group", "Parent", "Child")] + rows:
+        print("%-12s %-20s %s" % row)
     return 0
+
+
+def waits_for(found: vcs.Vcs, name: str, node: str) -> str:
+    """The attribute IState."""
+    state = hacli.internal_state(found, name, node)
+    asked = found.operation(cvm.resource(name)[0]["name"], node, name)
+    return inferred_vxvm.VCS_ISTATES["W_CHILDREN" if asked is not None and name in asked["todo"] else state]
 
 
 def resource_rows(found, name, systems):
     group, resource = cvm.resource(name)
     deports = any(fault["parameters"]["resource"] == name for _, fault in found.anywhere("deport-on-offline"))
     rows = [
-        (name, "Group", "global", group["name"]), (name, "Type", "global", resource["type"]), (name, "AutoStart", "global", "1"),
-        (name, "Critical", "global", "0" if group["name"] == "cvm" else "1"), (name, "Enabled", "global", "1"), (name, "OfflineTimeout", "global", str(inferred_vxvm.OFFLINE_TIMEOUT_SECONDS)),
+        (name, "Group", "global", group["name"]), (name, "Type", "global", resource["type"]), (name, "AutoStart", "global", "%d" % vcs_resources.has_auto_start(resource)),
+        (name, "Critical", "global", "0" if group["name"] == "cvm" else "1"), (name, "Enabled", "global", "%d" % vcs_resources.is_enabled(resource)),
+        (name, "OfflineTimeout", "global", str(inferred_vxvm.OFFLINE_TIMEOUT_SECONDS)),
     ]
     if resource["type"] == "CFSMount":
         rows += [(name, "MountPoint", "global", resource["mountPoint"]), (name, "BlockDevice", "global", "/dev/vx/dsk/" + resource["volume"])]
@@ -89,15 +102,16 @@ def resource_rows(found, name, systems):
             (name, "CVMDiskGroup", "global", resource["diskGroup"]), (name, "CVMVolume", "global", volumes), (name, "CVMActivation", "global", "sw"),
             (name, "CVMDeportOnOffline", "global", "1" if deports else "0"),
         ]
-    elif "process" in resource:
-        rows.append((name, "MonitorProcesses", "global", "/opt/%s/bin/%s" % (group["name"], resource["process"]["command"])))
+    elif resource["type"] == "Share":
+        rows.append((name, "PathName", "global", resource["exports"]))
+    elif resource["type"] in PROGRAM_ATTRIBUTES and "process" in resource:
+        rows.append((name, PROGRAM_ATTRIBUTES[resource["type"]], "global", "/opt/%s/bin/%s" % (group["name"], resource["process"]["command"])))
     elif resource["type"] == "CVMCluster":
         rows += [(name, "CVMClustName", "global", node_state.cluster()["name"]), (name, "CVMTransport", "global", "gab"), (name, "CVMTimeout", "global", "200")]
     for node in resource_systems(name, systems):
         known = found.resource(name, node)
         flags = [flag.replace("_", " ") for flag in known["flags"] if flag != "FAULTED"]
-        waiting = {"W_OFFLINE": "Waiting to go offline", "W_ONLINE": "Waiting to go online"}.get(hacli.internal_state(found, name, node), "not waiting")
         rows += [
-            (name, "State", node, found.resource_state(name, node)), (name, "IState", node, waiting), (name, "Flags", node, " ".join(flags) or "NORMAL"), (name, "Probed", node, "1"),
+            (name, "State", node, found.resource_state(name, node)), (name, "IState", node, waits_for(found, name, node)), (name, "Flags", node, " ".join(flags) or "NORMAL"), (name, "Probed", node, "1"),
         ]
     return rows

@@ -63,6 +63,11 @@ VCS_NOT_ACTIVE = "VCS WARNING V-16-1-10000 Group %s is not active anywhere: it c
 VCS_IN_TRANSITION = "VCS WARNING V-16-1-10000 Group %s is in transition on system %s\n"
 VCS_GROUP_FROZEN = "VCS WARNING V-16-1-10000 Group %s is frozen\n"
 VCS_RESOURCE_NEEDED = "VCS WARNING V-16-1-10000 Resource %s cannot go offline on system %s: resource %s depends on it\n"
+VCS_RESOURCE_DISABLED = "VCS WARNING V-16-1-10000 Resource %s is not enabled\n"
+VCS_NEVER_STOPPED = "VCS WARNING V-16-1-10000 The type of resource %s has no offline operation\n"
+VCS_NO_RESOURCE_LINKS = "VCS WARNING V-16-1-50034 No Resource dependencies are configured\n"
+VCS_GROUP_DISABLED = "VCS WARNING V-16-1-10000 Group %s is not enabled on system %s\n"
+VCS_AUTO_DISABLED = "VCS WARNING V-16-1-10159 Group %s is auto-disabled in cluster\n"
 VCS_PARALLEL = "VCS WARNING V-16-1-10166 Group %s is a parallel group: it cannot be switched\n"
 VCS_SYSTEM_FROZEN = "VCS WARNING V-16-1-10000 System %s is frozen\n"
 VCS_FAULTED = "VCS WARNING V-16-1-10167 Group %s is faulted on system %s: clear the fault first\n"
@@ -77,6 +82,15 @@ VCS_BARE_STATE = True
 VCS_FLAG = "|"
 # "hagrp -offline has no effect" on a frozen group; whether it says so is not known.
 VCS_FROZEN_CODE = 0
+# What a switch of a partly online group starts on its target is not known. This is the cautious reading.
+VCS_SWITCH_STARTS_ONLY_WHAT_RAN = True
+# A parent may start on a child that is PARTIAL only because of disabled resources [I: it could never run otherwise].
+VCS_ALWAYS_PARTIAL_CHILD_SERVES = True
+# The values of IState [K]. A resource that waits for its turn in a request for the whole group shows the first.
+VCS_ISTATES = {"NOT_WAITING": "not waiting", "W_OFFLINE": "waiting to go offline", "W_ONLINE": "waiting to go online", "W_CHILDREN": "waiting for children online"}
+# The types whose Operations are not OnOff [V: CVMVxconfigd, NFS, NIC; K: the others], and the layout of `hatype -display` [K].
+VCS_OPERATIONS = {"CVMVxconfigd": "OnOnly", "ProcessOnOnly": "OnOnly", "NFS": "OnOnly", "NIC": "None", "PrivNIC": "None", "Proxy": "None", "ApplicationNone": "None"}
+HATYPE_ROW = "%-20s %-22s %s"
 # Default of OfflineTimeout [K].
 OFFLINE_TIMEOUT_SECONDS = 300
 # The heads of hastatus's further sections [K].

@@ -11,7 +11,7 @@ MODULES = {
     "initctl": "upstart", "start": "upstart", "stop": "upstart", "restart": "upstart", "status": "upstart", "reload": "upstart",
     "pgrep": "processes", "ps": "processes", "kill": "processes", "pidof": "processes", "fuser": "processes", "lsof": "processes",
     "vxtask": "vxtasks", "vxstat": "vxtasks", "vxvol": "vxtasks", "gabconfig": "gab", "vxfenadm": "gab",
-    "hastatus": "hacli", "hasys": "hacli", "haclus": "hacli", "hastart": "hacli", "hastop": "hacli",
+    "hastatus": "hacli", "hatype": "hacli", "hasys": "hacli", "haclus": "hacli", "hastart": "hacli", "hastop": "hacli",
     "cfscluster": "cfs", "cfsmntadm": "cfs", "cfsdgadm": "cfs", "cfsmount": "cfs", "cfsumount": "cfs", "fsclustadm": "cfs",
     "mount": "cfs", "umount": "cfs", "vxumount": "cfs", "exportfs": "cfs", "losetup": "cfs",
     "ss": "sockets", "netstat": "sockets", "rabbitmq-diagnostics": "rabbitmqctl", "dpkg-query": "dpkg_query",

@@ -4,15 +4,11 @@ import cvm
 import group_links
 import inferred_vxvm
 import node_state
+import vcs_resources
 from cvm import EXITED, FAULTED, LEAVING, OFFLINE, ONLINE, RUNNING, groups
-from vcs_agents import ON_ONLY
 from vcs_operations import ADMIN_WAIT, UNABLE, Operations
 
 ENGINE_START_SECONDS = 2
-
-
-def counted(group):
-    return [each for each in group["resources"] if each["type"] not in ON_ONLY]
 
 
 class Vcs(Operations):
@@ -20,15 +16,19 @@ class Vcs(Operations):
 
     def group_state(self, name, node):
         """Returns ONLINE, OFFLINE or PARTIAL, followed by any flags."""
-        states = [self.resource(each["name"], node) for each in counted(cvm.group(name))]
-        known = {each["state"] for each in states}
+        resources = cvm.group(name)["resources"]
+        known = {self.resource(each["name"], node)["state"] for each in resources if self._counts(each, node)} or {OFFLINE}
         words = [known.pop() if len(known) == 1 else "PARTIAL"]
         operation = self.operation(name, node)
         if operation is not None and not operation["stuck"]:
             words.append("STOPPING" if operation["kind"] == "offline" else "STARTING")
-        if any("FAULTED" in each["flags"] for each in states):
+        if any("FAULTED" in self.resource(each["name"], node)["flags"] for each in resources):
             words.append("FAULTED")
         return inferred_vxvm.VCS_FLAG.join(words)
+
+    def _counts(self, resource: dict, node: str) -> bool:
+        """Whether a resource counts for the state of its group. One without AutoStart does so only while it is online."""
+        return vcs_resources.can_stop(resource) and (vcs_resources.has_auto_start(resource) or self.resource(resource["name"], node)["state"] == ONLINE)
 
     def is_online(self, name, node):
         return self.group_state(name, node).split("|")[0] == ONLINE
@@ -37,14 +37,20 @@ class Vcs(Operations):
         return self.group_state(name, node).split("|")[0] != OFFLINE
 
     def fully_online(self) -> group_links.Placement:
-        return {each["name"]: {node for node in node_state.nodes() if self.group_state(each["name"], node) == ONLINE} for each in groups()}
+        return {each["name"]: {node for node in node_state.nodes() if self._serves_parents(each, node)} for each in groups()}
+
+    def _serves_parents(self, group: dict, node: str) -> bool:
+        state = self.group_state(group["name"], node)
+        if state == "PARTIAL" and inferred_vxvm.VCS_ALWAYS_PARTIAL_CHILD_SERVES:
+            return all(self.resource(name, node)["state"] == ONLINE for name in vcs_resources.started_with(group))
+        return state == ONLINE
 
     def active(self) -> group_links.Placement:
         """The systems on which each group is online, partly online or starting."""
         return {each["name"]: {node for node in node_state.nodes() if self.is_active(each["name"], node)} for each in groups()}
 
     def is_active(self, name: str, node: str) -> bool:
-        return self.is_anything_online(name, node) or "STARTING" in self.group_state(name, node)
+        return self.is_anything_online(name, node) or any(each["kind"] == "online" for each in self.operations_in(name, node))
 
     def resource_state(self, name, node):
         found = self.resource(name, node)
@@ -52,6 +58,13 @@ class Vcs(Operations):
 
     def groups_online(self, node):
         return [each["name"] for each in groups() if self.is_anything_online(each["name"], node)]
+
+    def is_enabled(self, name: str, node: str) -> bool:
+        return node not in cvm.group(name).get("disabledOn", [])
+
+    def is_auto_disabled(self, name: str, node: str) -> bool:
+        """VCS cannot tell what runs on a system that has power but no engine (the vendor's article 100018634)."""
+        return self.is_up(node) and self.engine(node) not in (RUNNING, LEAVING) and name not in self.node(node).get("autoEnabled", [])
 
     # Requests; each returns a refusal, or None
 
@@ -70,6 +83,10 @@ class Vcs(Operations):
         refused = inferred_vxvm.VCS_SYSTEM_FROZEN % node if self.is_frozen(node) else self.refuses(name, node)
         if refused is not None:
             return refused
+        if not self.is_enabled(name, node):
+            return inferred_vxvm.VCS_GROUP_DISABLED % (name, node)
+        if not cvm.group(name)["parallel"] and any(self.is_auto_disabled(name, each) for each in cvm.system_list(name)):
+            return inferred_vxvm.VCS_AUTO_DISABLED % name
         if "FAULTED" in self.group_state(name, node):
             return inferred_vxvm.VCS_FAULTED % (name, node)
         other = group_links.blocks_online(name, node, self.fully_online(), self.active())
@@ -97,17 +114,18 @@ class Vcs(Operations):
         if not self.is_active(name, node):
             return None
         for each in self.saved["operations"]:
-            if each["kind"] == "offline" and each["group"] == name and each["node"] == node and not each["stuck"]:
+            if each["kind"] == "offline" and each["group"] == name and each["node"] == node and not each["stuck"] and not each.get("only"):
                 return each["id"]
         return self._begin_operation("offline", name, node, [each for each in first if each is not None])
 
+    def _runs_elsewhere(self, name: str, node: str) -> "str | None":
+        elsewhere = [] if cvm.group(name)["parallel"] else sorted(self.active()[name] - {node})
+        return inferred_vxvm.VCS_ONLINE_ELSEWHERE % (name, elsewhere[0]) if elsewhere else None
+
     def online(self, name, node):
-        refused = self.refuses_to_start(name, node)
+        refused = self.refuses_to_start(name, node) or self._runs_elsewhere(name, node)
         if refused is not None or name in self.saved["frozen"]:
             return refused
-        elsewhere = sorted(self.active()[name] - {node})
-        if not cvm.group(name)["parallel"] and elsewhere:
-            return inferred_vxvm.VCS_ONLINE_ELSEWHERE % (name, elsewhere[0])
         if "STARTING" in self.group_state(name, node) and not self.operation(name, node)["byItself"]:
             self.tell("online asked again", name, node)
         else:
@@ -138,19 +156,45 @@ class Vcs(Operations):
             self._begin_operation("offline", name, source, [], to)
         return refused
 
+    def _refuses_resource(self, resource: dict, group: str, node: str) -> "str | None":
+        if group in self.saved["frozen"]:
+            return inferred_vxvm.VCS_GROUP_FROZEN % group
+        if self.operation(group, node) is not None:
+            return inferred_vxvm.VCS_IN_TRANSITION % (group, node)
+        if not vcs_resources.is_enabled(resource):
+            return inferred_vxvm.VCS_RESOURCE_DISABLED % resource["name"]
+        return self.refuses(group, node)
+
     def offline_resource(self, name: str, node: str) -> "str | None":
-        group = cvm.resource(name)[0]
-        if group["name"] in self.saved["frozen"]:
-            return inferred_vxvm.VCS_GROUP_FROZEN % group["name"]
-        if self.operation(group["name"], node) is not None:
-            return inferred_vxvm.VCS_IN_TRANSITION % (group["name"], node)
-        for each in group["resources"]:
-            if name in each["requires"] and self.resource(each["name"], node)["state"] == ONLINE:
+        group, resource = cvm.resource(name)
+        if not vcs_resources.can_stop(resource):
+            return inferred_vxvm.VCS_NEVER_STOPPED % name
+        for each in vcs_resources.parents(group, name):
+            if self.resource(each["name"], node)["state"] == ONLINE:
                 return inferred_vxvm.VCS_RESOURCE_NEEDED % (name, node, each["name"])
-        refused = self.refuses(group["name"], node)
+        refused = self._refuses_resource(resource, group["name"], node)
         if refused is None:
-            self._begin_operation("offline", group["name"], node, [], only=name)
+            self._begin_resource("offline", name, node)
         return refused
+
+    def online_resource(self, name: str, node: str) -> "str | None":
+        group, resource = cvm.resource(name)
+        refused = self._refuses_resource(resource, group["name"], node) or self.refuses_to_start(group["name"], node) or self._runs_elsewhere(group["name"], node)
+        if refused is None:
+            self._begin_resource("online", name, node)
+        return refused
+
+    def _begin_resource(self, kind: str, name: str, node: str) -> None:
+        group = cvm.resource(name)[0]["name"]
+        running = self.operation(group, node, name)
+        if running is not None and running["kind"] == kind and not running["stuck"]:
+            self.tell(kind + " asked again", name, node)
+        elif running is not None or self.resource(name, node)["state"] != kind.upper():
+            self._begin_operation(kind, group, node, [], only=name, wanted=[name])
+
+    def auto_enable(self, names: list[str], node: str) -> None:
+        """Holds until the node's engine starts, or its power goes."""
+        self.node(node).setdefault("autoEnabled", []).extend(names)
 
     def flush(self, name, node):
         waiting = self.waiting_for_administrator(name)
@@ -198,6 +242,7 @@ class Vcs(Operations):
         known = self.node(node)
         if not cvm.has_vcs():
             return
+        known.pop("autoEnabled", None)
         known["lost"] = [each["name"] for each in groups() if not each["parallel"] and self.is_active(each["name"], node)]
         if known["engine"] in (RUNNING, LEAVING):
             known["engine"] = FAULTED
@@ -224,11 +269,11 @@ class Vcs(Operations):
     def start_engine(self, node):
         """Probes the resources, and starts the groups of the AutoStartList."""
         known = self.node(node)
-        known.update({"engine": RUNNING, "engineStartsAt": None})
+        known.update({"engine": RUNNING, "engineStartsAt": None, "autoEnabled": []})
         self.tell("engine started", node, node)
         for group in groups():
             for each in group["resources"]:
-                self.saved["resources"][each["name"]][node] = {"state": ONLINE if self._is_there(each, node) else OFFLINE, "flags": []}
+                self.saved["resources"][each["name"]][node] = {"state": ONLINE if self.is_there(each, node) else OFFLINE, "flags": []}
         for group in groups():
-            if group["autoStart"] and not self.is_frozen(node) and not self.is_online(group["name"], node) and group["name"] not in self.saved["frozen"]:
+            if group["autoStart"] and self.is_enabled(group["name"], node) and not self.is_frozen(node) and not self.is_online(group["name"], node) and group["name"] not in self.saved["frozen"]:
                 self._begin_operation("online", group["name"], node, [], by_itself=True)

@@ -2,17 +2,15 @@
 import cvm
 import inferred_vxvm
 import node_state
-from cvm import MEMBER, ONLINE, RUNNING
+import vcs_resources
+from cvm import MEMBER, RUNNING
 from cvm_changes import Changes, lock_key
-
-# Section 3: started, restarted, never stopped; it does not count for whether its group is offline.
-ON_ONLY = ("CVMVxconfigd", "ProcessOnOnly")
 
 
 class Agents(Changes):
-    def _is_there(self, resource, node):
+    def is_there(self, resource: dict, node: str) -> bool:
         kind = resource["type"]
-        if kind in ON_ONLY:
+        if not vcs_resources.can_stop(resource):
             return True
         if kind in ("CVMCluster", "CFSfsckd"):
             return self.node(node)["cvm"] == MEMBER
@@ -20,31 +18,36 @@ class Agents(Changes):
             return self.mount_at(node, resource["mountPoint"]) is not None
         if kind == "CVMVolDg":
             return any(each["volume"].startswith(resource["diskGroup"] + "/") for each in self.mounts(node))
+        if kind == "Share":
+            return self.is_exported(node, resource["exports"])
         return bool(self.processes_of(node, resource["name"]))
 
-    def check_mounts(self, node):
-        """Faults each mount resource whose file system was unmounted outside VCS."""
-        for each in cvm.resources_of_type("CFSMount"):
-            if self.mount_at(node, each["mountPoint"]) is None and self.engine(node) == RUNNING:
+    def check_mounts(self, node: str) -> None:
+        """Faults each resource whose mount or export was removed outside VCS."""
+        for each in cvm.resources_of_type("CFSMount") + cvm.resources_of_type("Share"):
+            if not self.is_there(each, node) and self.engine(node) == RUNNING:
                 self.resource_gone(each["name"], node)
 
-    def _mount(self, operation):
-        return self.mount_at(operation["node"], cvm.resource(operation["doing"])[1]["mountPoint"])
-
-    def _bring_offline(self, operation):
-        """Takes the operation's current resource offline. Returns whether that succeeded."""
-        node, resource = operation["node"], cvm.resource(operation["doing"])[1]
-        if resource["type"] == "Application":
-            for process in self.processes_of(node, resource["name"]):
-                self.end_process(process, by_itself=True)
-        elif resource["type"] == "CFSMount":
-            mount = self._mount(operation)
-            key = lock_key(mount)
-            if self.obstacle(mount, force=True, key=inferred_vxvm.CFS_VCS_KEY if key is not None else None, moves_primary=True) is not None:
-                return False
-            self.unmount(mount)
-        elif resource["type"] == "CVMVolDg":
+    def stop_resource(self, resource: dict, node: str) -> bool:
+        """Returns whether the resource has stopped."""
+        for name in resource.get("takesDown", []):
+            for process in self.processes_of(node, name):
+                self.end_process(process)
+        for process in self.processes_of(node, resource["name"]):
+            self.end_process(process, by_itself=True)
+        if resource["type"] == "CFSMount":
+            return self._unmount_by_force(self.mount_at(node, resource["mountPoint"]))
+        if resource["type"] == "CVMVolDg":
             self._deport(resource)
+        elif resource["type"] == "Share":
+            self.unexport(node, resource["exports"])
+        return True
+
+    def _unmount_by_force(self, mount: dict) -> bool:
+        key = inferred_vxvm.CFS_VCS_KEY if lock_key(mount) is not None else None
+        if self.obstacle(mount, force=True, key=key, moves_primary=True) is not None:
+            return False
+        self.unmount(mount)
         return True
 
     def _deport(self, resource):
@@ -55,26 +58,21 @@ class Agents(Changes):
             self.saved["deported"].append(name)
             self.tell("disk group deported", name, self.master())
 
-    def _bring_online(self, operation):
-        node, (_, resource) = operation["node"], cvm.resource(operation["doing"])
+    def start_resource(self, resource: dict, node: str) -> bool:
+        """Returns whether the resource has started."""
+        if not self._has_storage(resource, node):
+            return False
         if resource["type"] == "CVMVolDg" and resource["diskGroup"] in self.saved["deported"] and self.master() is not None:
             self.saved["deported"].remove(resource["diskGroup"])
             self.tell("disk group imported", resource["diskGroup"], self.master())
-        elif resource["type"] == "CFSMount":
-            if not self.is_accessible(node, resource["volume"]):
-                return self._failed_online(operation)
-            if self._mount(operation) is None:
-                self.mount(node, resource["mountPoint"], resource["volume"], True)
-        elif resource["type"] == "Application":
-            if any(self.mount_containing(node, file) is None for file in resource.get("process", {}).get("files", [])):
-                return self._failed_online(operation)
-            if "holds" in resource and not self.is_accessible(node, resource["holds"]["volume"]):
-                return self._failed_online(operation)
-            self.add_processes_of(node, resource)
-        return self._resource_done(operation, ONLINE)
-
-    def _failed_online(self, operation):
-        self.saved["operations"].remove(operation)
-        self.resource(operation["doing"], operation["node"])["flags"].append("FAULTED")
-        self.tell("resource faulted", operation["doing"], operation["node"])
+        elif resource["type"] == "CFSMount" and not self.is_there(resource, node):
+            self.mount(node, resource["mountPoint"], resource["volume"], True)
+        elif resource["type"] == "Share" and not self.is_there(resource, node):
+            self.export(node, resource["exports"])
+        self.add_processes_of(node, resource)
         return True
+
+    def _has_storage(self, resource: dict, node: str) -> bool:
+        paths = resource.get("process", {}).get("files", []) + ([resource["exports"]] if "exports" in resource else [])
+        volumes = [each["volume"] for each in (resource, resource.get("holds", {})) if "volume" in each]
+        return self.is_mounted(node, paths) and all(self.is_accessible(node, each) for each in volumes)

@@ -1,4 +1,4 @@
-"""What VCS is doing. An operation takes one group to one state on one node, one resource after the other.
+"""What VCS is doing. An operation takes a group, or "only" one of its resources, to one state on one node, one resource after the other.
 
 It is in state/vxvm.json, so that it goes on without its caller.
 A resource that does not go offline blocks the operation for ever; flushing the group ends it.
@@ -6,9 +6,10 @@ A resource that does not go offline blocks the operation for ever; flushing the 
 import cvm
 import inferred_vxvm
 import node_state
+import vcs_resources
 from cvm import LEAVING, MEMBER, OFFLINE, ONLINE, OUT
 from cvm_changes import RECOVERY_IN_PROGRESS
-from vcs_agents import ON_ONLY, Agents
+from vcs_agents import Agents
 
 RESOURCE_SECONDS = 2
 # How often the engine tries again, once it has started, while what the node had open is being recovered.
@@ -24,11 +25,13 @@ def start_seconds(resource: dict, node: str) -> float:
 
 
 class Operations(Agents):
-    def operation(self, group, node):
-        for each in self.saved["operations"]:
-            if each["group"] == group and each["node"] == node and not self._is_after_others(each):
-                return each
-        return None
+    def operations_in(self, group: str, node: str) -> list[dict]:
+        """One operation on the whole group, or any number on single resources."""
+        return [each for each in self.saved["operations"] if each["group"] == group and each["node"] == node and not self._is_after_others(each)]
+
+    def operation(self, group: str, node: str, only: "str | None" = None) -> "dict | None":
+        """The operation on the whole group, or on only this resource."""
+        return next((each for each in self.operations_in(group, node) if each.get("only") == only), None)
 
     def _is_after_others(self, operation):
         return any(each["id"] in operation["after"] for each in self.saved["operations"])
@@ -43,16 +46,23 @@ class Operations(Agents):
     def _clear(self, found, *flags):
         found["flags"] = [flag for flag in found["flags"] if flag not in flags]
 
-    def _begin_operation(self, kind, group, node, after, then=None, by_itself=False, only=None):
-        self.saved["operations"] = [each for each in self.saved["operations"] if each["group"] != group or each["node"] != node]
-        for each in cvm.group(group)["resources"]:
-            self._clear(self.resource(each["name"], node), UNABLE)
-        names = [only] if only else [each["name"] for each in cvm.group(group)["resources"]]
+    def _begin_operation(self, kind, group, node, after, then=None, by_itself=False, only=None, wanted=None):
+        """`then` is the target of a switch. `wanted` are the resources to start, if not the usual ones."""
+        defined = cvm.group(group)
+        self.saved["operations"] = [each for each in self.saved["operations"] if each["group"] != group or each["node"] != node or only not in (None, each.get("only"))]
+        chosen = [each["name"] for each in defined["resources"] if only in (None, each["name"])]
+        for name in chosen:
+            self._clear(self.resource(name, node), UNABLE)
+        if kind == "offline":
+            todo = [name for name in reversed(chosen) if vcs_resources.can_stop(cvm.resource(name)[1])]
+        else:
+            todo = vcs_resources.with_children(defined, wanted) if wanted else vcs_resources.started_with(defined)
         number = self.saved["nextOperation"]
         self.saved["nextOperation"] += 1
         self.saved["operations"].append({
-            "id": number, "kind": kind, "group": group, "node": node, "todo": names if kind == "online" else names[::-1], "doing": None, "at": None,
+            "id": number, "kind": kind, "group": group, "node": node, "todo": todo, "doing": None, "at": None,
             "after": after, "then": then, "stuck": False, "byItself": by_itself, "only": only,
+            "wereOnline": [name for name in chosen if self.resource(name, node)["state"] == ONLINE],
         })
         return number
 
@@ -80,18 +90,19 @@ class Operations(Agents):
         node = operation["node"]
         if operation["doing"] is None:
             return self._begin_next_resource(operation, node)
-        kind = cvm.resource(operation["doing"])[1]["type"]
+        resource = cvm.resource(operation["doing"])[1]
+        kind = resource["type"]
         if self.resource(operation["doing"], node)["state"] == (ONLINE if operation["kind"] == "online" else OFFLINE):
             return self._resource_done(operation, None)
         if kind == "CVMCluster":
             return self._step_with_cluster(operation)
-        if kind == "CFSMount" and operation["kind"] == "offline" and self._mount(operation) is None:
+        if kind == "CFSMount" and operation["kind"] == "offline" and not self.is_there(resource, node):
             return self._resource_done(operation, OFFLINE)
         if operation["at"] is None or operation["at"] > self.at:
             return False
         if operation["kind"] == "online":
-            return self._bring_online(operation)
-        if self._is_unable(operation) or not self._bring_offline(operation):
+            return self._resource_done(operation, ONLINE) if self.start_resource(resource, node) else self._failed_online(operation)
+        if self._is_unable(operation) or not self.stop_resource(resource, node):
             self._stuck(operation)
             return True
         return self._resource_done(operation, OFFLINE)
@@ -103,7 +114,7 @@ class Operations(Agents):
         name = operation["todo"].pop(0)
         wanted = ONLINE if operation["kind"] == "online" else OFFLINE
         kind = cvm.resource(name)[1]["type"]
-        if self.resource(name, node)["state"] == wanted or kind in ON_ONLY:
+        if self.resource(name, node)["state"] == wanted:
             return True
         seconds = start_seconds(cvm.resource(name)[1], node) if wanted == ONLINE else RESOURCE_SECONDS
         operation.update({"doing": name, "at": self.in_a_while(seconds)})
@@ -129,12 +140,21 @@ class Operations(Agents):
         operation.update({"doing": None, "at": None, "stuck": False})
         return True
 
+    def _failed_online(self, operation):
+        self.saved["operations"].remove(operation)
+        flags = self.resource(operation["doing"], operation["node"])["flags"]
+        if "FAULTED" not in flags:
+            flags.append("FAULTED")
+            self.tell("resource faulted", operation["doing"], operation["node"])
+        return True
+
     def _operation_done(self, operation):
         self.saved["operations"].remove(operation)
         only = operation.get("only")
         self.tell(("resource " if only else "group ") + operation["kind"], only or operation["group"], operation["node"])
         if operation["then"] is not None and self.can_run(operation["group"], operation["then"]):
-            self._begin_operation("online", operation["group"], operation["then"], [])
+            wanted = operation.get("wereOnline") if inferred_vxvm.VCS_SWITCH_STARTS_ONLY_WHAT_RAN else None
+            self._begin_operation("online", operation["group"], operation["then"], [], wanted=wanted)
 
     # The cluster itself as a resource
 

@@ -65,6 +65,11 @@ final class SimulatedCluster {
         return seeded(directory, resource("/lab/clusters/vx-lab-failover.json"), SLOW);
     }
 
+    /** A VCS cluster with resources of many kinds, whose time goes by with {@link #letPass}. */
+    static SimulatedCluster vcsResources(Path directory) {
+        return seeded(directory, resource("/lab/vcs-resources.json"), SLOW);
+    }
+
     /** The lab's cluster of Ceph, twenty times as fast. */
     static SimulatedCluster cephLab(Path directory) {
         return seeded(directory, resource("/lab/clusters/ceph-lab.json"), 0.05);

@@ -116,6 +116,7 @@ class VcsTest {
                 .containsExactly(
                         "unmounted /oraarch",
                         "forced unmount /oradata",
+                        "cut off rsync",
                         "process ended rsync",
                         "group offline ora_mnt");
         assertThat(lab.output("vx-4", "ps -e -o comm=")).doesNotContain("rsync");
