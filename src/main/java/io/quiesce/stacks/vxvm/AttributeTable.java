@@ -96,6 +96,20 @@ public record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
         };
     }
 
+    /** Returns those of the systems on which a flag has this value, globally or locally. A missing row counts for none. */
+    public Set<String> systemsWith(String object, String attribute, boolean isOn, List<String> systems) {
+        Set<String> found = new TreeSet<>();
+        for (AttributeRow row : findRows(object, attribute)) {
+            if (!Set.of("0", "1").contains(row.value())) {
+                throw printed.refuse(row.line(), attribute + " as 0 or 1");
+            }
+            if (row.value().equals("1") == isOn) {
+                found.addAll(row.system().equals("global") ? systems : List.of(row.system()));
+            }
+        }
+        return found;
+    }
+
     /**
      * The flags of a value such as {@code |ONLINE|}, {@code ONLINE|STOPPING} or {@code UNABLE TO OFFLINE}, with an
      * underscore for each blank.

@@ -20,6 +20,10 @@ public final class VeritasNames {
         return require("service group", OF_VCS, name);
     }
 
+    public static String resource(String name) {
+        return require("resource of VCS", OF_VCS, name);
+    }
+
     public static String system(String name) {
         return require("system of VCS", OF_VCS, name);
     }

@@ -29,6 +29,9 @@
  * <tr><td>{@code hagrp -offline}, {@code -online}, {@code -switch}</td><td>{@link io.quiesce.remote.hosts.ChangeReceipt}</td>
  *     <td>{@code hagrp.py}</td></tr>
  * <tr><td>{@code hares -display}</td><td>{@link AttributeTable}</td><td>{@code hacli.py}</td></tr>
+ * <tr><td>{@code hares -dep}, {@code hatype -display}</td><td>{@code ResourceTables}</td><td>{@code hares.py}</td></tr>
+ * <tr><td>{@code hares -offline}, {@code -online}</td><td>{@link io.quiesce.remote.hosts.ChangeReceipt}</td>
+ *     <td>{@code hares.py}</td></tr>
  * <tr><td>{@code haclus -value}</td><td>{@code VcsAnswers}</td><td>{@code hacli.py}</td></tr>
  * <tr><td>{@code systemctl status}, {@code start}, of {@code vcs}</td><td>the script of {@code Clustering}</td>
  *     <td>{@code systemctl.py}</td></tr>

@@ -59,12 +59,8 @@ public final class StoppedApplications {
     }
 
     /** Records a stop on one node, together with the stack's runbook that starts the application again. */
-    public void recordStop(StepContext context, Application application, String node, String runbook) {
-        open(
-                context,
-                application,
-                List.of(entryOf(application.name(), node).repairedBy(new Remedy(runbook, node))),
-                List.of());
+    public void recordStop(StepContext context, Application application, String node, Remedy remedy) {
+        open(context, application, List.of(entryOf(application.name(), node).repairedBy(remedy)), List.of());
     }
 
     private void open(StepContext context, Application application, List<OpenChange> halts, List<Target> idle) {

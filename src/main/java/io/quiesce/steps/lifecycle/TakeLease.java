@@ -110,6 +110,15 @@ import org.springframework.stereotype.Component;
                     defaultValue = "switch",
                     choices = {"switch", "offline"}),
             @Described.Input(
+                    name = "movedGroups",
+                    label = "Moved groups",
+                    text =
+                            "Whether the service groups that a leave has moved return to their node, or stay where they run.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    defaultValue = "return",
+                    choices = {"return", "stay"}),
+            @Described.Input(
                     name = "vms",
                     label = "Virtual machines",
                     text = "What happens to virtual machines when a node is stopped.",
@@ -126,6 +135,7 @@ import org.springframework.stereotype.Component;
             @Described.Sets(name = LeaveOut.SETTING, text = "the names as given"),
             @Described.Sets(name = "powerOffBackend", text = "as given, or its default"),
             @Described.Sets(name = "serviceGroups", text = "as given, or its default"),
+            @Described.Sets(name = "movedGroups", text = "as given, or its default"),
             @Described.Sets(name = "vms", text = "as given, or its default")
         },
         raisesStepFailed = false)

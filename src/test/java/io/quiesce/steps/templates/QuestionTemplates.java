@@ -44,6 +44,7 @@ final class QuestionTemplates {
             shipped(OPEN_VSTORAGE, "resolveServices", 1, "Resolve services"),
             shipped(OPEN_VSTORAGE, "reviewDifferences", 1, "Review differences"),
             shipped(OPEN_VSTORAGE, "switchOnByHand", 2, "Switch on by hand"),
+            shipped(VERITAS, "decideOnBusyMounts", 1, "Decide on busy mounts"),
             shipped(VERITAS, "decideOnLongRecovery", 1, "Decide on long recovery"),
             shipped(VERITAS, "decideOnOpenVolumes", 2, "Decide on open volumes"),
             shipped(VERITAS, "decideOnPuttingBack", 1, "Decide on putting back"),

@@ -42,6 +42,7 @@ record StackPhaseTemplate(Category category, String key, int version, String lab
             new StackPhaseTemplate(OPEN_VSTORAGE, "stop-virtual-machines", 1, "Stop virtual machines"),
             new StackPhaseTemplate(VERITAS, "close-gab-ports", 1, "Close GAB ports"),
             new StackPhaseTemplate(VERITAS, "close-volumes", 2, "Close shared volumes"),
+            new StackPhaseTemplate(VERITAS, "drain-mounts", 1, "Drain mounts"),
             new StackPhaseTemplate(VERITAS, "halt-applications", 2, "Halt service groups and applications"),
             new StackPhaseTemplate(VERITAS, "hand-over-master", 2, "Hand over master role"),
             new StackPhaseTemplate(VERITAS, "join-cluster", 1, "Join cluster"),

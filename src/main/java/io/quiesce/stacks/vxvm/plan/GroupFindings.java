@@ -13,20 +13,16 @@ import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
-import io.quiesce.stacks.vxvm.volumes.Holder;
-import io.quiesce.stacks.vxvm.volumes.HolderKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 
 /** Makes the VCS findings for a leave, from service groups, stuck resources and cluster attributes. */
 final class GroupFindings {
 
     private static final Set<String> ACTIVE = Set.of("ONLINE", "PARTIAL", "STARTING", "STOPPING");
 
-    private final LeaveReadings preflight;
     private final LeavePlan plan;
     private final String host;
     private final Vcs vcs;
@@ -34,7 +30,7 @@ final class GroupFindings {
     private final List<Finding> findings = new ArrayList<>();
 
     GroupFindings(LeaveReadings preflight, LeavePlan plan, Vcs vcs) {
-        this.preflight = preflight;
+
         this.plan = plan;
         this.host = plan.host();
         this.vcs = vcs;
@@ -89,48 +85,13 @@ final class GroupFindings {
         } else if (group.flags(host).stream().noneMatch(Set.of("ONLINE", "PARTIAL")::contains)) {
             findings.add(blocks(group.name(), VcsCode.CVM_NOT_ONLINE, group.stateText(host)));
         }
-        checkMountsOfCvmGroup(group);
-        if (group.programs().containsKey(host)) {
-            findings.add(holdsUpDrain(group)
-                    .orElseGet(() -> needsConsent(group.name(), VcsCode.CVM_HAS_PROGRAMS, group.programTypes())));
-        }
-    }
-
-    /**
-     * Blocks if a group that stops only after the drain may keep a volume open, because the drain would never end. Many
-     * VCS agents do not name their processes, so any process that the run does not stop may belong to the group.
-     */
-    private Optional<Finding> holdsUpDrain(ServiceGroup group) {
-        StoppedPrograms stopped = StoppedPrograms.of(plan, preflight.programsOfGroups());
-        List<String> holders = preflight.volumeUsage().asOptional().stream()
-                .flatMap(open -> open.holders().values().stream().flatMap(List::stream))
-                .filter(holder -> holder.kind() == HolderKind.PROCESS && !stopped.contains(holder))
-                .map(Holder::name)
-                .distinct()
-                .sorted()
-                .toList();
-        String commands = group.programs().getOrDefault(host, Set.of()).stream()
-                .sorted()
-                .map(resource -> "'hares -offline %s -sys %s'".formatted(resource, host))
-                .collect(Collectors.joining(" and "));
-        return holders.isEmpty() || commands.isEmpty()
-                ? Optional.empty()
-                : Optional.of(blocks(group.name(), VcsCode.HOLDS_UP_DRAIN, holders, commands));
-    }
-
-    /** Oracle RAC clusters may keep their voting disk, a shared Oracle home and listeners in the CVM group. */
-    private void checkMountsOfCvmGroup(ServiceGroup group) {
-        List<String> mounted = preflight.mounts().stream()
-                .map(ClusterMount::point)
-                .filter(group.mountPoints()::contains)
-                .sorted()
-                .toList();
-        if (!mounted.isEmpty()) {
-            findings.add(blocks(group.name(), VcsCode.CVM_HAS_MOUNTS, mounted));
-        }
     }
 
     private void checkMove(GroupMove move, ServiceGroup group) {
+        checkContents(move, group);
+        if (move.isOfCvm()) {
+            return;
+        }
         String system = move.origin(host);
         if (group.frozen()) {
             findings.add(blocks(group.name(), VcsCode.FROZEN));
@@ -139,26 +100,44 @@ final class GroupFindings {
             findings.add(blocks(group.name(), VcsCode.MOVING, group.stateText(system)));
         } else if (group.flags(system).stream().noneMatch(ACTIVE::contains)) {
             findings.add(blocks(group.name(), VcsCode.STATE_UNKNOWN, group.stateText(system)));
+        } else if (!group.resources().toStart(system).isEmpty()) {
+            findings.add(needsConsent(
+                    group.name(), VcsCode.PARTLY_ONLINE, group.resources().toStart(system)));
         }
-        if (group.mixesProgramsAndMounts()) {
-            findings.add(needsConsent(group.name(), VcsCode.PROGRAMS_AND_MOUNTS));
-        }
-        if (!move.mounts()) {
-            checkMountsOnTop(move);
-        } else if (move.leavesNode() && !group.onlyMounts()) {
-            findings.add(holdsUpDrain(group).orElseGet(() -> needsConsent(group.name(), VcsCode.HALTED_AFTER_DRAIN)));
-        }
+        checkDisabledSystems(group);
         checkParents(group);
         checkDestination(move, group);
     }
 
-    private void checkMountsOnTop(GroupMove move) {
-        List<String> points = plan.mounts().stream()
+    private void checkContents(GroupMove move, ServiceGroup group) {
+        if (move.stopsPrograms() && group.mounts()) {
+            findings.add(informs(
+                    group.name(), VcsCode.PROGRAMS_FIRST, move.contents().programs()));
+        }
+        if (move.isOfCvm() && group.mounts()) {
+            findings.add(informs(group.name(), VcsCode.CVM_MOUNTS_LAST, move.points()));
+        }
+        List<String> between =
+                group.resources().programsBetweenMounts(move.contents().online());
+        if (!between.isEmpty()) {
+            findings.add(needsConsent(group.name(), VcsCode.PROGRAMS_BETWEEN_MOUNTS, between));
+        }
+        List<String> onTop = plan.mounts().stream()
                 .filter(mount -> MountOrder.restsOn(mount, move))
                 .map(ClusterMount::point)
                 .toList();
-        if (!points.isEmpty()) {
-            findings.add(blocks(move.group(), VcsCode.MOUNT_IN_THE_WAY, points));
+        if (!onTop.isEmpty() && (move.stopsPrograms() || !move.mounts())) {
+            findings.add(blocks(move.group(), VcsCode.MOUNT_IN_THE_WAY, onTop));
+        }
+    }
+
+    private void checkDisabledSystems(ServiceGroup group) {
+        if (!group.parallel() && !group.autoDisabledOn().isEmpty()) {
+            findings.add(
+                    blocks(group.name(), VcsCode.AUTO_DISABLED, List.copyOf(new TreeSet<>(group.autoDisabledOn()))));
+        }
+        if (!group.parallel() && !group.disabledOn().isEmpty()) {
+            findings.add(informs(group.name(), VcsCode.DISABLED_ON, List.copyOf(new TreeSet<>(group.disabledOn()))));
         }
     }
 
@@ -204,7 +183,7 @@ final class GroupFindings {
                 .map(other -> other.origin(host))
                 .toList();
         List<String> remaining = group.systems().stream()
-                .filter(system -> group.isOnline(system) && !stopped.contains(system))
+                .filter(system -> move.runsOn(group, system) && !stopped.contains(system))
                 .toList();
         if (remaining.isEmpty()) {
             findings.add(needsConsent(

@@ -12,6 +12,7 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
+import io.quiesce.stacks.vxvm.vcs.GroupSequence;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public final class JoinFindings {
     /** Asks for consent to the restart of each group that belongs to another node. */
     public static List<Finding> findGroupRestarts(List<GroupMove> moves) {
         return Stream.of(true, false)
-                .flatMap(mounts -> GroupRequest.returning(moves, "", mounts).stream())
+                .flatMap(mounts -> new GroupSequence(moves, "").returning(mounts).stream())
                 .filter(request -> request.kind() == GroupRequest.Kind.STOP_FOR_RETURN)
                 .map(GroupRequest::move)
                 .filter(move -> !move.leavesNode())

@@ -17,23 +17,24 @@ import java.util.stream.Stream;
 /** Lists the actions of a leave as rows of its plan, in the order in which they run. */
 public final class LeaveActions {
 
+    private static final String UNUSED = "wait until no shared volume is in use";
+    private static final String ONLY_GROUPS = "wait until only service groups use shared volumes";
+
     private LeaveActions() {}
 
     /** @param applications the inventory's applications, whose commands the rows show; may be empty */
     public static List<PlannedAction> list(LeavePlan plan, List<Application> applications) {
         String node = plan.node();
         List<PlannedAction> actions = new ArrayList<>(haltingActions(plan, applications));
-        actions.add(new PlannedAction(node, "wait until no shared volume is in use")
-                .withKind(StepKind.wait)
-                .doneBy("sampleOpenVolumes"));
+        actions.add(waiting(node, plan.drainsInStages() ? ONLY_GROUPS : UNUSED).doneBy("sampleOpenVolumes"));
         for (PrimaryMove primary : plan.primaries()) {
             actions.add(new PlannedAction(primary.toNode(), "become CFS primary of " + primary.point())
                     .withCommand(() -> Mounts.primaryLine(primary.point()))
                     .doneBy("unmountFileSystems"));
         }
-        MountOrder.leaving(plan)
-                .forEach(step -> actions.add(unmounting(node, step).doneBy("unmountFileSystems")));
-        actions.add(new PlannedAction(node, "check that every volume of every shared disk group is closed")
+        unmountingActions(plan, applications).forEach(action -> actions.add(action.doneBy("unmountFileSystems")));
+        String exception = plan.pointsOfCvmGroup().isEmpty() ? "" : ", but for the unused mounts of " + plan.cvmGroup();
+        actions.add(new PlannedAction(node, "check that every volume of every shared disk group is closed" + exception)
                 .withKind(StepKind.check)
                 .doneBy("proveVolumesClosed"));
         if (!plan.newMaster().isEmpty()) {
@@ -57,8 +58,12 @@ public final class LeaveActions {
     }
 
     public static List<PlannedAction> haltingActions(LeavePlan plan, List<Application> applications) {
-        Stream<PlannedAction> groups = GroupRequest.leaving(plan.moves(), plan.host(), false).stream()
-                .map(request -> groupAction(plan.node(), request).doneBy("haltServiceGroups"));
+        GroupActions rows = new GroupActions(plan.node(), applications);
+        List<GroupRequest> requests = plan.groupSequence().leaving(false);
+        Stream<PlannedAction> groups = Stream.concat(
+                        requests.stream().flatMap(rows::of),
+                        rows.restarts(GroupRequest.restartedApplications(requests)))
+                .map(action -> action.doneBy("haltServiceGroups"));
         Stream<PlannedAction> others = plan.applications().stream().map(name -> withLine(
                         new PlannedAction(plan.node(), "stop " + name), name, applications, Application::halt)
                 .doneBy("haltOtherApplications"));
@@ -75,16 +80,29 @@ public final class LeaveActions {
                 .orElse(action);
     }
 
-    public static PlannedAction groupAction(String node, GroupRequest request) {
-        return new PlannedAction(node, request.description())
-                .withCommand(() -> request.planned().line());
+    private static List<PlannedAction> unmountingActions(LeavePlan plan, List<Application> applications) {
+        GroupActions rows = new GroupActions(plan.node(), applications);
+        List<PlannedAction> actions = new ArrayList<>();
+        for (MountStep step : MountOrder.leaving(plan)) {
+            if (step instanceof MountStep.ByVcs group) {
+                rows.of(group.request()).forEach(actions::add);
+            } else {
+                actions.add(unmounting(plan.node(), ((MountStep.Direct) step).mount()));
+            }
+        }
+        rows.restarts(GroupRequest.restartedApplications(plan.groupSequence().leaving(true)))
+                .forEach(actions::add);
+        if (plan.drainsInStages()) {
+            actions.add(waiting(plan.node(), UNUSED));
+        }
+        return actions;
     }
 
-    private static PlannedAction unmounting(String node, MountStep step) {
-        if (step instanceof MountStep.ByVcs group) {
-            return groupAction(node, group.request());
-        }
-        ClusterMount mount = ((MountStep.Direct) step).mount();
+    static PlannedAction waiting(String node, String what) {
+        return new PlannedAction(node, what).withKind(StepKind.wait);
+    }
+
+    private static PlannedAction unmounting(String node, ClusterMount mount) {
         String what = mount.isCheckpoint() ? "the checkpoint %s at ".formatted(mount.checkpoint()) : "";
         return new PlannedAction(node, "unmount " + what + mount.point()).withCommand(() -> Mounts.unmountLine(mount));
     }

@@ -13,6 +13,7 @@ import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,8 +76,14 @@ public final class LeaveFindings {
             findings.add(needsConsent(node, LeaveCode.GAB_PORTS_STAY_OPEN, ports));
         }
         member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(preflight, plan, vcs).all()));
-        findings.addAll(new VolumeFindings(plan, StoppedPrograms.of(plan, preflight.programsOfGroups()))
-                .all(member, preflight.volumeUsage()));
+        List<String> groups = plan.moves().stream()
+                .filter(GroupMove::leavesNode)
+                .map(GroupMove::group)
+                .toList();
+        StoppedPrograms stopped = member.vcs()
+                .map(vcs -> StoppedPrograms.of(vcs, plan.host(), groups, plan.applications(), preflight.claims()))
+                .orElseGet(() -> StoppedPrograms.ofApplications(plan.applications()));
+        findings.addAll(new VolumeFindings(plan, stopped).all(member, preflight.volumeUsage()));
     }
 
     /** Blocks unless a second probe shows the same membership as the first, with no reconfiguration in between. */

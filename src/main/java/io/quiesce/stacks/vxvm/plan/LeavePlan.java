@@ -9,8 +9,10 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Resync;
+import io.quiesce.stacks.vxvm.vcs.GroupContents;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.GroupPlanner;
+import io.quiesce.stacks.vxvm.vcs.GroupSequence;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
@@ -196,6 +198,41 @@ public record LeavePlan(
         return List.copyOf(keys);
     }
 
+    public LeavePlan withMoves(List<GroupMove> other) {
+        return new LeavePlan(
+                cluster,
+                node,
+                host,
+                actor,
+                cvmGroup,
+                other,
+                applications,
+                mounts,
+                primaries,
+                newMaster,
+                survivors,
+                reasonBefore,
+                recovering,
+                mirrors);
+    }
+
+    public GroupSequence groupSequence() {
+        return new GroupSequence(moves, host);
+    }
+
+    /** Whether some groups keep their programs running during the drain, which then cannot wait for every holder. */
+    public boolean drainsInStages() {
+        return moves.stream().anyMatch(GroupMove::runsDuringDrain);
+    }
+
+    /** Returns the mount points of the CVM group. They stay mounted until the node leaves. */
+    public List<String> pointsOfCvmGroup() {
+        return moves.stream()
+                .filter(GroupMove::isOfCvm)
+                .flatMap(move -> move.points().stream())
+                .toList();
+    }
+
     /** Returns the plan as rows, in the order in which they run. */
     @Override
     public List<PlannedAction> actions() {
@@ -234,6 +271,19 @@ public record LeavePlan(
         if (!move.waitsFor().isEmpty()) {
             // added only if present, so that a plan of an earlier release keeps its hash
             text.add(move.from()).list("waits for", move.waitsFor());
+        }
+        GroupContents contents = move.contents();
+        if (move.runsDuringDrain()
+                || move.stopsPrograms()
+                || !contents.applications().isEmpty()) {
+            text.add(contents.order().name())
+                    .list("programs", contents.programs())
+                    .list("points", move.points());
+            contents.applications()
+                    .forEach(application -> text.add(application.name()).add(application.node()));
+        }
+        if (move.stays()) {
+            text.add("stays");
         }
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.stacks.vxvm.plan;
 import io.quiesce.core.command.Reading;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.vcs.ResourceClaims;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
  * @param later each node's membership a moment later; this second sample shows whether the cluster is quiet
  * @param running the inventory's applications that run on the node
  * @param unknown the applications whose status could not be read, each with the reason
- * @param programsOfGroups the names of the programs that VCS stops with each service group, as far as it tells them
+ * @param claims the programs and exports of the resources of VCS, as far as it tells them
  */
 public record LeaveReadings(
         String node,
@@ -30,14 +31,13 @@ public record LeaveReadings(
         Map<String, Reading<Membership>> later,
         Set<String> running,
         Map<String, String> unknown,
-        Map<String, Set<String>> programsOfGroups) {
+        ResourceClaims claims) {
 
     public LeaveReadings {
         others = Map.copyOf(others);
         later = Map.copyOf(later);
         running = Set.copyOf(running);
         unknown = Map.copyOf(unknown);
-        programsOfGroups = Map.copyOf(programsOfGroups);
     }
 
     /** Returns the probe results of all nodes, the leaving one too. */

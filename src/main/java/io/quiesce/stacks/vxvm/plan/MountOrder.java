@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.plan;
 
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
+import io.quiesce.stacks.vxvm.vcs.GroupSequence;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,11 +26,14 @@ public final class MountOrder {
     /** Checkpoints go first, because a mounted checkpoint keeps its file system mounted. */
     public static List<MountStep> leaving(LeavePlan plan) {
         MountOrder order = new MountOrder(plan.mounts());
-        order.unmount(ClusterMount::isCheckpoint);
-        for (GroupRequest request : GroupRequest.leaving(plan.moves(), plan.host(), true)) {
-            order.unmount(mount -> restsOn(mount, request.move()));
+        for (GroupRequest request : plan.groupSequence().leaving(true)) {
+            if (request.program().isEmpty()) {
+                order.unmount(ClusterMount::isCheckpoint);
+                order.unmount(mount -> restsOn(mount, request.move()));
+            }
             order.steps.add(new MountStep.ByVcs(request));
         }
+        order.unmount(ClusterMount::isCheckpoint);
         order.unmount(any -> true);
         return order.steps;
     }
@@ -38,7 +42,13 @@ public final class MountOrder {
     public static List<MountStep> returning(List<GroupMove> moves, List<ClusterMount> mounts, String host) {
         MountOrder order = new MountOrder(mounts);
         Collections.reverse(order.left);
-        for (GroupRequest request : GroupRequest.returning(moves, host, true)) {
+        List<GroupMove> away = new ArrayList<>(moves);
+        for (GroupRequest request : new GroupSequence(moves, host).returning(true)) {
+            if (request.putsBack() && request.move().runsDuringDrain()) {
+                // the group's programs may need any file system that can be mounted by now
+                order.mount(mount -> !order.restsOnAny(mount, away));
+            }
+            away.removeIf(move -> request.putsBack() && move.equals(request.move()));
             order.mount(mount -> request.putsBack()
                     && request.move().points().stream().anyMatch(point -> isWithin(point, mount.point())));
             order.steps.add(new MountStep.ByVcs(request));
@@ -64,7 +74,14 @@ public final class MountOrder {
         }
     }
 
-    static boolean restsOn(ClusterMount mount, GroupMove move) {
+    private boolean restsOnAny(ClusterMount mount, List<GroupMove> groups) {
+        return groups.stream().anyMatch(move -> !move.isOfCvm() && restsOn(mount, move))
+                || left.stream()
+                        .anyMatch(
+                                outer -> !restsOn(outer, mount) && restsOn(mount, outer) && restsOnAny(outer, groups));
+    }
+
+    public static boolean restsOn(ClusterMount mount, GroupMove move) {
         return move.points().stream().anyMatch(point -> restsOn(mount, point));
     }
 
@@ -72,7 +89,7 @@ public final class MountOrder {
         return restsOn(inner, outer.point());
     }
 
-    private static boolean restsOn(ClusterMount mount, String point) {
+    public static boolean restsOn(ClusterMount mount, String point) {
         return isWithin(mount.point(), point) || isWithin(mount.bindSource(), point);
     }
 

@@ -12,8 +12,8 @@ public enum OpenVolumeCode implements FindingCode {
     HELD_BY("The volume is open: {holders}.", "holders"),
     USED_BY_PROGRAMS(
             "{programs|A program uses|# programs use} the volume: {programs}. The node does not leave before"
-                    + " {programs|it has|they have} closed it. The run stops only the service groups and"
-                    + " applications of this plan: stop any other program yourself.",
+                    + " {programs|it has|they have} closed it. Do not kill a program that a service group"
+                    + " of this plan may own: VCS stops it. Any other must end, or be stopped by you.",
             "programs"),
     HELD_BY_EXPORT(
             "No run lets go of the {holder}: unexport it while the run drains, or its file system cannot be"

@@ -83,7 +83,7 @@ final class VolumeFindings {
     /** Tells the operator how to release a holder; empty if the run releases it or the drain waits for it. */
     private Optional<OpenVolumeCode> advice(Holder holder) {
         return switch (holder.kind()) {
-            case NFS_EXPORT -> Optional.of(OpenVolumeCode.HELD_BY_EXPORT);
+            case NFS_EXPORT -> stopped.contains(holder) ? Optional.empty() : Optional.of(OpenVolumeCode.HELD_BY_EXPORT);
             case SUBMOUNT -> Optional.of(OpenVolumeCode.HELD_BY_SUBMOUNT);
             case SWAP -> Optional.of(OpenVolumeCode.HELD_BY_SWAP);
             case LOOP -> Optional.of(OpenVolumeCode.HELD_BY_LOOP_DEVICE);

@@ -34,7 +34,9 @@ import java.util.regex.Pattern;
 @Sends(value = "vxdg list", source = "Veritas InfoScale 7, vxdg(1M)")
 @Sends(value = "haclus -value EngineShutdown", source = "Veritas InfoScale 7, haclus(1M)")
 @Sends(value = "vxprint -g … -ht, -lv, -v -F", source = "Veritas InfoScale 7, vxprint(1M)")
-@Sends(value = "hastatus -sum, hagrp, hares", source = "Veritas InfoScale 7, Cluster Server Administrator's Guide")
+@Sends(
+        value = "hastatus -sum, hagrp, hares, hatype",
+        source = "Veritas InfoScale 7, Cluster Server Administrator's Guide")
 public final class MemberProbe {
 
     private static final Duration SHORT = Duration.ofSeconds(20);

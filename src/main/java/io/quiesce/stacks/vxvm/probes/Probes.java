@@ -13,6 +13,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.vxvm.RecordTable;
 import io.quiesce.stacks.vxvm.VeritasPath;
+import io.quiesce.stacks.vxvm.vcs.ResourceTables;
 import io.quiesce.stacks.vxvm.volumes.DiskGroup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,6 +126,8 @@ final class Probes {
                 .add("attributes", VcsAnswers.GROUPS)
                 .add("resources", VcsAnswers.RESOURCES)
                 .add("dependencies", "hagrp -dep")
+                .add("links", ResourceTables.LINKS)
+                .add("types", ResourceTables.TYPES)
                 .addSideProbe("engine", VcsAnswers.ENGINE)
                 .shell("fi\n");
     }

@@ -6,12 +6,12 @@ import io.quiesce.stacks.vxvm.AttributeTable.AttributeRow;
 import io.quiesce.stacks.vxvm.VeritasOutput;
 import io.quiesce.stacks.vxvm.vcs.GroupDependencies;
 import io.quiesce.stacks.vxvm.vcs.GroupLink;
-import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
+import io.quiesce.stacks.vxvm.vcs.ResourceTables;
+import io.quiesce.stacks.vxvm.vcs.Resources;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.SystemSummary;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,24 +30,24 @@ import java.util.stream.Stream;
 final class VcsAnswers {
 
     static final String STATES = "hagrp -state -localclus";
-    static final String GROUPS = "hagrp -display -attribute Parallel Frozen TFrozen SystemList -localclus";
+    static final String GROUPS =
+            "hagrp -display -attribute Parallel Frozen TFrozen SystemList Enabled AutoDisabled -localclus";
     static final String RESOURCES =
-            "hares -display -attribute Group Type State Flags MountPoint CVMDeportOnOffline -localclus";
+            "hares -display -attribute Group Type State IState Flags Enabled AutoStart MountPoint CVMDeportOnOffline -localclus";
     static final String ENGINE = "haclus -value EngineShutdown";
 
     private static final Pattern SHUTDOWN_WORD = Pattern.compile("[A-Z][A-Za-z]+");
     private static final Pattern STATE_OF_GROUP = Pattern.compile("\\S+\\s+State\\s+\\S+\\s+\\S.*");
-    private static final Set<String> TROUBLES = Set.of("ADMIN_WAIT", "UNABLE_TO_OFFLINE");
 
     private final AttributeTable states;
     private final AttributeTable groups;
-    private final AttributeTable resources;
+    private final ResourceAnswers resources;
     private final Map<String, List<GroupLink>> links;
 
     VcsAnswers(
             AttributeTable states,
             AttributeTable groups,
-            AttributeTable resources,
+            ResourceAnswers resources,
             Map<String, List<GroupLink>> links) {
         this.states = states;
         this.groups = groups;
@@ -73,13 +72,21 @@ final class VcsAnswers {
         var states = reader.parse("states", lines -> AttributeTable.read(STATES, lines));
         var groups = reader.parse("attributes", lines -> AttributeTable.read(GROUPS, lines));
         var resources = reader.parse("resources", lines -> AttributeTable.read(RESOURCES, lines));
-        // hagrp -dep fails where there are no dependencies
+        // hagrp -dep and hares -dep fail where there are no dependencies
         var links = reader.attempt(
                 () -> GroupDependencies.read(reader.part("dependencies").lines()));
-        if (Stream.of(summary, states, groups, resources, links).anyMatch(Optional::isEmpty)) {
+        var children = reader.attempt(
+                () -> ResourceTables.children(reader.part("links").lines()));
+        var types = reader.parse("types", ResourceTables::stoppableTypes);
+        if (Stream.of(summary, states, groups, resources, links, children, types)
+                .anyMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
-        VcsAnswers answers = new VcsAnswers(states.get(), groups.get(), resources.get(), links.get());
+        VcsAnswers answers = new VcsAnswers(
+                states.get(),
+                groups.get(),
+                new ResourceAnswers(resources.get(), children.get(), types.get()),
+                links.get());
         return reader.attempt(() -> answers.vcs(summary.get(), engine));
     }
 
@@ -96,29 +103,27 @@ final class VcsAnswers {
         List<ServiceGroup> all = byGroup.entrySet().stream()
                 .map(entry -> group(entry.getKey(), entry.getValue()))
                 .toList();
-        List<ResourceTrouble> troubles = new ArrayList<>();
-        List<String> deporting = new ArrayList<>();
-        for (String resource : resources.objects()) {
-            troubles.addAll(troubles(resource));
-            if (!resources.findRows(resource, "CVMDeportOnOffline").isEmpty()
-                    && resources.isOn(resource, "CVMDeportOnOffline")) {
-                deporting.add(resource);
-            }
-        }
-        return new Vcs(summary.states(), summary.frozen(), all, troubles, engineShutdown, deporting);
+        List<String> known =
+                byGroup.values().stream().flatMap(List::stream).sorted().toList();
+        return new Vcs(
+                summary.states(),
+                summary.frozen(),
+                all,
+                known.stream()
+                        .flatMap(resource -> resources.troubles(resource).stream())
+                        .toList(),
+                engineShutdown,
+                known.stream().filter(resources::deports).toList());
     }
 
-    /** The resources of each group; a group without any has an empty list. */
+    /** The resources of each group. Omits a group without systems: it is half built, runs nowhere and has no state. */
     private Map<String, List<String>> resourcesByGroup() {
         Map<String, List<String>> byGroup = new TreeMap<>();
         groups.objects().forEach(group -> byGroup.put(group, new ArrayList<>()));
-        if (!states.objects().equals(byGroup.keySet())) {
-            throw states.printed().lacks("the groups " + byGroup.keySet());
-        }
-        for (String resource : resources.objects()) {
-            List<String> siblings = byGroup.get(resources.value(resource, "Group"));
+        for (String resource : resources.table().objects()) {
+            List<String> siblings = byGroup.get(resources.table().value(resource, "Group"));
             if (siblings == null) {
-                throw resources.printed().lacks("known groups, such as " + byGroup.keySet());
+                throw resources.table().printed().lacks("known groups, such as " + byGroup.keySet());
             }
             siblings.add(resource);
         }
@@ -129,19 +134,15 @@ final class VcsAnswers {
                         "hagrp -dep", parent + " " + children, "groups of " + byGroup.keySet());
             }
         });
+        byGroup.keySet().removeIf(group -> groups.value(group, "SystemList").isEmpty());
+        if (!states.objects().equals(byGroup.keySet())) {
+            throw states.printed().lacks("the groups " + byGroup.keySet());
+        }
         return byGroup;
     }
 
     private ServiceGroup group(String name, List<String> ownResources) {
         List<String> systems = systems(name);
-        Map<String, Set<String>> flags = flagsBySystem(name, systems);
-        Set<String> types = new TreeSet<>();
-        Set<String> points = new TreeSet<>();
-        for (String resource : ownResources) {
-            String type = resources.requiredValue(resource, "Type");
-            types.add(type);
-            mountPoints(resource, type).forEach(point -> points.add(point.replaceFirst("(?<=.)/+$", "")));
-        }
         boolean frozen = groups.isOn(name, "Frozen");
         boolean temporarilyFrozen = groups.isOn(name, "TFrozen");
         return new ServiceGroup(
@@ -149,34 +150,13 @@ final class VcsAnswers {
                 isParallel(name),
                 frozen || temporarilyFrozen,
                 systems,
-                flags,
-                types,
-                points,
+                flagsBySystem(name, systems),
+                new Resources(ownResources.stream()
+                        .map(resource -> resources.resource(resource, systems))
+                        .toList()),
                 links.getOrDefault(name, List.of()),
-                programsBySystem(ownResources));
-    }
-
-    /** The agent Mount also manages NFS and bind mounts, and its mount point may differ by system. */
-    private Stream<String> mountPoints(String resource, String type) {
-        return switch (type) {
-            case "CFSMount" -> Stream.of(resources.requiredValue(resource, "MountPoint"));
-            case "Mount" ->
-                resources.findRows(resource, "MountPoint").stream()
-                        .map(AttributeRow::value)
-                        .filter(point -> !point.isEmpty());
-            default -> Stream.empty();
-        };
-    }
-
-    private Map<String, Set<String>> programsBySystem(List<String> ownResources) {
-        Map<String, Set<String>> programs = new TreeMap<>();
-        ownResources.stream()
-                .filter(resource -> ServiceGroup.isProgram(resources.value(resource, "Type")))
-                .flatMap(resource -> resources.findRows(resource, "State").stream())
-                .filter(row -> Collections.disjoint(resources.flags(row), Set.of("OFFLINE", "FAULTED")))
-                .forEach(row -> programs.computeIfAbsent(row.system(), system -> new TreeSet<>())
-                        .add(row.object()));
-        return programs;
+                groups.systemsWith(name, "Enabled", false, systems),
+                groups.systemsWith(name, "AutoDisabled", true, systems));
     }
 
     private Map<String, Set<String>> flagsBySystem(String name, List<String> systems) {
@@ -217,28 +197,6 @@ final class VcsAnswers {
         return priorities.keySet().stream()
                 .sorted(Comparator.comparing(priorities::get))
                 .toList();
-    }
-
-    /** A flag that the guide does not list counts as a trouble too. */
-    private List<ResourceTrouble> troubles(String resource) {
-        List<AttributeRow> stateRows = resources.findRows(resource, "State");
-        List<AttributeRow> flagRows = resources.findRows(resource, "Flags");
-        if (stateRows.isEmpty() || !systemsOf(stateRows).equals(systemsOf(flagRows))) {
-            throw resources.printed().lacks("State and Flags of " + resource + " on the same systems");
-        }
-        Map<String, Set<String>> bySystem = new TreeMap<>();
-        Stream.concat(stateRows.stream(), flagRows.stream())
-                .forEach(row -> bySystem.computeIfAbsent(row.system(), system -> new TreeSet<>())
-                        .addAll(resources.flags(row)));
-        List<ResourceTrouble> troubles = new ArrayList<>();
-        bySystem.forEach((system, flags) -> flags.stream()
-                .filter(flag -> TROUBLES.contains(flag) || !AttributeTable.isKnownFlag(flag))
-                .forEach(flag -> troubles.add(new ResourceTrouble(resource, system, flag))));
-        return troubles;
-    }
-
-    private static Set<String> systemsOf(List<AttributeRow> rows) {
-        return rows.stream().map(AttributeRow::system).collect(Collectors.toSet());
     }
 
     static String engineShutdown(List<String> lines) {

@@ -19,6 +19,7 @@ import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.MovedGroups;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
 import io.quiesce.stacks.vxvm.steps.status.CheckMembers;
@@ -42,18 +43,35 @@ public final class VxvmSupport implements StackSupport {
     private static final StartSetting SERVICE_GROUPS =
             StartSetting.choice("serviceGroups", "switch", "offline", "switch");
 
-    private static final Map<String, StartSetting> OF_LEAVE =
-            Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE, "serviceGroups", SERVICE_GROUPS);
-
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.of(
             "vxvm-clean-leave",
-            OF_LEAVE,
+            Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE, "serviceGroups", SERVICE_GROUPS),
             LeavePreflightResult.REBOOT,
-            OF_LEAVE,
+            Map.of(
+                    "drainLimit",
+                    StartSetting.DRAIN_LIMIT,
+                    "node",
+                    StartSetting.NODE,
+                    "serviceGroups",
+                    SERVICE_GROUPS,
+                    MovedGroups.NAME,
+                    MovedGroups.SETTING),
             "vxvm-rolling-reboot",
-            Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "serviceGroups", SERVICE_GROUPS),
+            Map.of(
+                    "drainLimit",
+                    StartSetting.DRAIN_LIMIT,
+                    "serviceGroups",
+                    SERVICE_GROUPS,
+                    MovedGroups.NAME,
+                    MovedGroups.SETTING),
             RejoinPreflightResult.REJOIN,
-            Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE),
+            Map.of(
+                    "drainLimit",
+                    StartSetting.DRAIN_LIMIT,
+                    "node",
+                    StartSetting.NODE,
+                    MovedGroups.NAME,
+                    MovedGroups.SETTING),
             Vxvm.STACK.statusRunbook(),
             Map.of(),
             CheckMembers.ASSESS_RECOVERY,

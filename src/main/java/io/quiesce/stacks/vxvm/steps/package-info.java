@@ -15,6 +15,7 @@
  * <tr><td>{@code close-volumes}</td>
  *     <td>{@code SampleOpenVolumes}, {@code UnmountFileSystems}, {@code ProveVolumesClosed}</td></tr>
  * <tr><td>{@code wait-for-groups}</td><td>{@code SampleServiceGroups}</td></tr>
+ * <tr><td>{@code drain-mounts}</td><td>{@code SampleMountHolders}</td></tr>
  * <tr><td>{@code hand-over-master}</td><td>{@code HandOverMaster}</td></tr>
  * <tr><td>{@code wait-until-node-may-leave}</td><td>{@code WaitUntilNodeMayLeave}</td></tr>
  * <tr><td>{@code leave-cluster}</td><td>{@code LeaveCluster}, {@code VerifyLeave}</td></tr>
@@ -54,8 +55,9 @@
  *
  * <h2>Consent to force</h2>
  *
- * <p>VCS unmounts by force if necessary, and programs may lose data. So a group that only mounts goes offline when
- * its file systems have no user. <i>Offline anyway</i> needs two people, and covers only the holders they saw: see
+ * <p>VCS unmounts by force if necessary, and programs may lose data. So a group goes offline only when its programs
+ * have stopped and its file systems have no user, which {@code MountGuard} checks on whichever node that is.
+ * <i>Offline anyway</i> needs two people, and covers only the holders they saw: see
  * {@code ForcedLeaveConsent}.
  *
  * <h2>A rejoin works from the record</h2>

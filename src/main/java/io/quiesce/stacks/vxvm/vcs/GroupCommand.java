@@ -7,22 +7,34 @@ import io.quiesce.core.command.Sends;
 import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.VeritasPath;
 import java.time.Duration;
-import java.util.Locale;
 
 /**
- * A call of {@code hagrp} that starts, stops or switches a service group. It returns as soon as VCS accepts the request,
- * so the caller reads the effect back.
+ * A call of {@code hagrp} that starts, stops or switches a service group, or of {@code hares} for one of its resources. It
+ * returns as soon as VCS accepts the request, so the caller reads the effect back.
+ *
+ * @param name that of the group or the resource
  */
 @Sends(value = "hagrp -offline, -online, -switch", source = "Veritas InfoScale 7, hagrp(1M)")
-public record GroupCommand(Verb verb, String group, String system) {
+@Sends(value = "hares -offline, -online", source = "Veritas InfoScale 7, hares(1M)")
+public record GroupCommand(Verb verb, String name, String system) {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-    /** The option of {@code hagrp}. */
+    /** What is done, and to which kind of object. */
     public enum Verb {
-        OFFLINE,
-        ONLINE,
-        SWITCH
+        OFFLINE("offline", "Take the service group %s offline on %s"),
+        ONLINE("online", "Bring the service group %s online on %s"),
+        SWITCH("switch", "Switch the service group %s to %s"),
+        STOP_RESOURCE("offline", "Take the resource %s offline on %s"),
+        START_RESOURCE("online", "Bring the resource %s online on %s");
+
+        private final String option;
+        private final String purpose;
+
+        Verb(String option, String purpose) {
+            this.option = option;
+            this.purpose = purpose;
+        }
     }
 
     public static GroupCommand offline(String group, String system) {
@@ -37,28 +49,32 @@ public record GroupCommand(Verb verb, String group, String system) {
         return new GroupCommand(Verb.SWITCH, group, system);
     }
 
-    /** @throws IllegalArgumentException for an invalid group or system name */
+    static GroupCommand stopResource(String resource, String system) {
+        return new GroupCommand(Verb.STOP_RESOURCE, resource, system);
+    }
+
+    static GroupCommand startResource(String resource, String system) {
+        return new GroupCommand(Verb.START_RESOURCE, resource, system);
+    }
+
+    public boolean isForResource() {
+        return verb == Verb.STOP_RESOURCE || verb == Verb.START_RESOURCE;
+    }
+
+    /** @throws IllegalArgumentException for an invalid name */
     public String line() {
-        String where = verb == Verb.SWITCH ? "-to" : "-sys";
         return CommandLine.build(
-                "hagrp", "-" + option(), VeritasNames.group(group), where, VeritasNames.system(system));
+                isForResource() ? "hares" : "hagrp",
+                "-" + verb.option,
+                isForResource() ? VeritasNames.resource(name) : VeritasNames.group(name),
+                verb == Verb.SWITCH ? "-to" : "-sys",
+                VeritasNames.system(system));
     }
 
     public Command toCommand() {
-        String purpose =
-                switch (verb) {
-                    case OFFLINE -> "Take the service group %s offline on %s";
-                    case ONLINE -> "Bring the service group %s online on %s";
-                    case SWITCH -> "Switch the service group %s to %s";
-                };
-        return Command.change(
-                        CommandLabel.build("group-" + option(), group + " " + system),
-                        VeritasPath.prependTo(line()),
-                        DEADLINE)
-                .describedAs(purpose.formatted(group, system));
-    }
-
-    private String option() {
-        return verb.name().toLowerCase(Locale.ROOT);
+        String label =
+                CommandLabel.build((isForResource() ? "resource-" : "group-") + verb.option, name + " " + system);
+        return Command.change(label, VeritasPath.prependTo(line()), DEADLINE)
+                .describedAs(verb.purpose.formatted(name, system));
     }
 }

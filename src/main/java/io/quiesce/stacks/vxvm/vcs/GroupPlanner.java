@@ -37,13 +37,23 @@ public final class GroupPlanner {
     }
 
     /**
-     * Returns the moves in the order in which the groups stop. {@link GroupRequest} turns them into commands.
+     * Returns the moves in the order in which the groups stop. {@link GroupSequence} turns them into requests.
+     * The CVM group comes last, if it has programs or mounts.
      *
      * @param members the hosts of the members that stay
      * @param switchGroups false to take the node's groups offline; ClusterService is always switched
      */
     public static List<GroupMove> plan(Vcs vcs, String host, Collection<String> members, boolean switchGroups) {
-        return new GroupPlanner(vcs, host, members, switchGroups).moves();
+        Stream<GroupMove> ofCvm = vcs.cvm().stream()
+                .filter(cvm -> cvm.isActive(host) && (cvm.mounts() || cvm.runsPrograms(host)))
+                .map(cvm -> new GroupMove(cvm.name(), "", true, "", List.of(), pointsOf(cvm))
+                        .withContents(GroupContents.of(cvm, host, GroupContents.ProgramOrder.LAST, List.of())));
+        return Stream.concat(new GroupPlanner(vcs, host, members, switchGroups).moves().stream(), ofCvm)
+                .toList();
+    }
+
+    private static List<String> pointsOf(ServiceGroup group) {
+        return group.mountPoints().stream().sorted().toList();
     }
 
     private List<GroupMove> moves() {
@@ -97,6 +107,8 @@ public final class GroupPlanner {
         return candidates(instance).stream()
                 .filter(system -> members.contains(system)
                         && vcs.obstacleToStart(group, system).isEmpty())
+                .filter(system -> group.resources().active(instance.system()).stream()
+                        .noneMatch(resource -> resource.disabledOn().contains(system)))
                 .filter(system -> canSwitch(instance, system)
                         || group.links().stream().allMatch(link -> online.serves(link, system)))
                 .filter(system -> vcs.groups().stream().noneMatch(other -> excludes(other, group, system, online)));
@@ -116,8 +128,7 @@ public final class GroupPlanner {
      * only during the switch. It still runs then, because children stop after their parents.
      */
     private boolean canSwitch(Instance instance, String system) {
-        return stops.isOnHost(instance)
-                && instance.group().links().stream()
+        return instance.group().links().stream()
                         .allMatch(link -> (link.firm() || link.needsSameSystem() ? onlineThroughout : onlineBefore)
                                 .serves(link, system));
     }
@@ -146,7 +157,9 @@ public final class GroupPlanner {
                 stops.isLate(instance),
                 isOnHost ? "" : instance.system(),
                 waits ? awaited(instance.group(), target.orElse(instance.system()), ofChildren) : List.of(),
-                isOnHost ? instance.group().mountPoints().stream().sorted().toList() : List.of());
+                isOnHost ? pointsOf(instance.group()) : List.of(),
+                GroupContents.of(instance.group(), instance.system(), stops.programOrder(instance), List.of()),
+                false);
     }
 
     /** Returns the groups of the leaving node whose moves take a child away from the parent, directly or not. */

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.vcs;
 
+import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,13 +37,14 @@ final class GroupStops {
                 .filter(group -> !group.isCvm())
                 .flatMap(group -> group.activeSystems().stream().map(system -> new Instance(group, system)))
                 .toList();
-        List<Instance> found = active.stream().filter(this::isOnHost).toList();
-        while (stopped.addAll(found)) {
-            found = losingAFirmChild(active);
+        stop(active.stream().filter(this::isOnHost).toList(), active);
+        stopped.stream().filter(one -> isOnHost(one) && one.group().mounts()).forEach(this::markLate);
+    }
+
+    private void stop(List<Instance> found, List<Instance> active) {
+        if (stopped.addAll(found)) {
+            stop(losingAFirmChild(active), active);
         }
-        stopped.stream()
-                .filter(one -> isOnHost(one) && one.group().onlyMounts())
-                .forEach(this::markLate);
     }
 
     private List<Instance> losingAFirmChild(List<Instance> active) {
@@ -73,9 +75,16 @@ final class GroupStops {
         return instance.system().equals(host);
     }
 
-    /** Whether it stops after the drain: it only mounts file systems, or a late group needs it. */
+    /** Whether it stops after the drain: it mounts file systems on the leaving node, or a late group needs it. */
     boolean isLate(Instance instance) {
         return late.contains(instance);
+    }
+
+    /** Says when the group's programs stop. Those of a group that a mount may need must wait until that mount has gone. */
+    ProgramOrder programOrder(Instance instance) {
+        boolean isRequired =
+                late.stream().anyMatch(parent -> parent.group().requires().contains(instance.name()));
+        return isLate(instance) && !isRequired ? ProgramOrder.FIRST : ProgramOrder.AFTER_PARENTS;
     }
 
     /** Returns the groups in this state that the leave does not touch. */
@@ -90,7 +99,9 @@ final class GroupStops {
     /** Parents come before their children, and late groups last. A cycle, which VCS forbids, is cut at the first name. */
     List<Instance> inOrder() {
         List<Instance> left = new ArrayList<>(stopped);
-        left.sort(Comparator.comparing(this::isLate));
+        // a group that only mounts goes after those whose programs might use it without a link
+        left.sort(Comparator.comparing(this::isLate)
+                .thenComparing(one -> isLate(one) && !one.group().runsPrograms(one.system())));
         List<Instance> order = new ArrayList<>();
         while (!left.isEmpty()) {
             Instance next = left.stream()

@@ -1,6 +1,8 @@
 package io.quiesce.stacks.vxvm.vcs;
 
 import io.quiesce.stacks.vxvm.AttributeTable;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,10 +18,9 @@ import java.util.stream.Stream;
  * @param frozen whether the group is frozen, persistently or temporarily; VCS then neither starts nor stops it
  * @param systems the systems on which the group may run, by their priority in its SystemList
  * @param states the flags on each system, such as {@code ONLINE}, {@code OFFLINE}, {@code PARTIAL}, {@code STOPPING}
- * @param types the types of its resources, such as {@code CVMCluster}, {@code CFSMount}, {@code Application}
- * @param mountPoints the mount points of its {@code CFSMount} and {@code Mount} resources
  * @param links its dependencies on other groups
- * @param programs by system, the resources of its {@link #programTypes} that are not offline there
+ * @param disabledOn the systems on which its attribute {@code Enabled} is 0
+ * @param autoDisabledOn the systems on which VCS cannot tell whether it runs, usually because VCS is down there
  */
 public record ServiceGroup(
         String name,
@@ -27,26 +28,21 @@ public record ServiceGroup(
         boolean frozen,
         List<String> systems,
         Map<String, Set<String>> states,
-        Set<String> types,
-        Set<String> mountPoints,
+        Resources resources,
         List<GroupLink> links,
-        Map<String, Set<String>> programs) {
+        Set<String> disabledOn,
+        Set<String> autoDisabledOn) {
 
     private static final Set<String> MOVING = Set.of("STARTING", "STOPPING", "MIGRATING");
-
-    /** The bundled agents whose Operations are OnOnly or None, other than those with "OnOnly" in their names. */
-    private static final Set<String> NEVER_STOPPED =
-            Set.of("NFS", "NIC", "MultiNICA", "MultiNICB", "Proxy", "Phantom", "FileNone", "ElifNone", "CoordPoint");
 
     public ServiceGroup {
         systems = List.copyOf(systems);
         Map<String, Set<String>> copy = new TreeMap<>();
         states.forEach((system, flags) -> copy.put(system, Set.copyOf(flags)));
         states = Map.copyOf(copy);
-        types = Set.copyOf(types);
-        mountPoints = Set.copyOf(mountPoints);
         links = List.copyOf(links);
-        programs = Map.copyOf(programs);
+        disabledOn = Set.copyOf(disabledOn);
+        autoDisabledOn = Set.copyOf(autoDisabledOn);
     }
 
     /** Returns the children that must be online first. */
@@ -61,49 +57,39 @@ public record ServiceGroup(
         return links.stream().filter(link -> link.child().equals(child.name));
     }
 
-    /** Whether VCS stops a resource of this type when its group goes offline. */
-    public static boolean isStoppedByVcs(String type) {
-        return !type.endsWith("OnOnly") && !NEVER_STOPPED.contains(type);
-    }
-
     /** Whether the group holds the resources of VCS itself. The administrator's guide advises never to take it offline. */
     public boolean isClusterService() {
         return name.equals("ClusterService");
     }
 
     public boolean isCvm() {
-        return types.contains("CVMCluster");
+        return hasType("CVMCluster");
     }
 
     /** Whether the group mounts cluster file systems. Taking it offline unmounts them, by force if necessary. */
     public boolean mounts() {
-        return types.contains("CFSMount");
+        return hasType("CFSMount");
     }
 
-    /**
-     * Whether the group has mounts and also resources other than CVM and CFS. VCS then stops the programs and unmounts
-     * in one operation, so the run cannot probe in between.
-     */
-    public boolean mixesProgramsAndMounts() {
-        return mounts() && !programTypes().isEmpty();
+    private boolean hasType(String type) {
+        return resources.all().stream().anyMatch(resource -> resource.type().equals(type));
     }
 
-    public boolean onlyMounts() {
-        return mounts() && programTypes().isEmpty();
+    /** Returns the mount points of its {@code CFSMount} and {@code Mount} resources. */
+    public Set<String> mountPoints() {
+        return resources.all().stream()
+                .flatMap(resource -> resource.mountPoints().stream())
+                .collect(Collectors.toSet());
     }
 
     boolean mountsBelow(ServiceGroup other) {
-        return mountPoints.stream()
-                .anyMatch(inner -> other.mountPoints.stream().anyMatch(outer -> inner.startsWith(outer + "/")));
+        Set<String> outerPoints = other.mountPoints();
+        return mountPoints().stream()
+                .anyMatch(inner -> outerPoints.stream().anyMatch(outer -> inner.startsWith(outer + "/")));
     }
 
-    public List<String> programTypes() {
-        return types.stream().filter(ServiceGroup::isProgram).sorted().toList();
-    }
-
-    /** Whether VCS stops a resource of this type with its group, and it belongs to neither CVM nor CFS. */
-    public static boolean isProgram(String type) {
-        return !type.startsWith("CVM") && !type.startsWith("CFS") && isStoppedByVcs(type);
+    boolean runsPrograms(String system) {
+        return resources.active(system).stream().anyMatch(Resource::isProgram);
     }
 
     public boolean mayRunOn(String system) {
@@ -117,18 +103,22 @@ public record ServiceGroup(
 
     /** Whether the group is fully offline on a system; false if the state is unknown. */
     public boolean isOffline(String system) {
-        return isFully("OFFLINE", system);
+        return isSettled(system)
+                && flags(system).contains("OFFLINE")
+                && !flags(system).contains("PARTIAL");
     }
 
     /** An unknown flag counts as unsettled, because it may stand for a transition. */
-    private boolean isFully(String state, String system) {
-        Set<String> flags = flags(system);
-        boolean settled = !isMoving(system) && flags.stream().allMatch(AttributeTable::isKnownFlag);
-        return settled && flags.contains(state) && !flags.contains("PARTIAL");
+    private boolean isSettled(String system) {
+        return !isMoving(system) && flags(system).stream().allMatch(AttributeTable::isKnownFlag);
     }
 
-    /** Whether the group is starting, stopping or migrating on a system. */
+    /** Whether the group or one of its resources is starting, stopping or migrating on a system. */
     public boolean isMoving(String system) {
+        return isMovingAsAWhole(system) || resources.all().stream().anyMatch(resource -> resource.isMoving(system));
+    }
+
+    boolean isMovingAsAWhole(String system) {
         return flags(system).stream().anyMatch(MOVING::contains);
     }
 
@@ -142,6 +132,10 @@ public record ServiceGroup(
                 .toList();
     }
 
+    public boolean isFaulted(String system) {
+        return flags(system).contains("FAULTED");
+    }
+
     /** Whether any part of the group may be running on the system. */
     public boolean isActive(String system) {
         return mayRunOn(system) && !isOffline(system) && !flags(system).equals(Set.of("FAULTED"));
@@ -151,12 +145,29 @@ public record ServiceGroup(
         return systems.stream().filter(this::isActive).toList();
     }
 
-    /** Returns the flags as VCS prints them, such as {@code OFFLINE|STARTING}. */
+    /** Returns the flags as VCS prints them, such as {@code OFFLINE|STARTING}, and each resource that moves by itself. */
     public String stateText(String system) {
-        return flags(system).isEmpty() ? "no state" : String.join("|", new TreeSet<>(flags(system)));
+        String printed = flags(system).isEmpty() ? "no state" : String.join("|", new TreeSet<>(flags(system)));
+        return printed
+                + resources.all().stream()
+                        .filter(resource -> resource.isMoving(system) && !isMovingAsAWhole(system))
+                        .map(resource -> " (%s is %s)".formatted(resource.name(), resource.state(system)))
+                        .collect(Collectors.joining());
     }
 
+    /** A group with a disabled resource is always PARTIAL. It counts as online once all that can start has started. */
     public boolean isOnline(String system) {
-        return isFully("ONLINE", system);
+        boolean isComplete = flags(system).contains("PARTIAL")
+                ? !resources.disabledOn(system).isEmpty()
+                        && resources.toStart(system).isEmpty()
+                : flags(system).contains("ONLINE");
+        return isSettled(system) && isComplete;
+    }
+
+    /** Whether the group runs on the system with all of these resources, apart from those that are disabled by now. */
+    boolean runsWith(Collection<String> expected, String system) {
+        return isSettled(system)
+                && !Collections.disjoint(flags(system), Set.of("ONLINE", "PARTIAL"))
+                && resources.missing(expected, system).isEmpty();
     }
 }

@@ -1,9 +1,11 @@
 package io.quiesce.stacks.vxvm.vcs;
 
+import io.quiesce.core.facts.Naming;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * VCS as one node sees it.
@@ -50,8 +52,22 @@ public record Vcs(
         return group(name).filter(group -> group.isOffline(system)).isPresent();
     }
 
-    public boolean isOnline(String name, String system) {
-        return group(name).filter(group -> group.isOnline(system)).isPresent();
+    boolean isActive(String name, String system) {
+        return group(name).filter(group -> group.isActive(system)).isPresent();
+    }
+
+    /** Names an active group that would lose its firm child if that stopped on the system. */
+    Optional<String> parentThatNeeds(ServiceGroup child, String system) {
+        Set<String> before = Set.copyOf(child.activeSystems());
+        Set<String> after =
+                before.stream().filter(other -> !other.equals(system)).collect(Collectors.toSet());
+        return groups.stream()
+                .filter(parent -> parent.linksTo(child)
+                        .anyMatch(link -> link.firm()
+                                && parent.activeSystems().stream()
+                                        .anyMatch(own -> link.isServed(own, before) && !link.isServed(own, after))))
+                .map(ServiceGroup::name)
+                .findFirst();
     }
 
     /** Says in a clause why VCS would not start the group on this system, apart from its dependencies. */
@@ -63,7 +79,18 @@ public record Vcs(
         if (frozenSystems.contains(system)) {
             return Optional.of("the system %s is frozen".formatted(system));
         }
-        return group.flags(system).contains("FAULTED")
+        if (group.disabledOn().contains(system)) {
+            return Optional.of("%s is disabled on %s".formatted(group.name(), system));
+        }
+        // a failover group might already be running where VCS cannot see it
+        List<String> unseen = group.autoDisabledOn().stream()
+                .filter(other -> !group.parallel() || other.equals(system))
+                .sorted()
+                .toList();
+        if (!unseen.isEmpty()) {
+            return Optional.of("%s is autodisabled on %s".formatted(group.name(), Naming.all(unseen)));
+        }
+        return group.isFaulted(system)
                 ? Optional.of("%s is FAULTED on %s".formatted(group.name(), system))
                 : Optional.empty();
     }

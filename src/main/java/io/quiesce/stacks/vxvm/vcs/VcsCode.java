@@ -9,11 +9,41 @@ public enum VcsCode implements FindingCode {
     CVM_FROZEN("The group must go offline but is frozen. Ask who froze it, and have it unfrozen first."),
     CVM_MOVING("The group is going online or offline here already."),
     FROZEN("The group must stop but is frozen. Ask who froze it, and have it unfrozen first."),
-    PROGRAMS_AND_MOUNTS(
-            "The group holds programs and mounts: VCS stops them and unmounts in one go, by force if others still"
-                    + " use what is mounted (they get I/O errors and may lose data)."),
-    HALTED_AFTER_DRAIN(
-            "The group is stopped only after the drain, because a group that mounts file systems requires it."),
+    PROGRAMS_FIRST(
+            "The run stops {programs} first. VCS unmounts the group's file systems only once nothing uses them.",
+            "programs"),
+    PROGRAMS_BETWEEN_MOUNTS(
+            "A mount of the group depends on {programs}, so the run cannot stop that before the drain. If it uses a shared"
+                    + " file system, the drain cannot end by itself, and you are asked.",
+            "programs"),
+    PARTLY_ONLINE(
+            "The group runs without {resources}, which VCS may start when it brings the group online again. To prevent that,"
+                    + " set Enabled or AutoStart to 0.",
+            "resources"),
+    DISABLED_ON("The group is disabled on {systems}, so it does not move there.", "systems"),
+    AUTO_DISABLED(
+            "The group is autodisabled on {systems}, so VCS would not start it anywhere. Start VCS there. Or make sure"
+                    + " that the group is not running there, and run hagrp -autoenable.",
+            "systems"),
+    USED_ON_PEER(
+            "The group's file systems on {system} are also used by {holders}. The run waits for that to end before VCS"
+                    + " unmounts them, and asks you if it takes too long.",
+            "system",
+            "holders"),
+    PEER_APPLICATION(
+            "If the application uses the file systems of {group} on {node}, the run stops it there. It starts it again"
+                    + " after the move, even if those file systems are then mounted on another node.",
+            "group",
+            "node"),
+    GROUPS_STAY(
+            "Failover groups stay where they run, unless something that returns needs them. A group that an earlier reboot"
+                    + " has left on this node is moved like the others."),
+    MOUNTS_STAY_AWAY(
+            "The group stays on {system} with {points}, but the run starts {applications} on this node. Accept this only"
+                    + " if no such application needs those file systems.",
+            "system",
+            "points",
+            "applications"),
     OFFLINE_AS_ASKED("The group is taken offline here as asked, and runs nowhere until it is brought online."),
     NOBODY_TAKES_OVER("The group is taken offline and will run nowhere: no remaining member can take it over."),
     CLUSTER_SERVICE_STAYS(
@@ -31,13 +61,9 @@ public enum VcsCode implements FindingCode {
             "The node is a member, but VCS does not have this group online here ({flags}): taking it offline"
                     + " would do nothing.",
             "flags"),
-    CVM_HAS_MOUNTS(
-            "The CVM group also mounts {points}, as for Oracle RAC: VCS would unmount by force as the node leaves."
-                    + " Take these resources offline on this node one by one (hares -offline), those that depend on"
-                    + " them first, and start again.",
+    CVM_MOUNTS_LAST(
+            "The CVM group also mounts {points}. VCS unmounts that as the node leaves, once nothing uses it.",
             "points"),
-    CVM_HAS_PROGRAMS(
-            "The group is CVM and holds other resources too ({types}): VCS stops them as the node leaves.", "types"),
     MOVING("The group is going online or offline here just now ({flags}).", "flags"),
     STATE_UNKNOWN("The state of the group on this node is unknown ({flags}).", "flags"),
     SWITCHED_TO("The group is switched to {system}.", "system"),
@@ -60,13 +86,8 @@ public enum VcsCode implements FindingCode {
             "VCS does not stop this group while {parent} needs it, and the run cannot stop that group first. Move the"
                     + " groups by hand, and start again.",
             "parent"),
-    HOLDS_UP_DRAIN(
-            "VCS stops the programs of this group only after the drain, which would wait for {holders}. Run {commands},"
-                    + " beginning with resources that depend on others. Then start again.",
-            "holders",
-            "commands"),
     MOUNT_IN_THE_WAY(
-            "VCS stops this group's programs and unmounts in one operation, so the run cannot remove {points} in"
+            "VCS mounts and starts this group's programs in one operation, so the run could not restore {points} in"
                     + " between. Unmount that by hand, and start again.",
             "points"),
     KEEPS_RUNNING_ON("The group is taken offline here and keeps running on {systems}.", "systems"),

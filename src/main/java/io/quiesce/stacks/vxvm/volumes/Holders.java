@@ -77,7 +77,7 @@ public final class Holders {
         for (HoldingProcess process : processes) {
             for (String file : process.files()) {
                 Set<String> held = volumesOf(file);
-                String by = file.startsWith(ODM) ? " by Oracle Disk Manager" : "";
+                String by = file.startsWith(ODM) ? Holder.BY_ODM : "";
                 add(held.isEmpty() ? inUse : held, new Holder(HolderKind.PROCESS, process.name() + by));
             }
         }

@@ -41,6 +41,10 @@ public record SharedVolume(String group, String name, boolean open, String kerne
         return new SharedVolume(group, name, true, kernelState, state, log);
     }
 
+    SharedVolume asClosed() {
+        return new SharedVolume(group, name, false, kernelState, state, log);
+    }
+
     public SharedVolume withLog(VolumeLog kind) {
         return new SharedVolume(group, name, open, kernelState, state, kind);
     }

@@ -1,9 +1,12 @@
 package io.quiesce.stacks.vxvm.volumes;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -35,16 +38,55 @@ public record VolumeUsage(
     }
 
     public boolean hasSubmounts() {
-        return holders.values().stream().flatMap(List::stream).anyMatch(holder -> holder.kind() == HolderKind.SUBMOUNT);
+        return allHolders().stream().anyMatch(holder -> holder.kind() == HolderKind.SUBMOUNT);
     }
 
     /** Returns a copy in which the nested mounts at these mount points hold nothing. */
     public VolumeUsage withoutSubmounts(List<String> points) {
+        return keeping((volume, holder) -> holder.kind() != HolderKind.SUBMOUNT || !points.contains(holder.name()));
+    }
+
+    /** Returns a copy with only those holders that the test accepts, given the volume's key. */
+    public VolumeUsage keeping(BiPredicate<String, Holder> isKept) {
         Map<String, List<Holder>> remaining = new HashMap<>(holders);
-        remaining.replaceAll((volume, all) -> all.stream()
-                .filter(holder -> holder.kind() != HolderKind.SUBMOUNT || !points.contains(holder.name()))
-                .toList());
+        remaining.replaceAll((volume, all) ->
+                all.stream().filter(holder -> isKept.test(volume, holder)).toList());
         return new VolumeUsage(groups, volumes, mounts, remaining, obstacles);
+    }
+
+    /** Returns what would be open after these file systems were unmounted. */
+    public VolumeUsage withoutMounts(Collection<String> points) {
+        Set<String> mounted = volumesAt(points);
+        Map<String, List<Holder>> remaining = keeping((volume, holder) -> !isMountAt(holder, points)).holders;
+        return new VolumeUsage(
+                groups,
+                volumes.stream()
+                        .map(volume -> mounted.contains(volume.key())
+                                        && remaining
+                                                .getOrDefault(volume.key(), List.of())
+                                                .isEmpty()
+                                ? volume.asClosed()
+                                : volume)
+                        .toList(),
+                mounts.stream().filter(mount -> !points.contains(mount.point())).toList(),
+                remaining,
+                obstacles);
+    }
+
+    /** Returns the keys of the volumes behind these mount points. Those of a volume set are several. */
+    public Set<String> volumesAt(Collection<String> points) {
+        return holders.entrySet().stream()
+                .filter(entry -> entry.getValue().stream().anyMatch(holder -> isMountAt(holder, points)))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isMountAt(Holder holder, Collection<String> points) {
+        return holder.kind() == HolderKind.MOUNT && points.contains(holder.name());
+    }
+
+    public List<Holder> allHolders() {
+        return holders.values().stream().flatMap(List::stream).distinct().toList();
     }
 
     public List<SharedVolume> open() {

@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Builds the result that says of each shared volume whether it was closed on the leaving node. Pure. */
 final class ClosedVolumesTable {
@@ -26,12 +27,17 @@ final class ClosedVolumesTable {
 
     private ClosedVolumesTable() {}
 
-    /** @param isForced whether two people agreed that the node leaves with its open volumes */
-    static ResultTable from(String node, VolumeUsage volumeUsage, boolean isForced, Instant now) {
+    /**
+     * @param ofCvmGroup the volumes that count as closed although the CVM group has them mounted
+     * @param isForced whether two people agreed that the node leaves with its open volumes
+     */
+    static ResultTable from(
+            String node, VolumeUsage volumeUsage, Set<String> ofCvmGroup, boolean isForced, Instant now) {
         List<ResultRow> rows = new ArrayList<>();
         for (SharedVolume volume : volumeUsage.volumes()) {
             boolean isClosed = !volume.open();
-            String status = isClosed ? "Closed" : "Open" + (isForced ? " (forced)" : "");
+            String unused = ofCvmGroup.contains(volume.key()) ? "Unused; VCS unmounts it as the node leaves" : "Closed";
+            String status = isClosed ? unused : "Open" + (isForced ? " (forced)" : "");
             Map<String, String> cells = Map.of(
                     "diskGroup", volume.group(),
                     "volume", volume.name(),
@@ -40,8 +46,12 @@ final class ClosedVolumesTable {
                     "status", status);
             rows.add(new ResultRow(volume.key(), node, isClosed, volume.key() + ": " + status, cells));
         }
-        String summary = "%d of %s closed on %s"
-                .formatted(rows.stream().filter(ResultRow::ok).count(), Naming.counted(rows.size(), "volume"), node);
+        String summary = "%d of %s closed%s on %s"
+                .formatted(
+                        rows.stream().filter(ResultRow::ok).count(),
+                        Naming.counted(rows.size(), "volume"),
+                        ofCvmGroup.isEmpty() ? "" : " or unused",
+                        node);
         return new ResultTable(KIND, "Shared volumes", summary, COLUMNS, rows);
     }
 }

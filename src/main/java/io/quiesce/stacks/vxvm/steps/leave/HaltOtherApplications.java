@@ -41,6 +41,6 @@ final class HaltOtherApplications implements Step {
         // mark the node as drained first: even if this step is skipped halfway, the applications that it has stopped
         // must be stopped again after a patch
         values.setDrained(context.runId(), List.of(plan.target()), true);
-        return round.haltApplications(plan).orElseGet(round::done);
+        return round.haltApplications(plan.applications()).orElseGet(round::done);
     }
 }

@@ -6,10 +6,12 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
+import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.steps.state.PeerApplications;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import java.util.List;
@@ -19,9 +21,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Stop service groups",
         keywords = {"VCS"},
-        version = 3,
+        version = 4,
         text = "Switches or stops the service groups of the approved plan, parents before children, except those that"
-                + " only mount file systems. A group has moved once it is online on another system.",
+                + " mount file systems on the node. A group has moved once it is online on another system.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
         destructive = true,
@@ -42,9 +44,10 @@ final class HaltServiceGroups implements Step {
         LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         records.change(context.runId(), record -> record.withNode(plan.node()));
-        List<GroupRequest> requests = GroupRequest.leaving(plan.moves(), plan.host(), false);
-        return GroupRound.advance(
-                        round, requests, records.findByRun(context.runId()).groups())
+        GroupWork work = GroupWork.leaving(plan, records.findByRun(context.runId()));
+        List<GroupRequest> requests = work.requests(false);
+        return GroupRound.advance(round, work, requests)
+                .or(() -> new PeerApplications(round).start(GroupRequest.restartedApplications(requests)))
                 .orElseGet(() -> GroupRound.done(round));
     }
 }

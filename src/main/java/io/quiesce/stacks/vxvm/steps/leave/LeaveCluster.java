@@ -98,7 +98,7 @@ final class LeaveCluster implements Step {
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
         List<String> obstacles = LeaveObstacles.find(plan, LeaveProbe.read(round, plan, membership));
         if (!obstacles.isEmpty()) {
-            return round.haltApplications(plan).orElseGet(() -> heldUp(round, plan, obstacles));
+            return round.haltApplications(plan.applications()).orElseGet(() -> heldUp(round, plan, obstacles));
         }
         round.endWait();
         passPointOfNoReturn(round, plan);

@@ -10,6 +10,7 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeaveFindings;
@@ -24,12 +25,18 @@ import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
+import io.quiesce.stacks.vxvm.steps.state.MovedGroups;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
+import io.quiesce.stacks.vxvm.steps.state.PeerPreflight;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.ResourceClaims;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,21 +68,37 @@ public final class LeavePlanner {
         String node = lock.setting("node");
         LeaveReadings preflight = probeCluster(context, cluster, node);
         undone.close(context, preflight.readings());
-        LeaveRecord earlier = reboots ? takenEarlier(cluster, preflight) : LeaveRecord.EMPTY;
-        LeavePlan plan =
+        boolean mayStay = reboots && MovedGroups.stay(lock);
+        LeavePlan found =
                 LeavePlan.of(cluster, preflight, lock.setting("serviceGroups").equals("switch"));
+        PeerPreflight peers = new PeerPreflight(context, preflight.readings(), found.host());
+        LeaveRecord earlier = reboots ? peers.returning(takenEarlier(cluster, preflight), mayStay) : LeaveRecord.EMPTY;
+        List<GroupMove> moves = peers.leaving(found.moves());
+        if (mayStay) {
+            moves = peers.keep(moves, found.mounts(), found.applications(), any -> true);
+        }
+        if (reboots && preflight.volumeUsage() instanceof Reading.Read<VolumeUsage> usage) {
+            moves = peers.foreseeing(moves, usage.value());
+        }
+        LeavePlan plan = found.withMoves(moves);
         List<String> answering = Stream.concat(Stream.of(preflight.leaving()), preflight.others().values().stream())
                 .flatMap(reading -> reading.asOptional().stream())
                 .map(Member::node)
                 .toList();
-        List<Finding> ofStack = reboots
-                ? RebootFindings.find(cluster, preflight, plan, earlier.leave() == LeaveProgress.OUT)
-                : LeaveFindings.find(cluster, preflight, plan);
+        List<Finding> ofStack = new ArrayList<>(
+                reboots
+                        ? RebootFindings.find(cluster, preflight, plan, earlier.leave() == LeaveProgress.OUT)
+                        : LeaveFindings.find(cluster, preflight, plan));
+        ofStack.addAll(peers.findings());
+        if (mayStay && plan.actor() == Actor.VCS) {
+            ofStack.add(Finding.informs(node, VcsCode.GROUPS_STAY));
+        }
         List<String> applications = Stream.concat(plan.applications().stream(), earlier.applications().stream())
                 .distinct()
                 .toList();
-        Map<String, String> lines = Applications.lines(
-                cluster, applications, one -> reboots ? one.halt() + "\n" + one.start() : one.halt());
+        Map<String, String> lines = new TreeMap<>(Applications.lines(
+                cluster, applications, one -> reboots ? one.halt() + "\n" + one.start() : one.halt()));
+        lines.putAll(peers.commandLines());
         List<Finding> findings =
                 hosts.addTo(ofStack, context, answering, List.of(plan.target().node()), lines);
         LeavePreflightResult preflightResult = new LeavePreflightResult(plan, findings, reboots, earlier);
@@ -118,10 +141,9 @@ public final class LeavePlanner {
         Reading<Member> leaving = readings.remove(node);
         List<String> nodes = cluster.nodeNames();
         Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
-        Map<String, Set<String>> programs =
-                leaving.asOptional().flatMap(Member::vcs).isPresent()
-                        ? GroupPrograms.read(context.runner(), target)
-                        : Map.of();
-        return new LeaveReadings(node, leaving, volumeUsage, readings, later, running, unknown, programs);
+        ResourceClaims claims = leaving.asOptional().flatMap(Member::vcs).isPresent()
+                ? GroupPrograms.read(context.runner(), target)
+                : ResourceClaims.NONE;
+        return new LeaveReadings(node, leaving, volumeUsage, readings, later, running, unknown, claims);
     }
 }

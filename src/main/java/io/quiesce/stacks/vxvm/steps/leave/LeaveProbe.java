@@ -25,7 +25,8 @@ final class LeaveProbe {
                     own, Optional.empty(), new NotRead<>(silent.why(), silent.result()), false, List.of());
         }
         ForcedLeaveConsent agreed = round.forcedLeaveConsent();
-        Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
+        Reading<VolumeUsage> volumeUsage =
+                round.readVolumeUsage().map(open -> open.withoutMounts(plan.pointsOfCvmGroup()));
         List<DrainRow> holders = volumeUsage
                 .asOptional()
                 .map(open -> HeldVolumes.all(plan.node(), open))

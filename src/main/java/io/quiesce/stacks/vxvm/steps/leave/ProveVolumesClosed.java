@@ -19,12 +19,14 @@ import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /** An open volume fails the step, unless two people agreed to cut off its holders. */
 @Described(
         name = "Verify volumes are closed",
-        text = "Reads every volume of every shared disk group on the node. What cannot be read is not closed.",
+        text =
+                "Reads every volume of every shared disk group on the node. What cannot be read is not closed. A file system of the CVM group may still be mounted, if nothing uses it.",
         needs = "unmountFileSystems")
 @Component
 final class ProveVolumesClosed implements Step {
@@ -49,15 +51,18 @@ final class ProveVolumesClosed implements Step {
         if (reading instanceof Reading.NotRead<VolumeUsage> silent) {
             return round.unanswered(silent);
         }
-        VolumeUsage volumeUsage = reading.orElseThrow();
+        VolumeUsage volumeUsage = reading.orElseThrow().withoutMounts(plan.pointsOfCvmGroup());
+        Set<String> ofCvmGroup = reading.orElseThrow().volumesAt(plan.pointsOfCvmGroup());
         Outcome outcome = Outcome.done();
         if (volumeUsage.allClosed()) {
-            round.note(VxvmStepSentences.allClosed(plan.node(), volumeUsage));
+            round.note(VxvmStepSentences.allClosed(plan.node(), volumeUsage, ofCvmGroup));
         } else {
             outcome = requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), volumeUsage));
         }
         boolean mayLeave = outcome instanceof Outcome.Done;
-        results.save(context.origin(), ClosedVolumesTable.from(plan.node(), volumeUsage, mayLeave, context.now()));
+        results.save(
+                context.origin(),
+                ClosedVolumesTable.from(plan.node(), volumeUsage, ofCvmGroup, mayLeave, context.now()));
         if (mayLeave) {
             results.close(context.origin(), ClosedVolumesTable.KIND);
         }

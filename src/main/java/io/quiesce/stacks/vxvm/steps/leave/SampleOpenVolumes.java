@@ -6,19 +6,26 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.MountDrain;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
+import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import java.util.List;
 import org.springframework.stereotype.Component;
 
 /** Mounts do not count as holders here, because the run unmounts them after the drain. */
 @Described(
         name = "Count open volumes",
-        text = "Reads on the node which shared volumes are in use and who holds each. What is only "
-                + "mounted does not count.",
+        text =
+                "Reads on the node which shared volumes are in use and who holds each. What is only "
+                        + "mounted does not count. Neither does what may belong to a service group that stops after this drain.",
         parts = Drains.class,
         doneWhen = "drained")
 @Component
@@ -27,10 +34,12 @@ final class SampleOpenVolumes implements Step {
     /** The name under which the transcript stores this drain's samples. */
     static final String DRAIN = "volumes";
 
+    private final LeaveRecords records;
     private final NodeRounds rounds;
     private final Drains drains;
 
-    SampleOpenVolumes(NodeRounds rounds, Drains drains) {
+    SampleOpenVolumes(LeaveRecords records, NodeRounds rounds, Drains drains) {
+        this.records = records;
         this.rounds = rounds;
         this.drains = drains;
     }
@@ -44,6 +53,15 @@ final class SampleOpenVolumes implements Step {
             return round.unanswered(silent);
         }
         VolumeUsage open = volumeUsage.orElseThrow();
-        return drains.recordSample(context, DRAIN, "holders", HeldVolumes.users(plan.node(), open));
+        List<DrainRow> holders = HeldVolumes.users(plan.node(), open);
+        if (plan.drainsInStages() && !holders.isEmpty()) {
+            Reading<Vcs> vcs = round.readServiceGroups();
+            if (vcs instanceof Reading.NotRead<Vcs> silent) {
+                return round.unanswered(silent);
+            }
+            GroupWork work = GroupWork.leaving(plan, records.findByRun(context.runId()));
+            holders = MountDrain.ofNode(plan).holders(round, work, vcs.orElseThrow(), open);
+        }
+        return drains.recordSample(context, DRAIN, "holders", holders);
     }
 }

@@ -12,12 +12,16 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
+import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.steps.state.PeerApplications;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
@@ -35,9 +39,9 @@ import org.springframework.stereotype.Component;
  */
 @Described(
         name = "Unmount file systems",
-        version = 3,
+        version = 4,
         text = "Moves the node's CFS primaries to other members, and unmounts its file systems, inner ones first. VCS"
-                + " switches or stops the groups with mounts, and starts the groups that have waited for them. Nothing"
+                + " stops the programs of the groups with mounts, then moves or stops those groups, and starts the groups that have waited for them. Nothing"
                 + " that is in use is unmounted, unless two people agreed to the cost.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
@@ -79,15 +83,27 @@ final class UnmountFileSystems implements Step {
             return round.unanswered(silent);
         }
         VolumeUsage open = volumeUsage.orElseThrow();
-        List<DrainRow> notAgreed = round.forcedLeaveConsent().uncovered(HeldVolumes.users(plan.node(), open));
-        Set<String> alone = mountedOnlyHere(round, plan, open);
-        Optional<GroupRound> byVcs = groups.map(vcs -> new GroupRound(
-                round, vcs.orElseThrow(), records.findByRun(round.runId()).groups()));
+        GroupWork work = GroupWork.leaving(plan, records.findByRun(round.runId()));
+        Optional<GroupRound> byVcs = groups.map(vcs -> new GroupRound(round, vcs.orElseThrow(), work).knowing(open));
+        return byVcs.flatMap(vcs -> vcs.failIfDisturbed()
+                        .or(() -> vcs.failIfFaulted(plan).filter(any -> !rounds.wasRetried(round.runId(), this))))
+                .orElseGet(() -> unmountNext(round, plan, open, byVcs));
+    }
+
+    /** While groups still run their programs, each unmount has a drain of its own instead of one check for all. */
+    private Outcome unmountNext(NodeRound round, LeavePlan plan, VolumeUsage open, Optional<GroupRound> byVcs) {
+        List<DrainRow> notAgreed = plan.drainsInStages()
+                ? List.of()
+                : round.forcedLeaveConsent().uncovered(HeldVolumes.users(plan.node(), open));
         Unmounting next = Unmounting.next(
-                plan, alone, open, notAgreed, request -> byVcs.orElseThrow().closeIfDone(request));
-        return next instanceof Unmounting.AskVcs ask
-                ? byVcs.orElseThrow().workOn(ask.request())
-                : carryOut(round, plan, next);
+                plan, mountedOnlyHere(round, plan, open), open, notAgreed, request -> byVcs.orElseThrow()
+                        .closeIfDone(request));
+        if (next instanceof Unmounting.AskVcs ask) {
+            return byVcs.orElseThrow().workOn(ask.request());
+        }
+        return byVcs.filter(any -> plan.drainsInStages() && !(next instanceof Unmounting.MovePrimary))
+                .flatMap(GroupRound::awaitHoldersOfNode)
+                .orElseGet(() -> carryOut(round, plan, next));
     }
 
     /** Returns the mount points whose primary is the node and that no survivor has mounted. */
@@ -106,16 +122,16 @@ final class UnmountFileSystems implements Step {
             return movePrimary(round.forNode(move.primary().toNode()), plan, move.primary());
         }
         if (next instanceof Unmounting.InUse use) {
-            return round.haltApplications(plan)
-                    .orElseGet(() -> round.failed(
-                            VOLUMES_OPEN,
-                            "Shared volumes are in use by programs that nobody agreed to cut off: %s."
-                                    .formatted(HeldVolumes.summary(use.users()))));
+            return round.haltApplications(plan.applications())
+                    .orElseGet(() -> round.failed(VOLUMES_OPEN, VxvmStepSentences.notAgreed(use.users())));
         }
 
         return next instanceof Unmounting.Unmount unmount
                 ? round.checkMayStop().orElseGet(() -> unmount(round, unmount.mount()))
-                : GroupRound.done(round);
+                : new PeerApplications(round)
+                        .start(GroupRequest.restartedApplications(
+                                plan.groupSequence().leaving(true)))
+                        .orElseGet(() -> GroupRound.done(round));
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {

@@ -3,9 +3,11 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +32,13 @@ import org.springframework.stereotype.Component;
 public final class ListWhatWasTaken implements JavaDelegate {
 
     private final LeaveRecords records;
+    private final NodeChanges changes;
+    private final ClusterLocks locks;
     private final Transcript transcript;
 
-    ListWhatWasTaken(LeaveRecords records, Transcript transcript) {
+    ListWhatWasTaken(LeaveRecords records, NodeChanges changes, ClusterLocks locks, Transcript transcript) {
+        this.changes = changes;
+        this.locks = locks;
         this.records = records;
         this.transcript = transcript;
     }
@@ -44,21 +50,26 @@ public final class ListWhatWasTaken implements JavaDelegate {
     public void execute(DelegateExecution execution) {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         LeaveRecord record = records.findByRun(runId);
-        transcript.note(runId, sentence(record));
-        String taken = Json.write(Map.of("rows", rows(record)));
+        List<TakenThing> rows =
+                rows(record, changes.effectsOfGroups(locks.requireByRun(runId).cluster(), record.node()));
+        transcript.note(runId, sentence(record.node(), rows));
+        String taken = Json.write(Map.of("rows", rows));
         execution.setVariable("taken", SpinValues.jsonValue(taken).create());
     }
 
     /** This step runs only after an abandoned leave, so the node has not left. */
-    private static String sentence(LeaveRecord record) {
-        return rows(record).isEmpty()
-                ? "%s has not left, and nothing was stopped or moved".formatted(record.node())
-                : "%s has not left; stopped or moved so far: %s".formatted(record.node(), summary(record));
+    private static String sentence(String node, List<TakenThing> rows) {
+        return rows.isEmpty()
+                ? "%s has not left, and nothing was stopped or moved".formatted(node)
+                : "%s has not left; stopped or moved so far: %s".formatted(node, summary(rows));
     }
 
-    public static List<TakenThing> rows(LeaveRecord record) {
+    /** @param effects what is true of some groups now, by the label of their move */
+    static List<TakenThing> rows(LeaveRecord record, Map<String, String> effects) {
         List<TakenThing> rows = new ArrayList<>();
-        record.groups().forEach(group -> rows.add(new TakenThing("service group " + group.label(), stateOf(group))));
+        record.groups()
+                .forEach(group -> rows.add(new TakenThing(
+                        "service group " + group.label(), effects.getOrDefault(group.label(), stateOf(group)))));
         record.applications().forEach(name -> rows.add(new TakenThing("application " + name, "stopped")));
         record.primaries().forEach(point -> rows.add(new TakenThing("CFS primary of " + point, "moved away")));
         record.mounts().forEach(mount -> rows.add(new TakenThing(mount.point(), "unmounted")));
@@ -69,15 +80,21 @@ public final class ListWhatWasTaken implements JavaDelegate {
         if (!move.leavesNode()) {
             return "stopped for the move of " + Naming.all(move.waitsFor());
         }
+
         return move.to().isEmpty() ? "taken offline here" : move.effect();
     }
 
-    public static List<String> names(LeaveRecord record) {
-        return rows(record).stream().map(TakenThing::what).toList();
+    /** Names what a rejoin puts back, which excludes the groups that stay where they run. */
+    static List<String> names(LeaveRecord record) {
+        List<GroupMove> returning =
+                record.groups().stream().filter(move -> !move.stays()).toList();
+        return rows(record.withGroups(returning), Map.of()).stream()
+                .map(TakenThing::what)
+                .toList();
     }
 
-    private static String summary(LeaveRecord record) {
-        return rows(record).stream()
+    private static String summary(List<TakenThing> rows) {
+        return rows.stream()
                 .map(row -> "%s (%s)".formatted(row.what(), row.state()))
                 .collect(Collectors.joining(", "));
     }

@@ -11,6 +11,7 @@ import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.plan.MountStep;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
+import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
@@ -27,9 +28,10 @@ import org.springframework.util.function.SingletonSupplier;
 /** Works in the reverse order of the leave: what was unmounted last is mounted first. */
 @Described(
         name = "Mount file systems",
-        version = 3,
-        text = "Remounts what the leave unmounted, outer file systems first. VCS brings back the groups with mounts;"
-                + " a parent of such a group goes offline first. Existing mounts are left alone.",
+        version = 4,
+        text =
+                "Remounts what the leave unmounted, outer file systems first. VCS brings back the groups with mounts;"
+                        + " their parents and programs stop first, and their mounts are drained where they run. Existing mounts are left alone.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
         destructive = true,
@@ -66,7 +68,8 @@ final class MountFileSystems implements Step {
         Supplier<Reading<VolumeUsage>> volumeUsage = SingletonSupplier.of(round::readVolumeUsage);
         for (MountStep step : MountOrder.returning(record.groups(), record.mounts(), taken.host())) {
             Optional<Outcome> unfinished = step instanceof MountStep.ByVcs group
-                    ? GroupRound.advance(round, vcs.get(), List.of(group.request()), record.groups())
+                    ? GroupRound.advance(
+                            round, vcs.get(), GroupWork.returning(record, taken.host()), List.of(group.request()))
                     : mountIfMissing(round, volumeUsage.get(), ((MountStep.Direct) step).mount());
             if (unfinished.isPresent()) {
                 return unfinished.get();

@@ -21,7 +21,9 @@ import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
+import io.quiesce.stacks.vxvm.steps.state.MovedGroups;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
+import io.quiesce.stacks.vxvm.steps.state.PeerPreflight;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
@@ -34,6 +36,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -81,7 +84,14 @@ final class SurveyBeforeRejoin implements PreflightStep {
         String node = lock.setting("node");
         Map<String, Reading<Member>> readings = new ClusterMembers(context).probeAll();
         undone.close(context, readings);
-        Optional<DatedLeaveRecord> lastLeave = changes.findPending(cluster.name(), node);
+        String host = Optional.ofNullable(readings.get(node))
+                .flatMap(Reading::asOptional)
+                .map(Member::host)
+                .orElse("");
+        PeerPreflight peers = new PeerPreflight(context, readings, host);
+        Optional<DatedLeaveRecord> lastLeave = changes.findPending(cluster.name(), node)
+                .map(last -> new DatedLeaveRecord(
+                        last.run(), last.at(), peers.returning(last.record(), MovedGroups.stay(lock))));
         RejoinPlan plan = plan(cluster, node, readings, lastLeave);
         // such as a hook that has run before a leave which never took place
         boolean hasDrawnChange = open.findOnNodes(cluster.name(), List.of(node)).stream()
@@ -90,6 +100,7 @@ final class SurveyBeforeRejoin implements PreflightStep {
                 new ArrayList<>(JoinFindings.find(cluster, node, readings, lastLeave.isPresent() || hasDrawnChange));
         lastLeave.ifPresent(last ->
                 findings.addAll(JoinFindings.findGroupRestarts(last.record().groups())));
+        findings.addAll(peers.findings());
         Collections.sort(findings);
         List<String> answering = readings.values().stream()
                 .flatMap(reading -> reading.asOptional().stream())
@@ -97,7 +108,8 @@ final class SurveyBeforeRejoin implements PreflightStep {
                 .toList();
         List<String> halted =
                 lastLeave.map(last -> last.record().applications()).orElse(List.of());
-        Map<String, String> lines = Applications.lines(cluster, halted, Application::start);
+        Map<String, String> lines = new TreeMap<>(Applications.lines(cluster, halted, Application::start));
+        lines.putAll(peers.commandLines());
         RejoinPreflightResult preflightResult = new RejoinPreflightResult(
                 plan,
                 hosts.addTo(findings, context, answering, List.of(), lines),

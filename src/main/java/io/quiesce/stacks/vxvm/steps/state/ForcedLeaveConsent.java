@@ -16,7 +16,8 @@ public record ForcedLeaveConsent(Optional<String> confirmedBy, Set<String> holde
     private static final ForcedLeaveConsent NONE = new ForcedLeaveConsent(Optional.empty(), Set.of());
 
     /** A retry of these steps starts the drain again, and cancels the earlier consent. */
-    private static final Set<String> CLOSING = Set.of("sampleOpenVolumes", "unmountFileSystems", "proveVolumesClosed");
+    private static final Set<String> CLOSING =
+            Set.of("sampleOpenVolumes", "sampleMountHolders", "unmountFileSystems", "proveVolumesClosed");
 
     /** @param decisions the decisions of the run, oldest first */
     static ForcedLeaveConsent of(List<Decision> decisions) {

@@ -1,11 +1,13 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -18,23 +20,38 @@ public final class HeldVolumes {
 
     /** Returns the holders that prevent unmounting. Omits mounts and checkpoints, which the run unmounts itself. */
     public static List<DrainRow> users(String node, VolumeUsage volumeUsage) {
-        return rows(node, volumeUsage, false);
+        return rows(node, volumeUsage, false, "");
     }
 
     /** Everything that keeps a volume open, mounts too. */
     public static List<DrainRow> all(String node, VolumeUsage volumeUsage) {
-        return rows(node, volumeUsage, true);
+        return rows(node, volumeUsage, true, "");
     }
 
-    private static List<DrainRow> rows(String node, VolumeUsage volumeUsage, boolean withMounts) {
+    /** Like {@link #all}, for a node that stays. Each row names it, so that no consent covers another node's process. */
+    static List<DrainRow> onPeer(String node, VolumeUsage volumeUsage) {
+        return rows(node, volumeUsage, true, " on " + node);
+    }
+
+    /** Keeps what is in the way of unmounting these file systems: their users, and the other mounts that rest on them. */
+    static VolumeUsage ofMounts(VolumeUsage usage, Set<String> points) {
+        Set<String> volumes = usage.volumesAt(points);
+        List<Holder> onTop = usage.mounts().stream()
+                .filter(mount -> points.stream().anyMatch(point -> MountOrder.restsOn(mount, point)))
+                .map(Holder::of)
+                .toList();
+        return usage.withoutMounts(points)
+                .keeping((volume, holder) -> volumes.contains(volume) || onTop.contains(holder));
+    }
+
+    private static List<DrainRow> rows(String node, VolumeUsage volumeUsage, boolean withMounts, String suffix) {
         List<DrainRow> rows = new ArrayList<>();
         new TreeMap<>(volumeUsage.holders()).forEach((volume, holders) -> {
             for (Holder holder : holders) {
-                boolean isMount = holder.kind() == HolderKind.MOUNT || holder.kind() == HolderKind.CHECKPOINT;
-                if (withMounts || !isMount) {
+                if (withMounts || !holder.isMount()) {
                     String kind = holder.kind().label();
                     String usedBy = holder.kind() == HolderKind.PROCESS ? "program" : kind;
-                    rows.add(DrainRow.ofUser(holder.name(), node, volume, kind, usedBy));
+                    rows.add(DrainRow.ofUser(holder.name() + suffix, node, volume, kind, usedBy));
                 }
             }
         });

@@ -8,6 +8,8 @@ import io.quiesce.inventory.Application;
 import io.quiesce.stacks.vxvm.plan.LeaveActions;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.RemainingCode;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -67,6 +69,31 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
                         .flatMap(List::stream)
                         .toList()
                 : LeaveActions.list(plan, applications);
+    }
+
+    /**
+     * If groups stay where they were switched, the earlier reboots of a series hand some to this node. The plan announces
+     * that they move again, so its approval covers whatever keeps each of them running on another system.
+     */
+    @Override
+    public boolean onlyRestoresMoreThan(PreflightResult other) {
+        return other instanceof LeavePreflightResult agreed
+                && agreed.keepsGroups()
+                && keepsGroups()
+                && agreed.withoutFailovers()
+                        .actions()
+                        .containsAll(withoutFailovers().actions());
+    }
+
+    private boolean keepsGroups() {
+        return findings.stream().anyMatch(finding -> VcsCode.GROUPS_STAY.id().equals(finding.code()));
+    }
+
+    private LeavePreflightResult withoutFailovers() {
+        List<GroupMove> others = plan.moves().stream()
+                .filter(move -> !move.leavesNode() || move.to().isEmpty())
+                .toList();
+        return new LeavePreflightResult(plan.withMoves(others), findings, reboots, earlier);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -48,9 +49,26 @@ public record LeaveRecord(
         return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered, mirrors, listed);
     }
 
-    public LeaveRecord withGroup(GroupMove group) {
-        return new LeaveRecord(
-                node, added(groups, group), applications, mounts, primaries, leave, recovered, mirrors, listed);
+    /** A later move of the same group takes the place of the earlier one. */
+    public LeaveRecord withGroup(GroupMove move) {
+        return withGroups(
+                groups.stream().anyMatch(known -> known.label().equals(move.label()))
+                        ? groups.stream()
+                                .map(known -> known.label().equals(move.label()) ? known.followedBy(move) : known)
+                                .toList()
+                        : added(groups, move));
+    }
+
+    /** Sorts the moves as planned. The programs of a group may stop before an earlier group does, which records it early. */
+    LeaveRecord inOrderOf(List<GroupMove> planned) {
+        List<String> labels = planned.stream().map(GroupMove::label).toList();
+        return withGroups(groups.stream()
+                .sorted(Comparator.comparing(move -> labels.indexOf(move.label())))
+                .toList());
+    }
+
+    public LeaveRecord withGroups(List<GroupMove> moves) {
+        return new LeaveRecord(node, moves, applications, mounts, primaries, leave, recovered, mirrors, listed);
     }
 
     public LeaveRecord withApplication(String name) {

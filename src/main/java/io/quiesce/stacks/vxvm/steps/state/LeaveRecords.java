@@ -42,7 +42,14 @@ public final class LeaveRecords implements NeededRuns {
     /** Returns the changes that the run must undo: those of earlier runs that its plan lists, and its own. */
     public LeaveRecord findToUndo(StepContext context) {
         if (!Originals.isOriginalOrCopy(context.lock().runbook(), RejoinPreflightResult.REJOIN)) {
-            return context.approvedPlan(LeavePreflightResult.class).earlier().followedBy(findByRun(context.runId()));
+            LeavePreflightResult leave = context.approvedPlan(LeavePreflightResult.class);
+            LeaveRecord all = leave.earlier().followedBy(findByRun(context.runId()));
+            // a leave that is abandoned may have moved only some of the groups that belong together
+            return all.leave() == LeaveProgress.NOT_ASKED && !leave.resumes()
+                    ? all.withGroups(all.groups().stream()
+                            .map(move -> move.staying(false))
+                            .toList())
+                    : all;
         }
         RejoinPreflightResult rejoin = context.approvedPlan(RejoinPreflightResult.class);
         if (rejoin.taken() != null) {

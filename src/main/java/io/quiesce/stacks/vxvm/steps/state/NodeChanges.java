@@ -8,6 +8,7 @@ import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MOUNT;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
 
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Membership;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
@@ -56,11 +58,11 @@ public final class NodeChanges {
      * Records the move and opens its change, even if the run has closed that change before. A parent group on another
      * node is stopped twice: once when its child leaves, and once when the child returns.
      */
-    void recordAndOpen(StepContext context, GroupMove move) {
-        recordAndOpen(context, record -> record.withGroup(move));
-        String node = context.lock().setting("node");
-        if (!names(context.lock().cluster(), node, GROUP).contains(move.label())) {
-            open.open(context, toOpenChange(node, move));
+    void recordAndOpen(StepContext context, GroupMove move, String effect, List<GroupMove> planned) {
+        recordAndOpen(context, record -> record.withGroup(move).inOrderOf(planned));
+        OpenChange change = toOpenChange(context.lock().setting("node"), move, effect);
+        if (!open.findOnNodes(context.lock().cluster(), List.of(change.node())).contains(change)) {
+            open.open(context, change);
         }
     }
 
@@ -70,6 +72,13 @@ public final class NodeChanges {
         if (open.findOnNodes(context.lock().cluster(), List.of(node)).contains(toOpenChange(node, move))) {
             open.open(context, toOpenChange(node, new GroupMove(move.group(), move.to(), move.mounts())));
         }
+    }
+
+    /** Says how far the move of each group with programs and mounts has got, by the label of the move. */
+    public Map<String, String> effectsOfGroups(String cluster, String node) {
+        return open.findOnNodes(cluster, List.of(node)).stream()
+                .filter(change -> change.is(GROUP.id()) && !change.detail().isEmpty())
+                .collect(Collectors.toMap(OpenChange::name, OpenChange::detail));
     }
 
     public void openMirrors(StepContext context, String node) {
@@ -120,8 +129,10 @@ public final class NodeChanges {
     public Optional<DatedLeaveRecord> findPending(String cluster, String node) {
         Optional<DatedLeaveRecord> all = records.findLastLeave(cluster, node)
                 .filter(last -> !last.record().listed());
+        Remedy rejoin = new Remedy(RejoinPreflightResult.REJOIN, node);
         List<OpenChanges.Entry> entries = open.entries(cluster).stream()
-                .filter(entry -> entry.change().node().equals(node))
+                .filter(entry -> entry.change().node().equals(node)
+                        || rejoin.equals(entry.change().remedy()))
                 .toList();
         Map<String, Instant> runs = new LinkedHashMap<>();
         LeaveRecord.lastFirst(entries).forEach(entry -> runs.putIfAbsent(entry.runId(), entry.since()));
@@ -141,7 +152,7 @@ public final class NodeChanges {
     private LeaveRecord stillOpen(String cluster, LeaveRecord record) {
         return new LeaveRecord(
                 record.node(),
-                groupsToReturn(record.groups(), names(cluster, record.node(), GROUP)),
+                groupsToReturn(cluster, record.groups(), names(cluster, record.node(), GROUP)),
                 stillOpen(cluster, record.node(), APPLICATION, record.applications(), name -> name),
                 stillOpen(cluster, record.node(), MOUNT, record.mounts(), ClusterMount::point),
                 stillOpen(cluster, record.node(), PRIMARY, record.primaries(), point -> point),
@@ -153,11 +164,15 @@ public final class NodeChanges {
 
     /**
      * Returns the moves that are still open, and those of their parent groups. A parent that runs in its usual place
-     * must still stop while its children move back.
+     * must still stop while its children move back. A move also counts while an application is stopped for it.
      */
-    private static List<GroupMove> groupsToReturn(List<GroupMove> moves, List<String> open) {
+    private List<GroupMove> groupsToReturn(String cluster, List<GroupMove> moves, List<String> open) {
         return moves.stream()
-                .filter(move -> open.contains(move.label()) || !Collections.disjoint(move.waitsFor(), open))
+                .filter(move -> open.contains(move.label())
+                        || !Collections.disjoint(move.waitsFor(), open)
+                        || move.contents().applications().stream()
+                                .anyMatch(one ->
+                                        names(cluster, one.node(), APPLICATION).contains(one.name())))
                 .toList();
     }
 
@@ -178,8 +193,13 @@ public final class NodeChanges {
     }
 
     private static OpenChange toOpenChange(String node, GroupMove move) {
+        return toOpenChange(node, move, move.effect());
+    }
+
+    private static OpenChange toOpenChange(String node, GroupMove move, String effect) {
         String phrase = move.leavesNode() ? "the service group %s is %s" : "a dependent service group, %s, is %s";
-        return GROUP.toOpenChange(node, move.label(), phrase.formatted(move.label(), move.effect()));
+        return GROUP.toOpenChange(node, move.label(), phrase.formatted(move.label(), effect))
+                .withDetail(move.stopsPrograms() ? effect : "");
     }
 
     private static List<OpenChange> toOpenChanges(LeaveRecord record) {

@@ -12,6 +12,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Failure;
@@ -20,7 +21,6 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
@@ -114,14 +114,18 @@ public record NodeRound(
     /**
      * Halts or starts an application on the node. Empty once that is done.
      *
-     * @param beforeSending runs only if the command is needed. If it returns a progress, the command is not sent
+     * @param obstacle asked only if the command is needed
+     * @param beforeSending runs after that. If it returns a progress, the command is not sent
      */
-    public Optional<Outcome> change(
-            ApplicationChange.Verb verb, Application application, Supplier<Optional<Progress>> beforeSending) {
+    Optional<Outcome> change(
+            ApplicationChange.Verb verb,
+            Application application,
+            Supplier<Optional<Outcome>> obstacle,
+            Supplier<Optional<Progress>> beforeSending) {
         ApplicationChange change = rounds.change(verb, application, context);
         Progress progress = change.check(node);
         if (progress.state() == State.DUE) {
-            Optional<Outcome> no = verb == ApplicationChange.Verb.HALT ? checkMayStop() : Optional.empty();
+            Optional<Outcome> no = obstacle.get();
             if (no.isPresent()) {
                 return no;
             }
@@ -143,19 +147,32 @@ public record NodeRound(
      * Halts the plan's applications; empty once none runs. Later steps call it too: somebody may have started one since,
      * and their retry does not return to the first halt.
      */
-    public Optional<Outcome> haltApplications(LeavePlan plan) {
+    public Optional<Outcome> haltApplications(List<String> planned) {
         return context.cluster().applications().stream()
-                .filter(application -> plan.applications().contains(application.name()))
+                .filter(application -> planned.contains(application.name()))
                 .flatMap(application -> halt(application).stream())
                 .findFirst();
     }
 
     private Optional<Outcome> halt(Application application) {
-        return change(ApplicationChange.Verb.HALT, application, () -> {
+        return change(ApplicationChange.Verb.HALT, application, this::checkMayStop, () -> {
             recordAndOpenChange(record -> record.withApplication(application.name()));
-            rounds.stoppedApplications().recordStop(context, application, node.node(), RejoinPreflightResult.REJOIN);
+            rounds.stoppedApplications()
+                    .recordStop(
+                            context, application, node.node(), new Remedy(RejoinPreflightResult.REJOIN, node.node()));
             return Optional.empty();
         });
+    }
+
+    /** Starts an application that a run has stopped on the node, unless it has moved. Empty once that is done. */
+    public Optional<Outcome> startApplication(Application application) {
+        Optional<Outcome> unfinished =
+                change(ApplicationChange.Verb.START, application, Optional::empty, () -> rounds.secondCopyGuard()
+                        .veto(context, application, node.node()));
+        if (unfinished.isEmpty()) {
+            closeChange(ChangeKind.APPLICATION, application.name());
+        }
+        return unfinished;
     }
 
     /** Sends a change whose end {@link #awaitEnd} can follow. */

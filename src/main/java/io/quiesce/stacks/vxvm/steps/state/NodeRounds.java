@@ -7,6 +7,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.step.Outcome;
@@ -14,6 +15,7 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.steps.applications.ApplicationChange;
+import io.quiesce.steps.applications.SecondCopyGuard;
 import io.quiesce.steps.applications.StoppedApplications;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
@@ -34,7 +36,7 @@ public final class NodeRounds {
     private static final Duration MIN_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final Set<String> MOVING_STEPS =
-            Set.of("haltServiceGroups", "unmountFileSystems", "sampleServiceGroups");
+            Set.of("haltServiceGroups", "unmountFileSystems", "sampleServiceGroups", "sampleMountHolders");
 
     private final Decisions decisions;
     private final VxvmSettings settings;
@@ -45,6 +47,7 @@ public final class NodeRounds {
     private final NodeChanges nodeChanges;
     private final Waits waits;
     private final StoppedApplications stoppedApplications;
+    private final SecondCopyGuard secondCopyGuard;
 
     public NodeRounds(
             Decisions decisions,
@@ -55,7 +58,8 @@ public final class NodeRounds {
             MayStop mayStop,
             NodeChanges nodeChanges,
             Waits waits,
-            StoppedApplications stoppedApplications) {
+            StoppedApplications stoppedApplications,
+            SecondCopyGuard secondCopyGuard) {
         this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
@@ -65,6 +69,7 @@ public final class NodeRounds {
         this.nodeChanges = nodeChanges;
         this.waits = waits;
         this.stoppedApplications = stoppedApplications;
+        this.secondCopyGuard = secondCopyGuard;
     }
 
     public NodeRound round(Step step, StepContext context, Target node) {
@@ -82,6 +87,10 @@ public final class NodeRounds {
 
     StoppedApplications stoppedApplications() {
         return stoppedApplications;
+    }
+
+    SecondCopyGuard secondCopyGuard() {
+        return secondCopyGuard;
     }
 
     Waits waits() {
@@ -113,6 +122,20 @@ public final class NodeRounds {
     /** Returns the time since the step's last request, if it has reached {@link VxvmSettings#doneWithin}. */
     Optional<Duration> overdueWait(StepContext context) {
         return Optional.of(sinceLastRequest(context)).filter(waited -> waited.compareTo(settings.doneWithin()) >= 0);
+    }
+
+    /** Whether a person has answered a failure of this step with a retry. */
+    public boolean wasRetried(String runId, Step step) {
+        return decisions.findByRun(runId).stream()
+                .anyMatch(decision ->
+                        decision.is(Decision.RETRY) && decision.step().equals(Step.beanOf(step.getClass())));
+    }
+
+    /** Whether this attempt at the step has sent a change. */
+    boolean hasRequested(StepContext context) {
+        return transcript
+                .lastRequest(context.runId(), context.step(), context.since())
+                .isPresent();
     }
 
     Duration sinceLastRequest(StepContext context) {

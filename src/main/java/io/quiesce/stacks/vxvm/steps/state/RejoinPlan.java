@@ -12,18 +12,19 @@ import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.GroupActions;
 import io.quiesce.stacks.vxvm.plan.LeaveActions;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.plan.MountStep;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.vcs.GroupCommand;
-import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The plan for bringing a node back into its cluster.
@@ -157,15 +158,19 @@ public record RejoinPlan(
     private static List<PlannedAction> undoing(
             LeaveRecord record, String node, String host, List<Application> applications) {
         List<PlannedAction> actions = new ArrayList<>();
-        MountOrder.returning(record.groups(), record.mounts(), host)
-                .forEach(step -> actions.add(mounting(node, step).doneBy("mountFileSystems")));
-        GroupRequest.returning(record.groups(), host, false)
-                .forEach(request ->
-                        actions.add(LeaveActions.groupAction(node, request).doneBy("bringGroupsBack")));
+        GroupActions rows = new GroupActions(node, applications);
+        GroupWork work = GroupWork.returning(record, host);
+        MountOrder.returning(record.groups(), record.mounts(), host).stream()
+                .flatMap(step -> mounting(rows, step))
+                .forEach(action -> actions.add(action.doneBy("mountFileSystems")));
+        work.requests(false).stream()
+                .flatMap(rows::of)
+                .forEach(action -> actions.add(action.doneBy("bringGroupsBack")));
         LeaveRecord.lastFirst(record.applications())
                 .forEach(name -> actions.add(LeaveActions.withLine(
                                 new PlannedAction(node, "start " + name), name, applications, Application::start)
                         .doneBy("bringGroupsBack")));
+        rows.restarts(work.peerApplications()).forEach(action -> actions.add(action.doneBy("bringGroupsBack")));
         record.primaries()
                 .forEach(point -> actions.add(new PlannedAction(node, "become CFS primary of " + point + " again")
                         .withCommand(() -> Mounts.primaryLine(point))
@@ -173,11 +178,12 @@ public record RejoinPlan(
         return actions;
     }
 
-    private static PlannedAction mounting(String node, MountStep step) {
+    private static Stream<PlannedAction> mounting(GroupActions rows, MountStep step) {
         if (step instanceof MountStep.ByVcs group) {
-            return LeaveActions.groupAction(node, group.request());
+            return rows.of(group.request());
         }
         ClusterMount mount = ((MountStep.Direct) step).mount();
-        return new PlannedAction(node, "mount " + mount.point()).withCommand(() -> Mounts.mountLine(mount));
+        return Stream.of(
+                new PlannedAction(rows.node(), "mount " + mount.point()).withCommand(() -> Mounts.mountLine(mount)));
     }
 }

@@ -28,6 +28,8 @@ public enum VxvmFailureReason implements FailureReason {
     GROUP_FROZEN,
     /** A service group cannot start on its target, or VCS has not carried out the request. */
     GROUP_NOT_MOVED,
+    /** A service group has faulted, failed over or gone offline while its mounts were being drained. */
+    GROUP_DISTURBED,
     /** The inventory no longer has the cluster or an application that the step needs. */
     NOT_IN_INVENTORY;
 

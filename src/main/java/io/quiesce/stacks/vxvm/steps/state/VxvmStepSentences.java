@@ -11,8 +11,10 @@ import io.quiesce.steps.drain.DrainRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The longer notes and failure texts of the VxVM steps. */
@@ -49,16 +51,38 @@ public final class VxvmStepSentences {
                 .formatted(group.name(), states.isEmpty() ? "runs nowhere" : "is " + Naming.all(states));
     }
 
+    public static String notAgreed(List<DrainRow> holders) {
+        return "Shared volumes are in use by programs that nobody agreed to cut off: %s."
+                .formatted(HeldVolumes.summary(holders));
+    }
+
+    static String stillHeld(MountDrain drain, List<DrainRow> holders) {
+        return drain.group().isEmpty()
+                ? notAgreed(holders)
+                : ("VCS would unmount the file systems of %s on %s by force. Stop what uses them there: %s. If a program"
+                                + " belongs to the group, stop it with hares -offline.")
+                        .formatted(drain.group(), drain.system(), HeldVolumes.summary(holders));
+    }
+
+    static String disturbedDuringDrain(ServiceGroup group, String system) {
+        return "The service group %s has become %s on %s during the drain. %s Find the cause with hastatus -sum. A retry goes on from this state."
+                .formatted(group.name(), group.stateText(system), system, stateOf(group));
+    }
+
     public static String nobodyAdmitted(List<DrainRow> rows) {
         return "No node can join during a recovery or reconfiguration: %s."
                 .formatted(
                         rows.stream().map(row -> row.what() + " " + row.state()).collect(Collectors.joining("; ")));
     }
 
-    public static String allClosed(String node, VolumeUsage volumeUsage) {
+    public static String allClosed(String node, VolumeUsage volumeUsage, Set<String> ofCvmGroup) {
         String volumes = Naming.counted(volumeUsage.volumes().size(), "volume");
         String groups = Naming.counted(volumeUsage.groups(), "shared disk group");
-        return "%s: all %s of %s are closed".formatted(node, volumes, groups);
+        String exception = ofCvmGroup.isEmpty()
+                ? ""
+                : ", apart from the unused mounts of the CVM group on "
+                        + Naming.all(List.copyOf(new TreeSet<>(ofCvmGroup)));
+        return "%s: all %s of %s are closed%s".formatted(node, volumes, groups, exception);
     }
 
     public static String leavesAnyway(String node, String person, List<DrainRow> holders) {
