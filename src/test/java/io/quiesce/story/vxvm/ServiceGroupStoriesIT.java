@@ -163,10 +163,9 @@ class ServiceGroupStoriesIT extends Story<ScriptedVcs> {
         hosts.failoverGroup("backup").program("tar", "/shop/orders").onlineOn("vb-1");
         StoryRun run = rejoin().approve();
 
-        StoryRun.Question failure = run.failsAt("Task_MountFileSystems").because(VxvmFailureReason.VOLUMES_OPEN);
+        run.asks("Task_DecideBusyMounts");
         assertThat(hosts.nodesOf("shop_mnt")).containsExactly("vb-1");
         hosts.offlineByHand("backup", "vb-1");
-        failure.answer("retry");
 
         run.endsAt(BACK);
         assertThat(hosts.nodesOf("shop")).containsExactly("vb-2");
@@ -205,15 +204,11 @@ class ServiceGroupStoriesIT extends Story<ScriptedVcs> {
     }
 
     @Test
-    void aProgramOfTheCvmGroupBlocksThePlanUntilItIsOffline() {
+    void aProgramOfTheCvmGroupStopsAfterAllOtherGroups() {
         hosts.group(CVM).program("voterd", ScriptedVxvm.JOURNAL_DEVICE);
-        StoryRun blocked = leave();
-        blocked.findings().assertBlocks(VcsCode.HOLDS_UP_DRAIN);
-        blocked.asks("Task_ApprovePlan").answer("reject");
-        blocked.endsAt("End_PlanWasRejected");
-
-        hosts.stopResourceByHand("voterd", "vb-2");
 
         leave().approve().endsAt(LEFT);
+
+        assertThat(hosts.changes()).endsWith("unmount vb-2", "stop-resource voterd vb-2", "leave vb-2");
     }
 }
