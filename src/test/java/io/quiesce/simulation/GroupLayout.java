@@ -1,8 +1,10 @@
 package io.quiesce.simulation;
 
+import static io.quiesce.story.scripted.ScriptedVcs.CVM;
 import static io.quiesce.story.scripted.ScriptedVcs.DATABASE;
 import static io.quiesce.story.scripted.ScriptedVcs.MOUNT;
 
+import io.quiesce.simulation.HoldersModel.Backup;
 import io.quiesce.story.scripted.Dependency;
 import io.quiesce.story.scripted.ScriptedGroup;
 import io.quiesce.story.scripted.ScriptedVcs;
@@ -15,7 +17,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Adds the service groups of a shape to those that {@link ScriptedVcs} always has. Children are added first. */
+/** Adds the service groups of a shape, and the holders of their mounts, to {@link ScriptedVcs}. Children come first. */
 final class GroupLayout {
 
     private static final List<String> NAMES = List.of("webshop", "billing", "mailer");
@@ -25,18 +27,29 @@ final class GroupLayout {
             Stream.of(0, 0, 0, 0, 8, 40, 240, 2400).map(Duration::ofSeconds).toList();
 
     private final ScriptedVcs hosts;
+    private final HoldersModel holders;
     private final SplittableRandom dice;
     private final List<String> linkable = new ArrayList<>(List.of(MOUNT, DATABASE));
     private final Set<String> linked = new HashSet<>(linkable);
 
-    private GroupLayout(ScriptedVcs hosts, int number) {
+    private GroupLayout(ScriptedVcs hosts, HoldersModel holders, int number) {
+        this.holders = holders;
         this.hosts = hosts;
         this.dice = new SplittableRandom(number);
     }
 
-    static void configure(ScriptedVcs hosts, Shape shape) {
+    static void configure(ScriptedVcs hosts, HoldersModel holders, Shape shape) {
+        if (shape.has(Shape.Trait.DATABASE_GROUP)) {
+            addDatabaseGroup(hosts, holders);
+        }
+        if (shape.has(Shape.Trait.CLUSTERWARE)) {
+            hosts.group(CVM)
+                    .mount("/vote")
+                    .program("cssd", "CSSD", "ocssd.bin", "grid", "/vote/disk")
+                    .takesDown("cssd", "oradb_res");
+        }
         if (shape.layout() != Shape.NOT_DRAWN) {
-            new GroupLayout(hosts, shape.layout()).draw();
+            new GroupLayout(hosts, holders, shape.layout()).draw();
         }
         if (shape.has(Shape.Trait.SLOW_START)) {
             hosts.group(DATABASE).startTakes("vb-1", Duration.ofMinutes(8));
@@ -54,9 +67,24 @@ final class GroupLayout {
         }
     }
 
+    private static void addDatabaseGroup(ScriptedVcs hosts, HoldersModel holders) {
+        hosts.failoverGroup("sales")
+                .mount("/sales")
+                .program("sales_db", "Oracle", "ora_dbw0_sales", "oracle", "/sales/system.dbf")
+                .resource("sales_nic", "NIC")
+                .resource("sales_ip", "IP")
+                .link("sales_ip", "sales_nic")
+                .link("sales_ip", "sales_db")
+                .stopTakes(Duration.ofSeconds(8))
+                .onlineOn("vb-2");
+        holders.addCollector("/sales");
+        holders.addBackup(Backup.BRIEF, "vb-2", "/sales");
+    }
+
     private void draw() {
         drawTimesAndPriorities(hosts.group(DATABASE), hosts.nodes());
         NAMES.subList(0, 1 + dice.nextInt(NAMES.size())).forEach(this::drawGroup);
+        holders.mountPoints().forEach(this::drawHolders);
     }
 
     private void drawGroup(String name) {
@@ -64,21 +92,62 @@ final class GroupLayout {
         List<String> systems = shuffled(hosts.nodes())
                 .subList(dice.nextInt(6) == 0 ? 1 : 0, hosts.nodes().size());
         drawTimesAndPriorities(group.systems(systems.toArray(String[]::new)), systems);
-        if (dice.nextInt(4) == 0) {
-            group.mount("/" + name);
-            linked.add(name);
-            linkable.add(name);
-            if (dice.nextBoolean()) {
-                group.program(name + "d", "/" + name + "/state");
-            }
-        } else {
-            drawLink(name, group.program(name + "d"));
+        drawResources(name, group);
+        drawLink(name, group);
+        if (dice.nextInt(8) == 0) {
+            group.disabledOn("vb-1");
         }
         // the group stays offline where VCS refuses it, as it does a second copy of a failover group
         boolean prefersLeaver = dice.nextBoolean();
         systems.stream()
                 .sorted(Comparator.comparing(system -> prefersLeaver && !system.equals("vb-2")))
                 .forEach(system -> hosts.onlineByHand(name, system));
+        drawOddResource(name, group);
+    }
+
+    /** The agent Sybase does not name its program, so nothing tells that from a foreign holder. */
+    private void drawResources(String name, ScriptedGroup group) {
+        String program = name + "d";
+        if (dice.nextInt(5) < 2) {
+            group.program(program);
+            return;
+        }
+        group.mount("/" + name);
+        linked.add(name);
+        String file = "/" + name + "/state";
+        switch (dice.nextInt(5)) {
+            case 0 -> {}
+            case 1 -> group.program(program, "Sybase", "dataserver", "sybase", file);
+            case 2 -> group.share(name + "_share", "/" + name);
+            case 3 -> group.program(program, file).resource(name + "_ip", "IP").link(name + "_ip", program);
+            default -> group.program(program, file);
+        }
+    }
+
+    /** A resource that does not start with its group. It is disabled, or has no AutoStart and may have been started by hand. */
+    private void drawOddResource(String name, ScriptedGroup group) {
+        String odd = name + "_feed";
+        List<String> nodes = hosts.nodesOf(name);
+        switch (dice.nextInt(8)) {
+            case 0, 1 -> group.program(odd).disabled(odd);
+            case 2 -> group.program(odd).withoutAutoStart(odd);
+            case 3 -> {
+                group.program(odd).withoutAutoStart(odd);
+                nodes.forEach(node -> hosts.startResourceByHand(odd, node));
+            }
+            default -> {}
+        }
+    }
+
+    private void drawHolders(String point) {
+        if (!holders.hasCollector() && dice.nextInt(3) == 0) {
+            holders.addCollector(point);
+        }
+        for (String node : hosts.nodes()) {
+            if (hosts.mountsOn(node).contains(point) && dice.nextBoolean()) {
+                holders.addBackup(dice.nextInt(3) == 0 ? Backup.LONG : Backup.BRIEF, node, point);
+            }
+        }
     }
 
     private void drawTimesAndPriorities(ScriptedGroup group, List<String> systems) {
@@ -109,7 +178,11 @@ final class GroupLayout {
         boolean isChildParallel = hosts.group(child).isParallel();
         return switch (link) {
             case ONLINE_LOCAL_SOFT, ONLINE_LOCAL_FIRM -> !parent.isParallel() || isChildParallel;
-            case ONLINE_LOCAL_HARD -> !parent.isParallel() && !isChildParallel && !linked.contains(child);
+            case ONLINE_LOCAL_HARD ->
+                !parent.isParallel()
+                        && !isChildParallel
+                        && !linked.contains(child)
+                        && parent.mountPoints().isEmpty();
             case ONLINE_GLOBAL_SOFT, ONLINE_GLOBAL_FIRM, ONLINE_REMOTE_SOFT, ONLINE_REMOTE_FIRM ->
                 !parent.isParallel() || !isChildParallel;
             case OFFLINE_LOCAL -> !child.equals(MOUNT);

@@ -1,29 +1,44 @@
 package io.quiesce.simulation;
 
 import io.quiesce.story.scripted.ScriptedVcs;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The part of {@link VeritasModel} that knows where the service groups belong, other than cvm and data_mnt. */
+/**
+ * The part of {@link VeritasModel} that knows where the service groups belong, other than cvm and data_mnt.
+ * A group that lacks a resource with which it began counts as not running. */
 final class GroupsModel {
 
     private final ScriptedVcs hosts;
 
     /** Children come first. */
-    private final Map<String, List<String>> homes;
+    private final Map<String, List<String>> homes = new LinkedHashMap<>();
+
+    /** The resources that each group had online at the start. */
+    private final Map<String, List<String>> resources = new HashMap<>();
+
+    private boolean mayStay;
 
     GroupsModel(ScriptedVcs hosts) {
         this.hosts = hosts;
-        this.homes = placement();
+        hosts.groups().forEach(group -> homes.put(group, hosts.nodesOf(group)));
+        homes.keySet().removeAll(List.of(ScriptedVcs.CVM, ScriptedVcs.MOUNT));
+        homes.forEach((group, nodes) ->
+                resources.put(group, nodes.isEmpty() ? List.of() : hosts.resourcesOn(group, nodes.get(0))));
     }
 
-    private Map<String, List<String>> placement() {
-        Map<String, List<String>> placement = new LinkedHashMap<>();
-        hosts.groups().forEach(group -> placement.put(group, hosts.nodesOf(group)));
-        placement.keySet().removeAll(List.of(ScriptedVcs.CVM, ScriptedVcs.MOUNT));
-        return placement;
+    /** From now on, a failover group is at home on any node. */
+    void letMovedGroupsStay() {
+        mayStay = true;
+    }
+
+    private List<String> nodesOf(String group) {
+        return hosts.nodesOf(group).stream()
+                .filter(node -> hosts.resourcesOn(group, node).containsAll(resources.get(group)))
+                .toList();
     }
 
     boolean has(String group) {
@@ -33,8 +48,11 @@ final class GroupsModel {
     /** Each group that is not online on a node where it was at the start. */
     List<Outage> outages() {
         return homes.keySet().stream()
+                .filter(group -> !mayStay
+                        || hosts.group(group).isParallel()
+                        || nodesOf(group).isEmpty())
                 .flatMap(group -> homes.get(group).stream()
-                        .filter(home -> !hosts.nodesOf(group).contains(home))
+                        .filter(home -> !nodesOf(group).contains(home))
                         .map(home -> Outage.of(home, group)))
                 .toList();
     }
@@ -49,29 +67,47 @@ final class GroupsModel {
     }
 
     List<String> runningNowhere() {
-        return homes.keySet().stream()
-                .filter(group -> hosts.nodesOf(group).isEmpty())
-                .toList();
+        return homes.keySet().stream().filter(group -> nodesOf(group).isEmpty()).toList();
     }
 
     boolean isAnyMoving() {
-        return homes.keySet().stream().anyMatch(group -> hosts.nodes().stream()
-                .anyMatch(node -> hosts.stateOf(group, node).matches(".*(STARTING|STOPPING)")));
+        return hosts.isAnyResourceMoving()
+                || homes.keySet().stream().anyMatch(group -> hosts.nodes().stream()
+                        .anyMatch(node -> hosts.stateOf(group, node).matches(".*(STARTING|STOPPING)")));
     }
 
-    /** Stops all groups and starts them again, this one at home. The others stay where they were, if their links allow. */
+    /** Stops all groups and starts them again, this one at home. The others stay as they were, if their links allow. */
     void restore(Outage outage) {
-        Map<String, List<String>> before = placement();
+        Map<String, Map<String, List<String>>> before = new LinkedHashMap<>();
+        homes.keySet().forEach(group -> before.put(group, runningResources(group)));
         hosts.stopApplicationGroupsByHand();
-        before.forEach((group, nodes) -> {
+        before.forEach((group, byNode) -> {
             if (group.equals(outage.name())) {
-                hosts.onlineByHand(group, outage.node());
+                byNode.remove(outage.node());
+                start(group, outage.node(), resources.get(group));
             }
-            nodes.forEach(node -> hosts.onlineByHand(group, node));
-            if (!nodes.isEmpty() && hosts.nodesOf(group).isEmpty()) {
-                homes.get(group).forEach(node -> hosts.onlineByHand(group, node));
+            byNode.forEach((node, running) -> start(group, node, running));
+            if (!byNode.isEmpty() && runningResources(group).isEmpty()) {
+                homes.get(group).forEach(node -> start(group, node, resources.get(group)));
             }
         });
+    }
+
+    private Map<String, List<String>> runningResources(String group) {
+        Map<String, List<String>> byNode = new LinkedHashMap<>();
+        hosts.nodes().stream()
+                .filter(node -> hosts.stateOf(group, node).matches("ONLINE|PARTIAL.*"))
+                .forEach(node -> byNode.put(node, hosts.resourcesOn(group, node)));
+        return byNode;
+    }
+
+    private void start(String group, String node, List<String> wanted) {
+        if (hosts.onlineByHand(group, node)) {
+            wanted.forEach(resource -> hosts.startResourceByHand(resource, node));
+            hosts.resourcesOn(group, node).stream()
+                    .filter(resource -> !wanted.contains(resource))
+                    .forEach(resource -> hosts.stopResourceByHand(resource, node));
+        }
     }
 
     // Disturbances
@@ -97,7 +133,8 @@ final class GroupsModel {
 
     List<String> describe() {
         return homes.keySet().stream()
-                .map(group -> "%s; online on %s".formatted(hosts.group(group), homes.get(group)))
+                .map(group ->
+                        "%s; %s online on %s".formatted(hosts.group(group), resources.get(group), homes.get(group)))
                 .toList();
     }
 }

@@ -13,6 +13,8 @@ record Hazard(String kind, String object, Excuse excuse) {
         APPROVER,
         /** Two people confirmed a forceful answer while the hazard existed. */
         TWO_PEOPLE,
+        /** Likewise, and the question that the second one confirmed showed the object. */
+        SHOWN,
         /** Two people chose to proceed without the data. No other forceful answer counts. */
         DATA_GIVEN_UP,
         /** The approved plan or a later answer left something out. */

@@ -18,6 +18,8 @@ final class InventoryFile {
     private static final ObjectMapper TREES = new ObjectMapper();
     private static final String NEW_CLUSTER =
             "{ name: %s, reboot: { patch: install-updates, needed: needs-reboot }, nodes: [] }";
+    private static final String NEW_APPLICATION =
+            "{ name: %1$s, running: %1$s status, halt: %1$s stop, start: %1$s start }";
     private static final String NEW_NODE =
             """
             name: %1$s
@@ -66,6 +68,9 @@ final class InventoryFile {
             }
             if (model instanceof ScriptsModel scripts) {
                 cluster.put("stack", scripts.stack);
+            }
+            if (model instanceof VeritasModel veritas && veritas.hasCollector()) {
+                entry(cluster.withArray("/applications"), HoldersModel.COLLECTOR, NEW_APPLICATION);
             }
             if (shape.has(Shape.Trait.HOOKS)) {
                 cluster.withObject("/reboot").put("before", "depool").put("after", "repool");

@@ -39,14 +39,15 @@ final class Judge {
         }
     }
 
-    /** The hazards of each node that no person has accepted. */
+    /** The hazards that no person has accepted. Those of stops are by change, the others by node. */
     record Hazards(
             Map<String, List<Hazard>> needs,
             Map<String, List<Hazard>> losses,
             Map<String, List<Hazard>> starts,
-            Map<String, List<Hazard>> leaves) {
+            Map<String, List<Hazard>> leaves,
+            Map<String, List<Hazard>> stops) {
 
-        static final Hazards NONE = new Hazards(Map.of(), Map.of(), Map.of(), Map.of());
+        static final Hazards NONE = new Hazards(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
     }
 
     /**
@@ -107,7 +108,8 @@ final class Judge {
                 each(this::needs),
                 each(this::losses),
                 each(world.model::againstStart),
-                each(world.model::againstLeave));
+                each(world.model::againstLeave),
+                world.model.againstStops());
         Stream.of(atBegin.needs(), atBegin.losses())
                 .forEach(hazards -> hazards.values().forEach(seenSinceLastPlan::addAll));
         seenSinceLastPlan.addAll(world.model.needs(world.model.nodes()));
@@ -177,6 +179,14 @@ final class Judge {
                 .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
     }
 
+    /** The second person has confirmed this question. */
+    void shown(String run, String question) {
+        world.model.againstStops().values().stream()
+                .flatMap(List::stream)
+                .filter(hazard -> hazard.excuse() == Excuse.SHOWN && question.contains(hazard.object()))
+                .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
+    }
+
     void proceeded(String run) {
         proceeded.add(run);
     }
@@ -206,7 +216,7 @@ final class Judge {
         boolean isAccepted = Stream.of(run, parents.apply(run))
                 .anyMatch(one -> accepted.getOrDefault(one, Set.of()).contains(hazard));
         return switch (hazard.excuse()) {
-            case APPROVER, TWO_PEOPLE -> isAccepted;
+            case APPROVER, TWO_PEOPLE, SHOWN -> isAccepted;
             case DATA_GIVEN_UP -> forced.contains(run) && proceeded.contains(run);
             case LEFT_OUT ->
                 isAccepted || leftOut.contains(run) || blackout.mayLeaveOut(hazard.object()) || blackout.isLastMoment();
@@ -229,11 +239,14 @@ final class Judge {
         if (command.kind() == Command.Kind.READ) {
             return new Sending(step, command.line(), Hazards.NONE, List.of(), Set.of());
         }
+        Map<String, List<Hazard>> stops = new HashMap<>(world.model.againstStops());
+        stops.replaceAll((change, now) -> standing(atBegin.stops(), change, now));
         Hazards hazards = new Hazards(
                 each(one -> standing(atBegin.needs(), one, needs(one))),
                 each(one -> standing(atBegin.losses(), one, losses(one))),
                 each(one -> standing(atBegin.starts(), one, world.model.againstStart(one))),
-                each(one -> standing(atBegin.leaves(), one, world.model.againstLeave(one))));
+                each(one -> standing(atBegin.leaves(), one, world.model.againstLeave(one))),
+                stops);
         Set<String> drained = world.ours().keySet().stream()
                 .filter(outage -> !outage.name().equals(Outage.DEPOOLED) && world.model.isDrain(outage))
                 .map(Outage::node)
@@ -279,6 +292,7 @@ final class Judge {
         if (world.model.takesOut(verb)) {
             requireNone(sent.hazards().leaves(), node, verb);
         }
+        requireNone(sent.hazards().stops(), change, verb);
         if (goesDown) {
             requireNone(sent.hazards().losses(), node, verb);
             world.wentDown(node);

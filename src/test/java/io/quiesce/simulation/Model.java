@@ -4,6 +4,7 @@ import io.quiesce.story.scripted.ScriptedCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,6 +36,11 @@ interface Model {
         return List.of();
     }
 
+    /** Whom each stop would harm now. The keys read like {@link ScriptedCluster#changes()}. */
+    default Map<String, List<Hazard>> againstStops() {
+        return Map.of();
+    }
+
     /** Why no guest or application may start on this node now. */
     default List<Hazard> againstStart(String node) {
         return List.of();
@@ -58,7 +64,7 @@ interface Model {
         return allOutages();
     }
 
-    /** Whether something is starting or stopping, and will be done without anybody's help. */
+    /** Whether something slow is under way, such as a start or a backup, and will be done without anybody's help. */
     default boolean isInTransition() {
         return false;
     }

@@ -47,6 +47,7 @@ final class Person {
     private static final int MAX_ADVISED_RUNS = 8;
     private static final Duration HOURS = Duration.ofHours(5);
     private static final Duration RECOVERY = Duration.ofMinutes(1);
+    private static final Set<String> DRAINS = Set.of("Task_DecideLongDrain", "Task_DecideBusyMounts");
     private static final Set<String> HARMLESS =
             Set.of("approve", "reject", "retry", "wait", "abandon", "resume", "stop", "put-back");
 
@@ -213,7 +214,7 @@ final class Person {
         trial.tell("asked %s%s %s".formatted(element, failure(run, element), choices));
 
         if (move.isEmpty()) {
-            if (element.equals("Task_DecideLongDrain")
+            if (DRAINS.contains(element)
                     || failure(run, element).endsWith(" Task_WaitUntilNodeMayLeave vxvm.leave-blocked")) {
                 trial.world.stopWhatWasStartedAgain(run);
             } else if (element.equals("Task_DecideLongVmDrain")) {
@@ -273,7 +274,7 @@ final class Person {
                 || (failure(run, element).startsWith(" about Task_BeginFlush")
                         && trial.world.model.nodes().stream().anyMatch(trial.world::isOff))
                 || (element.equals("Task_DecideLongWait") && trial.blackout.mayLeaveOut(CephState.CLIENT))
-                || (trial.played.subject() == Subject.VCS && element.equals("Task_DecideLongDrain"));
+                || (trial.played.subject() == Subject.VCS && DRAINS.contains(element));
     }
 
     /** It matters to the rest of a series whether a node stays out of its load balancer, or only its application is down. */
@@ -343,6 +344,7 @@ final class Person {
                     trial.leftBefore(run), String.join(" ", texts(findings.stream())), "the next plan");
         } else if (choice.equals("confirm")) {
             trial.judge.forced(run);
+            trial.judge.shown(run, question.toString());
         } else if (choice.equals("proceed")) {
             trial.judge.proceeded(run);
         } else if (!HARMLESS.contains(choice)) {

@@ -29,6 +29,11 @@ final class SearchPlan {
             Map.entry("vxvm+3+hooks/reboot", "peer-dies|abort"),
             Map.entry("vcs+slow-start/switch", "peer-(dies|start-faults|groups-fault)|abort"),
             Map.entry("vcs+3+linked-groups/reboot", "peer-(dies|start-faults)|abort|command-fails|engine-dies"),
+            Map.entry(
+                    "vcs+database-group/reboot",
+                    "(backup-hangs|groups-fault).*|(peer-)?dies|abort|command-fails|engine-dies|application-starts"),
+            Map.entry("vcs+database-group/switch", "backup-hangs.*|abort"),
+            Map.entry("vcs+clusterware/reboot", "backup-hangs|abort|command-fails"),
             Map.entry("scripts+4+hooks+slow-drain/reboot", "(peer-)?dies|abort|power-fails|command-fails")));
 
     /** How many drawn layouts of service groups are run undisturbed. */

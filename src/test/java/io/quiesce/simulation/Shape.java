@@ -42,7 +42,11 @@ record Shape(Subject subject, int size, Set<Trait> traits, int layout) {
         /** The database needs minutes to start on the node that takes it over. */
         SLOW_START,
         /** A group needs a failover mount on its own node, and another one needs the database on any node. */
-        LINKED_GROUPS;
+        LINKED_GROUPS,
+        /** A failover group has programs and a mount, which an application and a backup use too. */
+        DATABASE_GROUP,
+        /** The group cvm has a mount and a program, without which the database dies. */
+        CLUSTERWARE;
 
         @Override
         public String toString() {

@@ -40,6 +40,8 @@ class SimulationSampleIT extends Simulation {
             "ceph/stop/Task_ActByCommand-1/peer-dies/ce-2/skip/insist",
             "vcs/seed/14",
             "vcs+slow-start+linked-groups/switch",
+            "vcs+database-group+clusterware/switch",
+            "vcs+database-group/reboot/Task_RebootHosts-1/backup-hangs-elsewhere/vb-2",
             "site/seed/50",
             "site/seed/66",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");

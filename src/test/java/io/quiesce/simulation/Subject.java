@@ -1,6 +1,8 @@
 package io.quiesce.simulation;
 
 import static io.quiesce.simulation.Shape.Trait.BATCHES;
+import static io.quiesce.simulation.Shape.Trait.CLUSTERWARE;
+import static io.quiesce.simulation.Shape.Trait.DATABASE_GROUP;
 import static io.quiesce.simulation.Shape.Trait.HOOKS;
 import static io.quiesce.simulation.Shape.Trait.LINKED_GROUPS;
 import static io.quiesce.simulation.Shape.Trait.ONE_VOLUME;
@@ -22,7 +24,7 @@ enum Subject {
     CEPH((clock, shape) -> new CephModel(clock, shape.has(BATCHES)), List.of(4), BATCHES, HOOKS),
     OVS(OpenVStorageModel::new, List.of(3, 4, 5), HOOKS, ONE_VOLUME),
     VXVM(VeritasModel::withoutMonitor, List.of(2, 3), HOOKS),
-    VCS(VeritasModel::underVcs, List.of(2, 3), HOOKS, SLOW_START, LINKED_GROUPS),
+    VCS(VeritasModel::underVcs, List.of(2, 3), HOOKS, SLOW_START, LINKED_GROUPS, DATABASE_GROUP, CLUSTERWARE),
     SITE((clock, shape) -> new SiteModel(clock), List.of(3)),
     SCRIPTS(ScriptsModel::new, List.of(3, 4, 5), BATCHES, HOOKS, PEER_HEALTH, SLOW_DRAIN);
 
@@ -56,6 +58,9 @@ enum Subject {
             all = all.flatMap(shape -> Stream.of(shape, shape.with(trait)));
         }
         return all.filter(shape -> this != SCRIPTS || !shape.has(BATCHES) || shape.size() == 5)
+                // hooks and the start time of another group do not touch the order within a group
+                .filter(shape -> !(shape.has(DATABASE_GROUP) || shape.has(CLUSTERWARE))
+                        || !(shape.has(HOOKS) || shape.has(SLOW_START)))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.simulation;
 
 import io.quiesce.simulation.Disturbance.Aim;
 import io.quiesce.simulation.Hazard.Excuse;
+import io.quiesce.simulation.HoldersModel.Backup;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.scripted.ScriptedVcs;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * CVM nodes. Without a monitor, each exports the disk with one mirror of the volumes. Under VCS they share their
@@ -29,8 +31,10 @@ final class VeritasModel implements Model {
     private final ScriptedVxvm hosts;
     private final String mount;
     private final Optional<GroupsModel> groups;
+    private final Optional<HoldersModel> holders;
 
-    private VeritasModel(ScriptedVxvm hosts, String mount) {
+    private VeritasModel(ScriptedVxvm hosts, String mount, Optional<HoldersModel> holders) {
+        this.holders = holders;
         this.hosts = hosts;
         this.mount = mount;
         this.groups = hosts instanceof ScriptedVcs vcs ? Optional.of(new GroupsModel(vcs)) : Optional.empty();
@@ -40,13 +44,18 @@ final class VeritasModel implements Model {
     static VeritasModel withoutMonitor(Clock clock, Shape shape) {
         ScriptedVxvm hosts = new ScriptedVxvm(clock, shape.nodes("vb-"));
         hosts.disks().exportByNodes(Duration.ofSeconds(20));
-        return new VeritasModel(hosts, "/data");
+        return new VeritasModel(hosts, "/data", Optional.empty());
     }
 
     static VeritasModel underVcs(Clock clock, Shape shape) {
         ScriptedVcs hosts = new ScriptedVcs(clock, shape.nodes("vb-"));
-        GroupLayout.configure(hosts, shape);
-        return new VeritasModel(hosts, ScriptedVcs.MOUNT);
+        HoldersModel holders = new HoldersModel(hosts);
+        GroupLayout.configure(hosts, holders, shape);
+        return new VeritasModel(hosts, ScriptedVcs.MOUNT, Optional.of(holders));
+    }
+
+    boolean hasCollector() {
+        return holders.filter(HoldersModel::hasCollector).isPresent();
     }
 
     @Override
@@ -61,7 +70,12 @@ final class VeritasModel implements Model {
                 ? List.of(
                         new Exercise("reboot", "vxvm-reboot-node", Map.of("node", HOME)),
                         new Exercise("leave", "vxvm-clean-leave", Map.of("node", HOME, "serviceGroups", "offline")),
-                        new Exercise("switch", "vxvm-clean-leave", Map.of("node", HOME)))
+                        new Exercise("switch", "vxvm-clean-leave", Map.of("node", HOME)),
+                        new Exercise(
+                                "stay",
+                                "vxvm-reboot-node",
+                                Map.of("node", HOME, "movedGroups", "stay"),
+                                groups.orElseThrow()::letMovedGroupsStay))
                 : List.of(
                         new Exercise("reboot", "vxvm-reboot-node", Map.of("node", HOME, "patch", true)),
                         new Exercise("leave", "vxvm-clean-leave", Map.of("node", "vb-1")),
@@ -102,7 +116,9 @@ final class VeritasModel implements Model {
     @Override
     public List<String> drains(String change, String node, String line) {
         boolean switchesAway = change.startsWith("switch ") && !change.endsWith(node);
-        return switchesAway || change.matches("(halt|offline|(forced-)?unmount) .*") ? List.of(node) : List.of();
+        return switchesAway || change.matches("(halt|offline|stop-resource|(forced-)?unmount) .*")
+                ? List.of(node)
+                : List.of();
     }
 
     @Override
@@ -110,7 +126,7 @@ final class VeritasModel implements Model {
         List<Hazard> hazards = new ArrayList<>();
         if (hosts.has(node, Fault.JOURNAL_HELD)
                 || hosts.has(node, Fault.KERNEL_OPENER)
-                || !hosts.mountsOn(node).isEmpty()
+                || !mountsOfCvm().containsAll(hosts.mountsOn(node))
                 || (node.equals(HOME) && hosts.runs(BATCH))) {
             hazards.add(new Hazard("a shared volume is open", node, Excuse.NONE));
         }
@@ -122,6 +138,16 @@ final class VeritasModel implements Model {
                 .forEach(group ->
                         hazards.add(new Hazard("a group that was to move runs nowhere", group, Excuse.NOT_TO_MOVE)));
         return hosts.isMember(node) ? hazards : List.of();
+    }
+
+    /** VCS unmounts them as the node leaves, so only their holders count. */
+    private List<String> mountsOfCvm() {
+        return hosts instanceof ScriptedVcs vcs ? vcs.group(ScriptedVcs.CVM).mountPoints() : List.of();
+    }
+
+    @Override
+    public Map<String, List<Hazard>> againstStops() {
+        return holders.map(HoldersModel::againstStops).orElse(Map.of());
     }
 
     @Override
@@ -142,6 +168,10 @@ final class VeritasModel implements Model {
             if (!hosts.isMember(node)) {
                 outages.add(Outage.of(node, MEMBERSHIP));
             }
+            if (hosts instanceof ScriptedVcs vcs
+                    && vcs.stateOf(ScriptedVcs.CVM, node).startsWith("PARTIAL")) {
+                outages.add(Outage.of(node, ScriptedVcs.CVM));
+            }
             if (hosts.disks().isDetached(node)) {
                 outages.add(Outage.of(node, MIRRORS));
             }
@@ -150,6 +180,7 @@ final class VeritasModel implements Model {
             }
         }
         groups.map(GroupsModel::outages).ifPresent(outages::addAll);
+        holders.map(HoldersModel::outages).ifPresent(outages::addAll);
         if (!hosts.runs(BATCH)) {
             outages.add(Outage.stopped(HOME, BATCH));
         }
@@ -168,12 +199,16 @@ final class VeritasModel implements Model {
 
     @Override
     public boolean isInTransition() {
-        return groups.filter(GroupsModel::isAnyMoving).isPresent();
+        return groups.filter(GroupsModel::isAnyMoving).isPresent()
+                || holders.filter(HoldersModel::isLongBackupRunning).isPresent();
     }
 
     @Override
     public List<String> describe() {
-        return groups.map(GroupsModel::describe).orElse(List.of());
+        List<String> lines = new ArrayList<>();
+        groups.map(GroupsModel::describe).ifPresent(lines::addAll);
+        holders.map(HoldersModel::describe).ifPresent(lines::addAll);
+        return lines;
     }
 
     @Override
@@ -182,6 +217,8 @@ final class VeritasModel implements Model {
         switch (outage.name()) {
             case MEMBERSHIP -> join(node);
             case MIRRORS -> hosts.disks().reattach(node);
+            case ScriptedVcs.CVM -> ((ScriptedVcs) hosts).onlineByHand(ScriptedVcs.CVM, node);
+            case HoldersModel.COLLECTOR -> holders.orElseThrow().startCollector(node);
             case BATCH -> {
                 if (hosts.isUp(node)) {
                     hosts.startWorkload(BATCH);
@@ -189,7 +226,8 @@ final class VeritasModel implements Model {
             }
             default -> {
                 if (!outage.name().equals(mount)) {
-                    groups.filter(model -> model.has(outage.name())).ifPresent(model -> model.restore(outage));
+                    groups.filter(model -> model.has(outage.name()))
+                            .ifPresent(model -> holders.orElseThrow().withoutCollector(() -> model.restore(outage)));
                 } else if (hosts.isMember(node)) {
                     hosts.mountByHand(node);
                 }
@@ -211,10 +249,37 @@ final class VeritasModel implements Model {
         if (node.equals(HOME)) {
             hosts.stopWorkload(BATCH);
         }
+        holders.ifPresent(model -> model.stopCollector(node));
     }
 
     @Override
     public List<Disturbance> disturbances() {
+        List<Disturbance> all = new ArrayList<>(ofAnyLayout());
+        holders.filter(model -> !model.mountPoints().isEmpty())
+                .map(this::ofMounts)
+                .ifPresent(all::addAll);
+        return all;
+    }
+
+    /** What can happen while the mount of a service group is drained, here or on the node from which the group returns. */
+    private List<Disturbance> ofMounts(HoldersModel model) {
+        List<Disturbance> all = new ArrayList<>();
+        all.addAll(hereAndElsewhere("backup-hangs", (world, node) -> model.begin(Backup.HUNG, world, node)));
+        all.addAll(hereAndElsewhere("backup-passes", (world, node) -> model.begin(Backup.BRIEF, world, node)));
+        all.addAll(hereAndElsewhere("groups-fault", groups.orElseThrow()::faultRunningGroups));
+        return all;
+    }
+
+    /** Unlike {@link Aim#PEER}, these are also tried on the way back. */
+    private List<Disturbance> hereAndElsewhere(String name, BiConsumer<World, String> action) {
+        return List.of(
+                Disturbance.onWorld(name, Aim.NODE, action),
+                Disturbance.onWorld(name + "-elsewhere", Aim.NODE, (world, node) -> nodes().stream()
+                        .filter(other -> !other.equals(node))
+                        .forEach(other -> action.accept(world, other))));
+    }
+
+    private List<Disturbance> ofAnyLayout() {
         // a node that is back before the first probe after its leave looks like one that is slow to leave
         Disturbance joins = new Disturbance("joins", Aim.NODE, (trial, node) -> {
             if (!trial.lastMoment().name.matches("Task_LeaveCluster-.*-waits")) {

@@ -71,6 +71,10 @@ final class ScriptedResource {
                 .distinct();
     }
 
+    String holderName() {
+        return program.isEmpty() ? path : program;
+    }
+
     boolean uses(String point) {
         return ScriptedMounts.contains(point, path);
     }

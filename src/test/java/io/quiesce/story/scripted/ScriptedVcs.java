@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The hosts of {@link ScriptedVxvm} under VCS. The parallel groups cvm and data_mnt control the membership and /data. The
@@ -217,6 +218,31 @@ public final class ScriptedVcs extends ScriptedVxvm {
     public synchronized List<String> resourcesOn(String group, String node) {
         engine.advance();
         return engine.resources.onlineOf(group(group), node).stream()
+                .map(resource -> resource.name)
+                .toList();
+    }
+
+    /** Whether a resource is starting or stopping in a group that runs. */
+    public synchronized boolean isAnyResourceMoving() {
+        engine.advance();
+        return engine.resources.isAnyMoving();
+    }
+
+    /** Whom a stop of this resource would cut off now: a process as "pid 5001 (tar", a resource by its program or path. */
+    public synchronized List<String> cutOffBy(String name, String node) {
+        ScriptedResource resource = resource(name);
+        List<Holder> processes = resource.isMount() ? holdersOf(node, resource.path) : List.of();
+        return Stream.concat(
+                        processes.stream().map(holder -> "pid %d (%s".formatted(holder.pid(), holder.program())),
+                        engine.resources.victimsOf(resource, node).stream().map(ScriptedResource::holderName))
+                .toList();
+    }
+
+    /** The resources other than storage that run in a parent which needs the group on this node. */
+    public synchronized List<String> programsAbove(String group, String node) {
+        return engine.rules.parentsNeeding(group(group), node).stream()
+                .flatMap(parent -> engine.resources.onlineOf(parent.group(), parent.system()).stream())
+                .filter(resource -> !resource.isStorage())
                 .map(resource -> resource.name)
                 .toList();
     }

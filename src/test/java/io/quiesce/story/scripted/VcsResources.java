@@ -99,10 +99,14 @@ final class VcsResources {
         return isOnline ? "waiting to go offline" : "waiting to go online";
     }
 
-    /** The programs and exports of other groups that use this mount. */
-    Stream<ScriptedResource> otherUsersOf(ScriptedResource mount, String system) {
-        return all().filter(other -> other.group != mount.group && !other.isMount() && other.uses(mount.path))
-                .filter(other -> isOnline(other, system));
+    /** The resources of other groups that a stop of this one cuts off. VCS stops a firm parent in order instead. */
+    List<ScriptedResource> victimsOf(ScriptedResource resource, String system) {
+        Stream<ScriptedResource> users = all().filter(other -> resource.isMount() && !other.isMount())
+                .filter(other -> other.uses(resource.path))
+                .filter(other -> other.group != resource.group && !other.group.needs(resource.group));
+        return Stream.concat(resource.takesDown.stream().map(this::named), users)
+                .filter(other -> isOnline(other, system))
+                .toList();
     }
 
     // Changes that take the time of their group
@@ -183,20 +187,15 @@ final class VcsResources {
         if (!isOnline(resource, system) || !hosts.isUp(system)) {
             return;
         }
-        resource.takesDown.forEach(name -> cutOff(named(name), system));
+        victimsOf(resource, system).forEach(victim -> cutOff(victim, system));
         if (resource.isMount()) {
-            // VCS stops a parent that has lost its child in order
-            otherUsersOf(resource, system)
-                    .filter(user -> !user.group.needs(resource.group))
-                    .toList()
-                    .forEach(user -> cutOff(user, system));
             hosts.unmountByForce(system, resource.path);
         }
     }
 
     private void cutOff(ScriptedResource resource, String system) {
         if (isOnline(resource, system)) {
-            hosts.holders.recordCutOff(system, resource.program.isEmpty() ? resource.name : resource.program);
+            hosts.holders.recordCutOff(system, resource.holderName());
             stopped.add(new Copy(resource, system));
             engine.fault(new Instance(resource.group, system));
         }

@@ -1,5 +1,6 @@
 package io.quiesce.story.scripted;
 
+import io.quiesce.story.scripted.VcsEngine.Instance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -25,13 +26,18 @@ final class VcsRules {
     }
 
     Optional<String> againstOffline(ScriptedGroup group, String system) {
+        boolean isNeeded =
+                engine.runs(group, system) && !parentsNeeding(group, system).isEmpty();
+        return when(group.isFrozen, "Group %s is frozen", group.name)
+                .or(() -> when(isNeeded, "A parent of group %s needs it on system %s", group.name, system));
+    }
+
+    /** The active parents that cannot do without the group on this system. */
+    List<Instance> parentsNeeding(ScriptedGroup group, String system) {
         List<String> remaining = engine.onlineOn(group).stream()
                 .filter(other -> !other.equals(system))
                 .toList();
-        boolean isNeeded = engine.runs(group, system)
-                && hasParent(group, (link, parent) -> link.isBinding() && !link.holds(parent, remaining));
-        return when(group.isFrozen, "Group %s is frozen", group.name)
-                .or(() -> when(isNeeded, "A parent of group %s needs it on system %s", group.name, system));
+        return parents(group, (link, parent) -> link.isBinding() && !link.holds(parent, remaining));
     }
 
     Optional<String> againstSwitch(ScriptedGroup group, String target) {
@@ -62,7 +68,7 @@ final class VcsRules {
 
     /** Why the group cannot run on this system, wherever it runs now. */
     Optional<String> againstSystem(ScriptedGroup group, String system) {
-        boolean isFaulted = engine.faulted.contains(new VcsEngine.Instance(group, system));
+        boolean isFaulted = engine.faulted.contains(new Instance(group, system));
         boolean isDisabled = group.disabledSystems.contains(system);
         boolean isAutoDisabled =
                 group.isParallel ? group.autoDisabledSystems.contains(system) : !group.autoDisabledSystems.isEmpty();
@@ -96,18 +102,20 @@ final class VcsRules {
 
     /** A soft parent may run without its child, but the child may not start where that contradicts their link. */
     private boolean suitsParents(ScriptedGroup group, String system) {
-        return !hasParent(
-                group,
-                (link, parent) -> (!group.isParallel || link == Dependency.OFFLINE_LOCAL)
-                        && !link.holds(parent, List.of(system)));
+        return parents(
+                        group,
+                        (link, parent) -> (!group.isParallel || link == Dependency.OFFLINE_LOCAL)
+                                && !link.holds(parent, List.of(system)))
+                .isEmpty();
     }
 
     /** @param test gets the link of each active parent, and its system */
-    private boolean hasParent(ScriptedGroup child, BiPredicate<Dependency, String> test) {
+    private List<Instance> parents(ScriptedGroup child, BiPredicate<Dependency, String> test) {
         return engine.groups.values().stream()
                 .filter(parent -> parent.children.containsKey(child.name))
-                .anyMatch(parent -> engine.activeOn(parent).stream()
-                        .anyMatch(system -> test.test(parent.children.get(child.name), system)));
+                .flatMap(parent -> engine.activeOn(parent).stream().map(system -> new Instance(parent, system)))
+                .filter(parent -> test.test(parent.group().children.get(child.name), parent.system()))
+                .toList();
     }
 
     private static Optional<String> when(boolean applies, String reason, Object... names) {
