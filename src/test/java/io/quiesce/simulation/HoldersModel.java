@@ -85,14 +85,6 @@ final class HoldersModel {
         }
     }
 
-    /** Moves groups as a person would, who stops the application first and starts it again afterwards. */
-    void withoutCollector(Runnable move) {
-        List<String> running = List.copyOf(collectors);
-        running.forEach(this::stopCollector);
-        move.run();
-        running.forEach(this::startCollector);
-    }
-
     // Backups
 
     /** Without /data, whose holder is a fault of its own and would make the first drain hide the later ones. */

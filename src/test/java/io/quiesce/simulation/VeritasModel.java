@@ -226,8 +226,7 @@ final class VeritasModel implements Model {
             }
             default -> {
                 if (!outage.name().equals(mount)) {
-                    groups.filter(model -> model.has(outage.name()))
-                            .ifPresent(model -> holders.orElseThrow().withoutCollector(() -> model.restore(outage)));
+                    groups.filter(model -> model.has(outage.name())).ifPresent(model -> model.restore(outage));
                 } else if (hosts.isMember(node)) {
                     hosts.mountByHand(node);
                 }

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * The processes of {@link ScriptedVxvm} that have a file open on a shared mount, and that no service group owns. A
- * forced unmount ends them.
+ * forced unmount ends such a program. An application loses its file, and goes on running.
  */
 public final class ScriptedHolders {
 
@@ -76,7 +76,7 @@ public final class ScriptedHolders {
         return running;
     }
 
-    /** What VCS has ended by force, in its order. Each reads like "tar vb-2". */
+    /** What VCS has cut off, in its order. Each reads like "tar vb-2". */
     public List<String> cutOff() {
         synchronized (hosts) {
             hosts.catchUp();
@@ -99,8 +99,6 @@ public final class ScriptedHolders {
     void cutOff(String node, Holder holder) {
         recordCutOff(node, holder.program());
         jobs.removeIf(job -> job.holder().equals(holder));
-        applications.stream().filter(each -> each.holder().equals(holder)).forEach(each -> each.nodes()
-                .remove(node));
     }
 
     void recordCutOff(String node, String program) {

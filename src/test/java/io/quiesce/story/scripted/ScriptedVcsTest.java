@@ -10,7 +10,6 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Target;
 import io.quiesce.scenario.MovableClock;
 import java.time.Duration;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,12 +149,12 @@ class ScriptedVcsTest {
     void anOfflineCutsOffWhatStillHoldsTheMount() {
         addSales();
         hosts.holders().start("vb-2", "tar", "/db/orders");
-        Set<String> collectors = hosts.holders().application("collector", "/db/spool", "vb-1", "vb-2");
+        hosts.holders().application("collector", "/db/spool", "vb-1", "vb-2");
 
         assertThat(accepts("hagrp -offline sales -sys vb-2")).isTrue();
 
         assertThat(hosts.holders().cutOff()).containsExactly("tar vb-2", "collectord vb-2");
-        assertThat(collectors).containsExactly("vb-1");
+        assertThat(hosts.openFiles("vb-2")).doesNotContain("/db");
     }
 
     @Test
