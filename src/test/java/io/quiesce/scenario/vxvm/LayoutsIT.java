@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The node vx-2 leaves and rejoins variants of vx-lab. The lab's state and effects are the judge. */
+/** A node leaves and rejoins variants of vx-lab. The lab's state and effects are the judge. */
 @Tag(Part.LAB)
 class LayoutsIT extends LayoutScenarioIT {
 
@@ -68,6 +70,52 @@ class LayoutsIT extends LayoutScenarioIT {
         byHand("vx-2", remedy + " && hagrp -wait cvm State PARTIAL -sys vx-2");
         assertEndsGreen(leaving("vx-2"), LEFT);
         assertRejoinRestores(before);
+    }
+
+    @Test
+    void anApplicationStopsBeforeTheDatabaseGroupUnmountsItsFiles() throws IOException {
+        layout.apply("application-on-database-mount");
+        Set<String> before = layout.inService();
+
+        assertEndsGreen(leaving("vx-3"), LEFT);
+        assertThat(history()).containsSubsequence("vx-3 application stopped collector", "vx-3 unmounted /dbdata");
+
+        assertEndsGreen(rejoining("vx-3"), BACK);
+        assertThat(layout.inService()).isEqualTo(before);
+    }
+
+    @Test
+    void aGroupWithADisabledResourceArrivesAlthoughItStaysPartial() throws IOException {
+        layout.apply("disabled-resource");
+        Set<String> before = layout.inService();
+
+        assertEndsGreen(leaving("vx-2"), LEFT);
+        assertThat(layout.inService()).contains("vx-1 portald");
+        assertThat(byHand("vx-1", "hagrp -state portal -sys vx-1")).isEqualTo("PARTIAL\n");
+
+        assertRejoinRestores(before);
+    }
+
+    @Test
+    void nobodyIsAskedToRemoveTheExportOfAShare() throws IOException {
+        layout.apply("export-of-a-share");
+        assertThat(byHand("vx-2", "exportfs")).contains("/app");
+        Run leave = start(LEAVE, variablesFor("vx-2"));
+
+        ShownFindings.of(leave).assertLacks(OpenVolumeCode.HELD_BY_EXPORT);
+        leave.approve();
+
+        assertEndsGreen(leave, LEFT);
+        assertThat(byHand("vx-1", "exportfs")).contains("/app");
+    }
+
+    @Test
+    void groupsPassOverASystemOnWhichOneOfThemIsDisabled() throws IOException {
+        layout.apply("disabled-target");
+
+        assertEndsGreen(leaving("vx-2"), LEFT);
+
+        assertThat(layout.inService()).contains("vx-3 stored", "vx-3 frontd");
     }
 
     @Test
