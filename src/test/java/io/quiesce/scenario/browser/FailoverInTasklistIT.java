@@ -2,10 +2,7 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.scenario.vxvm.LayoutScenarioIT;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,20 +14,12 @@ import org.openqa.selenium.By;
 
 /** An operator takes a node with linked service groups out and brings it back in Tasklist, and an auditor watches. */
 @Tag(Part.BROWSER)
-class FailoverInTasklistIT extends LayoutScenarioIT {
+class FailoverInTasklistIT extends LeaveInTasklistIT {
 
     private static final String LONG_WAIT = "Decide on slow service group";
 
     @RegisterExtension
-    final RealBrowser browser = new RealBrowser();
-
-    @RegisterExtension
     final RealBrowser auditor = new RealBrowser("-auditor");
-
-    @Override
-    public String cluster() {
-        return "vx-lab-failover";
-    }
 
     @Test
     void everyServiceRunsAfterTheLeaveAndIsHomeAfterTheRejoin() throws IOException, InterruptedException {
@@ -55,22 +44,6 @@ class FailoverInTasklistIT extends LayoutScenarioIT {
         assertEndsGreen(rejoin, BACK);
         assertThat(layout.inService()).isEqualTo(before);
         assertThat(hosts.objectsOf("group offline")).doesNotContain("books");
-    }
-
-    private Run startAndApprove(Tasklist tasklist, String runbook, String drainLimit) {
-        tasklist.openStartForm(runbook, cluster());
-        tasklist.select("Node", "vf-2");
-        tasklist.fill("Reason", "New HBA");
-        tasklist.fill("Timeout", drainLimit);
-        tasklist.start();
-        tasklist.opensWithAnswersInSight("Approve plan");
-        JsonNode runs = new Desk(port, "auditor")
-                .get("/engine-rest/process-instance?processDefinitionKey=" + runbook)
-                .body();
-        assertThat(runs).hasSize(1);
-        tasklist.tickWarnings();
-        tasklist.press("Approve and start now");
-        return new Run(port, runs.at("/0/id").asText(), cluster() + "/vf-2");
     }
 
     private void keepWaitingWhileTheAuditorWatches(Tasklist tasklist, Run run) {
