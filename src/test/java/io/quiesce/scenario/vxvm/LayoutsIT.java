@@ -2,14 +2,12 @@ package io.quiesce.scenario.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,20 +53,13 @@ class LayoutsIT extends LayoutScenarioIT {
     }
 
     @Test
-    void aProgramInTheCvmGroupBlocksThePlanWithARemedyThatWorks() throws IOException {
-        String remedy = "hares -offline voter -sys vx-2";
+    void aProgramInTheCvmGroupStopsBeforeTheLeave() throws IOException {
         layout.apply("program-in-cvm-group");
         Set<String> before = layout.inService();
-        Run blocked = start(LEAVE, variablesFor("vx-2"));
 
-        Desk.Answer refusal = blocked.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
-        assertThat(refusal.message()).contains(remedy);
-        blocked.decide("operator", "Task_ApprovePlan", "reject");
-        assertEnd(blocked, "End_PlanWasRejected");
-        assertThat(history()).isEmpty();
-
-        byHand("vx-2", remedy + " && hagrp -wait cvm State PARTIAL -sys vx-2");
         assertEndsGreen(leaving("vx-2"), LEFT);
+        assertThat(history()).containsSubsequence("vx-2 resource offline voter", "vx-2 leave begun vx-2");
+
         assertRejoinRestores(before);
     }
 
