@@ -278,6 +278,35 @@ public final class Samples {
             ora_sg       cvm        online local firm
             """;
 
+    /** {@code hares -dep}, for the same resources. */
+    public static final String LINKS =
+            """
+            #Group       Parent     Child
+            ora_sg       ora_db     ora_mnt
+            ora_sg       ora_mnt    ora_vol
+            """;
+
+    /** {@code hatype -display -attribute Operations}, for some of the bundled agents. */
+    public static final String TYPES =
+            """
+            #Type            Attribute    Value
+            Application      Operations   OnOff
+            ApplicationNone  Operations   None
+            CFSMount         Operations   OnOff
+            CVMCluster       Operations   OnOff
+            CVMVolDg         Operations   OnOff
+            CVMVxconfigd     Operations   OnOnly
+            FileOnOnly       Operations   OnOnly
+            Mount            Operations   OnOff
+            NFS              Operations   OnOnly
+            NIC              Operations   None
+            Oracle           Operations   OnOff
+            Phantom          Operations   None
+            PrivNIC          Operations   None
+            ProcessOnOnly    Operations   OnOnly
+            Proxy            Operations   None
+            """;
+
     /** As the kernel prints it: a blank is an octal escape; devices and options as 2.6 and 2.9 have them. */
     public static final String MOUNTS =
             """
@@ -325,6 +354,11 @@ public final class Samples {
             """;
 
     private Samples() {}
+
+    /** Whether VCS stops the resources of this type. It does for any type that {@link #TYPES} lacks. */
+    public static boolean isStoppable(String type) {
+        return TYPES.lines().noneMatch(line -> line.startsWith(type + " ") && !line.endsWith("OnOff"));
+    }
 
     public static List<String> lines(String text) {
         return text.lines().toList();

@@ -10,11 +10,15 @@ import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
+import io.quiesce.stacks.vxvm.Samples;
 import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveReadings;
 import io.quiesce.stacks.vxvm.vcs.GroupLink;
+import io.quiesce.stacks.vxvm.vcs.Resource;
+import io.quiesce.stacks.vxvm.vcs.ResourceClaims;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
+import io.quiesce.stacks.vxvm.vcs.Resources;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
@@ -91,7 +95,15 @@ public final class Fixtures {
         public boolean frozen;
         public final List<String> systems = new ArrayList<>();
         public final Map<String, Set<String>> states = new TreeMap<>();
-        Set<String> types = Set.of();
+        public final Set<String> disabledOn = new TreeSet<>();
+        public final Set<String> autoDisabledOn = new TreeSet<>();
+        /** The types whose resources are offline even where the group runs. */
+        public final Set<String> stopped = new TreeSet<>();
+        /** The types whose resources are disabled, and therefore offline. */
+        public final Set<String> disabled = new TreeSet<>();
+
+        List<String> types = List.of();
+        boolean isChain;
         Set<String> mountPoints = Set.of();
         final List<GroupLink> links = new ArrayList<>();
 
@@ -105,9 +117,16 @@ public final class Fixtures {
             return this;
         }
 
+        /** Gives the group one resource of each type, named like {@code app_sg_IP}. */
         public Group types(String... all) {
-            types = Set.of(all);
+            types = List.of(all);
             return this;
+        }
+
+        /** The same, but each resource depends on the next. */
+        public Group chain(String... all) {
+            isChain = true;
+            return types(all);
         }
 
         public Group points(String... all) {
@@ -138,11 +157,28 @@ public final class Fixtures {
         }
 
         ServiceGroup build() {
-            Map<String, Set<String>> programs = new TreeMap<>();
-            if (types.stream().anyMatch(ServiceGroup::isProgram)) {
-                systems.forEach(system -> programs.put(system, Set.of(name + "_program")));
-            }
-            return new ServiceGroup(name, parallel, frozen, systems, states, types, mountPoints, links, programs);
+            Resources resources =
+                    new Resources(types.stream().map(this::resource).toList());
+            return new ServiceGroup(
+                    name, parallel, frozen, systems, states, resources, links, disabledOn, autoDisabledOn);
+        }
+
+        private Resource resource(String type) {
+            Map<String, Resource.State> bySystem = new TreeMap<>();
+            states.forEach((system, flags) -> {
+                boolean isDown = flags.contains("OFFLINE") || stopped.contains(type) || disabled.contains(type);
+                bySystem.put(system, isDown ? Resource.State.OFFLINE : Resource.State.ONLINE);
+            });
+            int next = types.indexOf(type) + 1;
+            return new Resource(
+                    name + "_" + type,
+                    type,
+                    Samples.isStoppable(type),
+                    true,
+                    isChain && next < types.size() ? Set.of(name + "_" + types.get(next)) : Set.of(),
+                    type.endsWith("Mount") ? mountPoints : Set.of(),
+                    bySystem,
+                    disabled.contains(type) ? Set.copyOf(systems) : Set.of());
         }
     }
 
@@ -226,7 +262,7 @@ public final class Fixtures {
                 new ArrayList<>(List.of(volume("dg1/vol1", true), volume("dg1/vol2", false)));
         public final List<ClusterMount> mounts =
                 new ArrayList<>(List.of(new ClusterMount("dg1/vol1", "/data", "", false, "", host("vx1"), "")));
-        public Map<String, Set<String>> programsOfGroups = Map.of();
+        public ResourceClaims claims = ResourceClaims.NONE;
         public int groupsRead = 1;
         public final Map<String, Reading<Membership>> later = new TreeMap<>();
         public final Set<String> notLookedAtAgain = new TreeSet<>();
@@ -388,8 +424,7 @@ public final class Fixtures {
                     .filter(node -> !silent.contains(node.name) && !notLookedAtAgain.contains(node.name))
                     .forEach(node -> again.put(node.name, read(node.membership())));
             again.putAll(later);
-            return new LeaveReadings(
-                    leaving, look(leaving), opened(), others(), again, running, Map.of(), programsOfGroups);
+            return new LeaveReadings(leaving, look(leaving), opened(), others(), again, running, Map.of(), claims);
         }
 
         public LeavePlan plan() {

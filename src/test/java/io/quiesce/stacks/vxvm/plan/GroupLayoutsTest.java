@@ -7,14 +7,13 @@ import static io.quiesce.stacks.vxvm.cluster.Fixtures.mounted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.stacks.vxvm.vcs.GroupLink.Location;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
-import io.quiesce.stacks.vxvm.volumes.Holder;
-import io.quiesce.stacks.vxvm.volumes.HolderKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -99,25 +98,21 @@ class GroupLayoutsTest {
     }
 
     @Test
-    void aHolderThatOnlyALaterStepMightStopBlocksWithItsRemedy() {
-        cvm.groups.get("cvm").types("CVMCluster", "CSSD");
+    void theProgramsOfTheCvmGroupAndOfAChildOfMountsStopAfterThoseMounts() {
+        cvm.groups.get("cvm").chain("CSSD", "CVMCluster");
         cvm.group("lock").types("Application");
         cvm.groups.get("mnt_sg").requires("lock");
-        Holder voter = new Holder(HolderKind.PROCESS, "pid 7 (voterd, user root)");
-        cvm.holders.put("dg1/vol1", List.of(voter));
 
-        assertThat(findings())
-                .contains(
-                        blocks(
-                                "cvm",
-                                VcsCode.HOLDS_UP_DRAIN,
-                                List.of(voter.name()),
-                                "'hares -offline cvm_program -sys vx2.lab'"),
-                        blocks(
-                                "lock",
-                                VcsCode.HOLDS_UP_DRAIN,
-                                List.of(voter.name()),
-                                "'hares -offline lock_program -sys vx2.lab'"));
+        assertThat(cvm.plan().actions())
+                .filteredOn(action -> action.command() != null)
+                .map(PlannedAction::command)
+                .containsExactly(
+                        "hagrp -switch app_sg -to vx1.lab",
+                        "hagrp -offline mnt_sg -sys vx2.lab",
+                        "hagrp -offline lock -sys vx2.lab",
+                        "hares -offline cvm_CSSD -sys vx2.lab",
+                        "hagrp -offline cvm -sys vx2.lab");
+        assertThat(findings()).extracting(Finding::severity).doesNotContain(FindingSeverity.BLOCKS);
     }
 
     @Test
@@ -135,10 +130,25 @@ class GroupLayoutsTest {
     }
 
     @Test
-    void aMountBelowAGroupThatStopsBeforeTheDrainBlocks() {
+    void aMountBelowAGroupWithProgramsBlocks() {
         cvm.groups.get("mnt_sg").types("CFSMount", "Application");
         cvm.mounts.add(mounted("dg1/vol2", "/data/old"));
 
         assertThat(findings()).contains(blocks("mnt_sg", VcsCode.MOUNT_IN_THE_WAY, List.of("/data/old")));
+    }
+
+    @Test
+    void aMountBelowAGroupThatStopsBeforeTheDrainBlocks() {
+        cvm.groups.get("app_sg").types("Application", "Mount").points("/app");
+        cvm.mounts.add(mounted("dg1/vol2", "/app/old"));
+
+        assertThat(findings()).contains(blocks("app_sg", VcsCode.MOUNT_IN_THE_WAY, List.of("/app/old")));
+    }
+
+    @Test
+    void aMountBelowAGroupThatOnlyMountsDoesNotBlock() {
+        cvm.mounts.add(mounted("dg1/vol2", "/data/old"));
+
+        assertThat(findings()).extracting(Finding::severity).containsOnly(FindingSeverity.INFORMS);
     }
 }

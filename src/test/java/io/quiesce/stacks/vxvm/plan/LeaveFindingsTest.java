@@ -26,6 +26,7 @@ import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.stacks.vxvm.cluster.MappedNode;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
+import io.quiesce.stacks.vxvm.vcs.ResourceClaims;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.stacks.vxvm.volumes.DiskGroup;
 import io.quiesce.stacks.vxvm.volumes.VolumeLog;
@@ -97,7 +98,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
                 cvm.survey().later(),
                 Set.of(),
                 Map.of("reporting", "exit code 127"),
-                Map.of());
+                ResourceClaims.NONE);
         Finding unknown = blocks("vx2", LeaveCode.APPLICATION_UNKNOWN, "reporting", "exit code 127");
 
         assertThat(LeaveFindings.find(cvm.cluster(), preflight, cvm.plan())).contains(unknown);

@@ -11,6 +11,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.inventory.Application;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
+import io.quiesce.stacks.vxvm.vcs.GroupContents;
+import io.quiesce.stacks.vxvm.vcs.GroupContents.PeerApplication;
+import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import java.util.List;
@@ -28,6 +31,13 @@ class LeavePlanTest {
 
     private final Cvm cvm = Cvm.ofFour();
 
+    /** Where each group goes, and when, without what it runs. */
+    private List<GroupMove> routes() {
+        return cvm.plan().moves().stream()
+                .map(move -> move.withContents(GroupContents.UNKNOWN))
+                .toList();
+    }
+
     private List<String> moved() {
         return cvm.plan().moves().stream().map(GroupMove::group).toList();
     }
@@ -39,7 +49,7 @@ class LeavePlanTest {
         assertThat(plan.host()).isEqualTo(host("vx2"));
         assertThat(plan.actor()).isEqualTo(Actor.VCS);
         assertThat(plan.cvmGroup()).isEqualTo("cvm");
-        assertThat(plan.moves()).containsExactly(new GroupMove("app_sg", host("vx1"), false), MOUNTS);
+        assertThat(routes()).containsExactly(new GroupMove("app_sg", host("vx1"), false), MOUNTS);
         assertThat(plan.survivors()).containsExactly("vx1", "vx3", "vx4");
         assertThat(plan.newMaster()).isEmpty();
     }
@@ -91,19 +101,19 @@ class LeavePlanTest {
         cvm.group("a_lock").types("Application");
         cvm.groups.get("mnt_sg").requires("cvm", "a_lock");
 
-        assertThat(cvm.plan().moves())
+        assertThat(routes())
                 .containsExactly(
                         new GroupMove("app_sg", host("vx1"), false), MOUNTS, new GroupMove("a_lock", "", true));
     }
 
     @Test
-    void haltsAGroupOfProgramsAndMountsBeforeTheDrain() {
-        cvm.group("mix_sg").types("CFSMount", "Application").points("/mix");
+    void haltsAGroupOfProgramsAndMountsAfterTheDrainAndBeforeThoseThatOnlyMount() {
+        cvm.group("ora_sg").types("CFSMount", "Application").points("/mix");
 
-        assertThat(cvm.plan().moves())
+        assertThat(routes())
                 .containsExactly(
                         new GroupMove("app_sg", host("vx1"), false),
-                        new GroupMove("mix_sg", "", false, "", List.of(), List.of("/mix")),
+                        new GroupMove("ora_sg", "", true, "", List.of(), List.of("/mix")),
                         MOUNTS);
     }
 
@@ -147,7 +157,7 @@ class LeavePlanTest {
                 .on("vx4", "OFFLINE");
         cvm.groups.get("app_sg").requires("db_sg");
 
-        assertThat(cvm.plan().moves())
+        assertThat(routes())
                 .startsWith(
                         new GroupMove("app_sg", host("vx1"), false, "", List.of("db_sg"), List.of()),
                         new GroupMove("db_sg", host("vx1"), false));
@@ -299,7 +309,7 @@ class LeavePlanTest {
                 cvm -> cvm.bare(),
                 cvm -> cvm.groups.get("app_sg").on("vx2", "OFFLINE"),
                 cvm -> cvm.systems.put(host("vx1"), "EXITED"),
-                cvm -> cvm.group("mix_sg").types("CFSMount"),
+                cvm -> cvm.group("ora_sg").types("CFSMount"),
                 cvm -> cvm.mounts.add(mounted("dg1/vol2", "/x")),
                 cvm -> cvm.mounts.add(new ClusterMount("dg1/vol2", "/x", "c", false, "", "", "")),
                 cvm -> cvm.mounts.set(0, new ClusterMount("dg1/vol1", "/data", "", false, "", host("vx2"), "")),
@@ -316,6 +326,43 @@ class LeavePlanTest {
         change.accept(cvm);
 
         assertThat(cvm.plan().hash()).isNotEqualTo(before).hasSize(64);
+    }
+
+    @Test
+    void hasAnotherHashForOtherProgramsOrApplicationsOrAGroupThatStays() {
+        cvm.group("ora_sg").chain("Oracle", "CFSMount").points("/ora");
+        LeavePlan plan = cvm.plan();
+        GroupMove move = plan.moves().get(1);
+        List<String> online = move.contents().online();
+
+        Stream<GroupMove> variants = Stream.of(
+                move,
+                move.staying(true),
+                move.withContents(GroupContents.UNKNOWN),
+                move.withContents(new GroupContents(online, List.of("other"), ProgramOrder.FIRST, List.of())),
+                move.withContents(
+                        new GroupContents(online, move.contents().programs(), ProgramOrder.AFTER_PARENTS, List.of())),
+                move.withContents(move.contents().withApplications(List.of(new PeerApplication("collector", "vx1")))),
+                move.withContents(move.contents().withApplications(List.of(new PeerApplication("collector", "vx3")))));
+
+        assertThat(variants.map(one -> plan.withMoves(List.of(one)).hash())).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void drainsInStagesOnlyIfAGroupWithMountsRunsPrograms() {
+        assertThat(cvm.plan().drainsInStages()).isFalse();
+
+        cvm.groups.get("mnt_sg").chain("Oracle", "CFSMount");
+        assertThat(cvm.plan().drainsInStages()).isTrue();
+    }
+
+    @Test
+    void leavesTheMountsOfTheCvmGroupToVcs() {
+        cvm.groups.get("cvm").chain("CFSMount", "CVMCluster").points("/crs");
+        cvm.mounts.add(mounted("dg1/vol2", "/crs"));
+
+        assertThat(cvm.plan().pointsOfCvmGroup()).containsExactly("/crs");
+        assertThat(cvm.plan().mounts()).isEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Group;
+import io.quiesce.stacks.vxvm.vcs.GroupContents;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.List;
@@ -34,12 +35,14 @@ class SpecialGroupsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ProcessOnOnly", "FileOnOnly", "NFS", "NIC", "Proxy", "Phantom"})
-    void aResourceThatVcsNeverStopsGivesNoWarning(String type) {
+    @ValueSource(
+            strings = {"ProcessOnOnly", "FileOnOnly", "NFS", "NIC", "Proxy", "Phantom", "ApplicationNone", "PrivNIC"})
+    void aResourceThatVcsNeverStopsIsNoProgram(String type) {
         cvm.groups.get("cvm").types("CVMCluster", "CVMVxconfigd", "CFSfsckd", type);
         cvm.groups.get("mnt_sg").types("CFSMount", "CVMVolDg", type);
 
         assertThat(findings()).extracting(Finding::severity).containsOnly(FindingSeverity.INFORMS);
+        assertThat(cvm.plan().moves()).noneMatch(GroupMove::stopsPrograms).noneMatch(GroupMove::runsDuringDrain);
     }
 
     @Test
@@ -47,6 +50,7 @@ class SpecialGroupsTest {
         clusterService();
 
         assertThat(LeavePlan.of(cvm.cluster(), cvm.survey(), false).moves())
+                .map(move -> move.withContents(GroupContents.UNKNOWN))
                 .contains(new GroupMove("ClusterService", host("vx1"), false), new GroupMove("app_sg", "", false));
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.stacks.vxvm.vcs.ResourceClaims;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,18 +22,22 @@ class GroupProgramsTest {
                 "ip Group global ora",
                 "ip Type global IP");
 
-        assertThat(GroupPrograms.parse(lines))
-                .isEqualTo(Map.of("web", Set.of("httpd", "rotate"), "ora", Set.of("oracle", "ora_")));
+        assertThat(GroupPrograms.parse(lines).programs())
+                .isEqualTo(Map.of("app", Set.of("httpd", "rotate"), "db", Set.of("oracle", "ora_"), "ip", Set.of()));
     }
 
     @Test
-    void aProgramThatVcsOnlyStartsIsNotStoppedWithItsGroup() {
+    void thePathOfAShareIsAnExportAndNoProgram() {
         List<String> lines = List.of(
                 "#Resource Attribute System Value",
-                "attach Group global web",
-                "attach Type global ProcessOnOnly",
-                "attach PathName global /bin/sh");
+                "public Group global nfs",
+                "public Type global Share",
+                "public PathName global /data/public/",
+                "blank Group global nfs",
+                "blank Type global Share",
+                "blank PathName global");
 
-        assertThat(GroupPrograms.parse(lines)).isEqualTo(Map.of("web", Set.of()));
+        assertThat(GroupPrograms.parse(lines))
+                .isEqualTo(new ResourceClaims(Map.of(), Map.of("public", Set.of("/data/public"), "blank", Set.of())));
     }
 }

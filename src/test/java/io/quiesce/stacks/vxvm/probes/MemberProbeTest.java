@@ -18,7 +18,9 @@ import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import io.quiesce.stacks.vxvm.status.StorageResults;
+import io.quiesce.stacks.vxvm.vcs.Resource;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
+import io.quiesce.stacks.vxvm.vcs.Resources;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.DiskGroup;
@@ -58,6 +60,8 @@ public class MemberProbeTest {
                 .part("attributes", Samples.GROUP_ATTRIBUTES)
                 .part("resources", Samples.RESOURCES)
                 .part("dependencies", Samples.DEPENDENCIES)
+                .part("links", Samples.LINKS)
+                .part("types", Samples.TYPES)
                 .part("engine", "PromptClusStop")
                 .part("dgs", "mysharedg enabled,shared,cds 1231954112.163.serverA\n")
                 .part("group", "mysharedg")
@@ -139,10 +143,18 @@ public class MemberProbeTest {
                         false,
                         List.of("serverA", "serverB"),
                         Map.of("serverA", Set.of("ONLINE"), "serverB", Set.of("ONLINE")),
-                        Set.of("CVMCluster"),
-                        Set.of(),
+                        new Resources(List.of(new Resource(
+                                "cvm_clus",
+                                "CVMCluster",
+                                true,
+                                true,
+                                Set.of(),
+                                Set.of(),
+                                Map.of("serverA", Resource.State.ONLINE, "serverB", Resource.State.ONLINE),
+                                Set.of()))),
                         List.of(),
-                        Map.of()));
+                        Set.of(),
+                        Set.of()));
     }
 
     @Test
@@ -188,7 +200,7 @@ public class MemberProbeTest {
     @Test
     void withoutVcsNobodyElseActs() {
         node.part("summary", 127, "timeout: failed to run command 'hastatus': No such file or directory")
-                .without("states", "attributes", "resources", "dependencies", "engine");
+                .without("states", "attributes", "resources", "dependencies", "links", "types", "engine");
 
         assertThat(read().actor()).isEqualTo(Actor.NONE);
         assertThat(read().vcs()).isEmpty();
@@ -204,7 +216,7 @@ public class MemberProbeTest {
     @Test
     void aVcsThatDoesNotAnswerIsUnclear() {
         node.part("summary", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine")
-                .without("states", "attributes", "resources", "dependencies", "engine");
+                .without("states", "attributes", "resources", "dependencies", "links", "types", "engine");
 
         assertThat(read().actor()).isEqualTo(Actor.UNCLEAR);
         assertThat(read().vcs()).isEmpty();
@@ -224,6 +236,20 @@ public class MemberProbeTest {
 
         assertThat(read().vcs().orElseThrow().groups())
                 .allMatch(group -> group.requires().isEmpty());
+    }
+
+    @Test
+    void resourcesMayDependOnNothing() {
+        node.part("links", 1, "VCS WARNING V-16-1-50034 No Resource dependencies are configured");
+
+        assertThat(read().vcs()
+                        .orElseThrow()
+                        .group("ora_sg")
+                        .orElseThrow()
+                        .resources()
+                        .all())
+                .hasSize(3)
+                .allMatch(resource -> resource.children().isEmpty());
     }
 
     @Test

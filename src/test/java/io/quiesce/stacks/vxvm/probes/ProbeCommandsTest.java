@@ -59,7 +59,10 @@ class ProbeCommandsTest {
                         "hagrp",
                         "case $1 in -state) cat /answers/states;; -display) cat /answers/groups;;"
                                 + " -dep) cat /answers/dependencies;; esac")
-                .prints("hares", Samples.RESOURCES)
+                .file("/answers/resources", Samples.RESOURCES)
+                .file("/answers/links", Samples.LINKS)
+                .script("hares", "case $1 in -display) cat /answers/resources;; -dep) cat /answers/links;; esac")
+                .prints("hatype", Samples.TYPES)
                 .prints("haclus", "PromptClusStop\n")
                 .prints("vxstat", Samples.STATISTICS_SHORT);
     }
@@ -94,10 +97,13 @@ class ProbeCommandsTest {
                         "vxfenadm <-d>",
                         "hastatus <-sum>",
                         "hagrp <-state> <-localclus>",
-                        "hagrp <-display> <-attribute> <Parallel> <Frozen> <TFrozen> <SystemList> <-localclus>",
-                        "hares <-display> <-attribute> <Group> <Type> <State> <Flags> <MountPoint>"
-                                + " <CVMDeportOnOffline> <-localclus>",
+                        "hagrp <-display> <-attribute> <Parallel> <Frozen> <TFrozen> <SystemList> <Enabled>"
+                                + " <AutoDisabled> <-localclus>",
+                        "hares <-display> <-attribute> <Group> <Type> <State> <IState> <Flags> <Enabled> <AutoStart>"
+                                + " <MountPoint> <CVMDeportOnOffline> <-localclus>",
                         "hagrp <-dep>",
+                        "hares <-dep>",
+                        "hatype <-display> <-attribute> <Operations>",
                         "haclus <-value> <EngineShutdown>",
                         "vxdg <list>",
                         "vxprint <-g> <mysharedg> <-ht>",

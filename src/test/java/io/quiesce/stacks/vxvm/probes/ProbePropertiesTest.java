@@ -86,6 +86,8 @@ class ProbePropertiesTest {
                 "summary",
                 "states",
                 "dependencies",
+                "links",
+                "types",
                 "dgs",
                 "records",
                 "volumes"

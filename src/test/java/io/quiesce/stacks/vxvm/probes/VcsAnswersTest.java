@@ -12,6 +12,7 @@ import io.quiesce.stacks.vxvm.Samples;
 import io.quiesce.stacks.vxvm.vcs.GroupDependencies;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.GroupPlanner;
+import io.quiesce.stacks.vxvm.vcs.ResourceTables;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.SystemSummary;
@@ -42,7 +43,10 @@ class VcsAnswersTest {
         return new VcsAnswers(
                         AttributeTable.read(VcsAnswers.STATES, states),
                         AttributeTable.read(VcsAnswers.GROUPS, groups),
-                        AttributeTable.read(VcsAnswers.RESOURCES, resources),
+                        new ResourceAnswers(
+                                AttributeTable.read(VcsAnswers.RESOURCES, resources),
+                                ResourceTables.children(lines(Samples.LINKS)),
+                                ResourceTables.stoppableTypes(lines(Samples.TYPES))),
                         GroupDependencies.read(dependencies))
                 .vcs(SystemSummary.read(lines(Samples.SUMMARY)), "Enable");
     }
@@ -86,16 +90,69 @@ class VcsAnswersTest {
     })
     void theLinksAndPrioritiesDecideTheTargetOfASwitch(String layout, String group, String host, String target)
             throws IOException {
-        String printed = Files.readString(Path.of("src/test/resources/vcs-layouts", layout + ".txt"));
-        String framed = printed.replaceAll("(?m)^(?!@)", "|") + "@end 0\n";
-        Vcs vcs = new MemberProbe(new ScriptedCommandRunner().when(".*").prints(framed))
-                .groups(new Target("vx", host))
-                .orElseThrow();
+        Vcs vcs = readLayout(layout);
         List<String> members = vcs.systems().keySet().stream()
                 .filter(system -> !system.equals(host))
                 .toList();
 
         assertThat(GroupPlanner.plan(vcs, host, members, true)).containsExactly(new GroupMove(group, target, false));
+    }
+
+    private static Vcs readLayout(String layout) throws IOException {
+        String printed = Files.readString(Path.of("src/test/resources/vcs-layouts", layout + ".txt"));
+        String framed = printed.replaceAll("(?m)^(?!@)", "|") + "@end 0\n";
+        return new MemberProbe(new ScriptedCommandRunner().when(".*").prints(framed))
+                .groups(new Target("vx", "any"))
+                .orElseThrow();
+    }
+
+    @Test
+    void skipsAHalfBuiltGroupWithoutSystems() throws IOException {
+        Vcs vcs = readLayout("empty-system-list");
+
+        assertThat(vcs.groups()).extracting(ServiceGroup::name).containsExactly("conf", "primary");
+        assertThat(GroupPlanner.plan(vcs, "n1", List.of("n2"), true))
+                .extracting(move -> move.group() + ">" + move.to())
+                .containsExactly("primary>n2", "conf>");
+    }
+
+    @Test
+    void skipsTheResourcesOfAGroupWithoutSystems() {
+        groups += "draft Frozen global 0\ndraft Parallel global 0\ndraft SystemList global\ndraft TFrozen global 0\n";
+        resources += "draft_app Group global draft\ndraft_app Type global Application\n";
+
+        assertThat(read().groups()).extracting(ServiceGroup::name).containsExactly("cvm", "ora_sg");
+    }
+
+    @Test
+    void refusesAnEmptySystemListOfAGroupThatHasAState() {
+        groups = groups.replace("serverB 0       serverA 1", "");
+
+        assertUnreadable(this::read);
+    }
+
+    @Test
+    void readsWhereAGroupIsDisabledOrAutodisabled() {
+        groups +=
+                """
+                cvm Enabled global 0
+                ora_sg Enabled serverA 1
+                ora_sg Enabled serverB 0
+                ora_sg AutoDisabled serverA 1
+                ora_sg AutoDisabled serverB 0
+                """;
+
+        assertThat(read().cvm().orElseThrow().disabledOn()).containsExactlyInAnyOrder("serverA", "serverB");
+        assertThat(read().group("ora_sg").orElseThrow().disabledOn()).containsExactly("serverB");
+        assertThat(read().group("ora_sg").orElseThrow().autoDisabledOn()).containsExactly("serverA");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Enabled serverA", "Enabled serverA yes", "AutoDisabled serverA 2"})
+    void refusesAFlagOfAGroupThatIsNeitherZeroNorOne(String row) {
+        groups += "ora_sg " + row;
+
+        assertUnreadable(this::read).hasMessageContaining(row);
     }
 
     @Test

@@ -14,6 +14,8 @@ import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.Resource;
+import io.quiesce.stacks.vxvm.vcs.Resources;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
@@ -103,10 +105,11 @@ public final class Leaving {
                         frozen,
                         List.of("vx3.lab"),
                         Map.of("vx3.lab", Set.of(states)),
-                        Set.of(type),
-                        Set.of(),
+                        new Resources(List.of(new Resource(
+                                group + "_res", type, true, true, Set.of(), Set.of(), Map.of(), Set.of()))),
                         List.of(),
-                        Map.of())),
+                        Set.of(),
+                        Set.of())),
                 List.of(),
                 "",
                 List.of());

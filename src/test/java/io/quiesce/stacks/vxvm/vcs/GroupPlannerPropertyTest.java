@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.vcs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.vcs.VendorRules.Group;
 import io.quiesce.stacks.vxvm.vcs.VendorRules.Link;
 import java.util.ArrayList;
@@ -47,7 +48,10 @@ class GroupPlannerPropertyTest {
 
             assertThat(trial.sent)
                     .as("%s", trial)
-                    .isEqualTo(trial.shown.stream().map(GroupRequest::planned).toList());
+                    .isEqualTo(trial.shown.stream()
+                            .filter(request -> !isOnlyChecked(request))
+                            .map(GroupRequest::planned)
+                            .toList());
             trial.shown.forEach(request -> seen.add(request.kind()));
         });
         assertThat(seen).containsExactly(GroupRequest.Kind.values());
@@ -56,7 +60,7 @@ class GroupPlannerPropertyTest {
     @Test
     void theWayBackRestoresALeaveThatWasAbandonedAtAnyPoint() {
         trials().forEach(trial -> {
-            trial.leave(trial.random.nextInt(2 * trial.moves.size() + 1));
+            trial.leave(trial.random.nextInt(3 * trial.moves.size() + 1));
             trial.bringBack();
         });
     }
@@ -75,6 +79,16 @@ class GroupPlannerPropertyTest {
         });
     }
 
+    /** A group that stays runs already. So does a parent elsewhere whose children all stay. */
+    private static boolean isOnlyChecked(GroupRequest request) {
+        GroupMove move = request.move();
+        return request.kind() == GroupRequest.Kind.KEEP
+                || (request.kind() == GroupRequest.Kind.START_AT_ORIGIN
+                        && !move.leavesNode()
+                        && !move.to().isEmpty()
+                        && request.awaited().isEmpty());
+    }
+
     private static Stream<Trial> trials() {
         return IntStream.range(0, SEEDS).mapToObj(Trial::new);
     }
@@ -84,11 +98,12 @@ class GroupPlannerPropertyTest {
         final SplittableRandom random;
         final VendorRules cluster = new VendorRules();
         final Map<String, Set<String>> before;
+        final Map<String, List<GroupLink>> links;
         final boolean switches;
         final List<GroupMove> moves;
-        final List<GroupMove> begun = new ArrayList<>();
         final List<GroupRequest> shown = new ArrayList<>();
         final List<GroupCommand> sent = new ArrayList<>();
+        final List<GroupMove> begun = new ArrayList<>();
 
         Trial(int seed) {
             this.seed = seed;
@@ -98,6 +113,7 @@ class GroupPlannerPropertyTest {
                     .forEach(this::drawGroup);
             MEMBERS.stream().filter(any -> random.nextInt(8) == 0).forEach(cluster.frozen::add);
             this.before = placement();
+            this.links = GroupDependencies.read(dependencies());
             this.switches = random.nextInt(6) > 0;
             this.moves = GroupPlanner.plan(vcs(), HOST, MEMBERS, switches);
         }
@@ -109,13 +125,18 @@ class GroupPlannerPropertyTest {
         }
 
         private void drawGroup(String name) {
+            boolean mounts = random.nextBoolean();
             Group group = new Group(
                     name,
                     random.nextInt(4) == 0,
-                    random.nextInt(3) == 0 ? "CFSMount" : "Application",
+                    List.of(name + "_web", name + "_db").subList(0, random.nextInt(mounts ? 0 : 1, 3)),
+                    mounts ? "/" + name : "",
                     shuffled(SYSTEMS).subList(0, random.nextInt(2, 5)),
                     new TreeSet<>(),
-                    new TreeSet<>());
+                    new TreeSet<>(),
+                    new TreeSet<>(),
+                    new TreeMap<>());
+            MEMBERS.stream().filter(any -> random.nextInt(10) == 0).forEach(group.disabled()::add);
             MEMBERS.stream().filter(any -> random.nextInt(10) == 0).forEach(group.faulted()::add);
             for (Group child : cluster.groups.values()) {
                 Link link = new Link(group, child, RELATIONSHIPS.get(random.nextInt(RELATIONSHIPS.size())));
@@ -134,15 +155,33 @@ class GroupPlannerPropertyTest {
         }
 
         void leave(int maxCommands) {
-            send(GroupRequest.leaving(moves, HOST, false), maxCommands);
-            send(GroupRequest.leaving(moves, HOST, true), maxCommands);
+            send(new GroupSequence(moves, HOST).leaving(false), maxCommands);
+            send(new GroupSequence(moves, HOST).leaving(true), maxCommands);
         }
 
+        /** In half of the trials, most groups that have arrived may stay where they run. */
         void bringBack() {
+            boolean keepsGroups = random.nextBoolean();
             cluster.frozen.clear();
-            send(GroupRequest.returning(begun, HOST, true), Integer.MAX_VALUE);
-            send(GroupRequest.returning(begun, HOST, false), Integer.MAX_VALUE);
-            assertThat(placement()).as("%s", this).isEqualTo(before);
+            Vcs now = vcs();
+            List<GroupMove> back = GroupReturns.keep(
+                    GroupReturns.refresh(moves.stream().filter(begun::contains).toList(), now, HOST),
+                    now,
+                    HOST,
+                    move -> keepsGroups
+                            && random.nextInt(5) > 0
+                            && move.runsOn(now.group(move.group()).orElseThrow(), move.to()));
+            send(new GroupSequence(back, HOST).returning(true), Integer.MAX_VALUE);
+            send(new GroupSequence(back, HOST).returning(false), Integer.MAX_VALUE);
+
+            assertThat(placement())
+                    .as("%s", this)
+                    .isEqualTo(placementAfter(
+                            back.stream().filter(GroupMove::stays).toList()));
+            assertThat(cluster.groups.values())
+                    .as("%s", this)
+                    .flatMap(group -> group.stopped().values())
+                    .allMatch(Set::isEmpty);
         }
 
         /** Like a step, it begins at the first request after each command. */
@@ -159,24 +198,29 @@ class GroupPlannerPropertyTest {
                 if (next.get().takesAway()) {
                     begun.add(next.get().move());
                 }
-                GroupCommand command = next.get()
-                        .commandFor(now.group(next.get().move().group()).orElseThrow());
+                ServiceGroup group = now.group(next.get().move().group()).orElseThrow();
+                GroupCommand command = next.get().commandFor(group);
                 sent.add(command);
-                assertThat(next.get().obstacleAtTarget(now)).as("%s", this).isEmpty();
+                assertThat(next.get().obstacle(now, group)).as("%s", this).isEmpty();
                 assertThat(cluster.run(command.line())).as("%s", this).isEmpty();
-                assertThat(sent).as("%s", this).hasSizeLessThanOrEqualTo(shown.size());
+                assertThat(sent).as("%s", this).hasSizeLessThanOrEqualTo(2 * shown.size());
             }
         }
 
         void assertGroupsAreWherePlanned() {
+            assertThat(placement())
+                    .as("%s", this)
+                    .isEqualTo(placementAfter(moves))
+                    .allSatisfy((group, systems) -> assertThat(systems).doesNotContain(HOST));
+        }
+
+        private Map<String, Set<String>> placementAfter(List<GroupMove> done) {
             Map<String, Set<String>> expected = new TreeMap<>();
             before.forEach((group, systems) -> expected.put(group, new TreeSet<>(systems)));
-            moves.forEach(move -> expected.get(move.group()).remove(move.origin(HOST)));
-            moves.stream().filter(move -> !move.to().isEmpty()).forEach(move -> expected.get(move.group())
+            done.forEach(move -> expected.get(move.group()).remove(move.origin(HOST)));
+            done.stream().filter(move -> !move.to().isEmpty()).forEach(move -> expected.get(move.group())
                     .add(move.to()));
-            assertThat(placement()).as("%s", this).isEqualTo(expected).allSatisfy((group, systems) -> assertThat(
-                            systems)
-                    .doesNotContain(HOST));
+            return expected;
         }
 
         /** Whether no other group is affected by where this one goes, and its children have stayed. */
@@ -234,7 +278,6 @@ class GroupPlannerPropertyTest {
         }
 
         private Vcs vcs() {
-            Map<String, List<GroupLink>> links = GroupDependencies.read(dependencies());
             List<ServiceGroup> groups = cluster.groups.values().stream()
                     .map(group -> new ServiceGroup(
                             group.name(),
@@ -243,10 +286,10 @@ class GroupPlannerPropertyTest {
                             group.systems(),
                             group.systems().stream()
                                     .collect(Collectors.toMap(system -> system, system -> flags(group, system))),
-                            Set.of(group.type()),
-                            Set.of(),
+                            resources(group),
                             links.getOrDefault(group.name(), List.of()),
-                            Map.of()))
+                            group.disabled(),
+                            Set.of()))
                     .toList();
             return new Vcs(
                     SYSTEMS.stream().collect(Collectors.toMap(system -> system, any -> "RUNNING")),
@@ -261,7 +304,35 @@ class GroupPlannerPropertyTest {
             if (group.faulted().contains(system)) {
                 return Set.of("OFFLINE", "FAULTED");
             }
+            if (!group.stoppedOn(system).isEmpty()) {
+                return Set.of("PARTIAL");
+            }
             return Set.of(group.online().contains(system) ? "ONLINE" : "OFFLINE");
+        }
+
+        private static Resources resources(Group group) {
+            List<Resource> all = new ArrayList<>();
+            if (!group.point().isEmpty()) {
+                all.add(resource(group, group.name() + "_mnt", "CFSMount", all));
+            }
+            LeaveRecord.lastFirst(group.programs()).forEach(name -> all.add(resource(group, name, "Application", all)));
+            return new Resources(all);
+        }
+
+        private static Resource resource(Group group, String name, String type, List<Resource> below) {
+            Map<String, Resource.State> states = new TreeMap<>();
+            group.online().stream()
+                    .filter(system -> group.runs(name, system))
+                    .forEach(system -> states.put(system, Resource.State.ONLINE));
+            return new Resource(
+                    name,
+                    type,
+                    true,
+                    true,
+                    below.stream().map(Resource::name).collect(Collectors.toSet()),
+                    type.equals("CFSMount") ? Set.of(group.point()) : Set.of(),
+                    states,
+                    Set.of());
         }
 
         @Override

@@ -8,18 +8,37 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A cluster that accepts or refuses {@code hagrp} by the rules of the Cluster Server Administrator's Guide, chapter
- * "The role of service group dependencies". It uses no decision of the product.
+ * A cluster that accepts or refuses {@code hagrp} and {@code hares} by the rules of the Cluster Server Administrator's Guide, chapter
+ * "The role of service group dependencies". It uses no decision of the product. It also objects to an unmount under a
+ * running program.
  */
 final class VendorRules {
 
+    /**
+     * @param programs its resources above the storage; each depends on the next
+     * @param point where it mounts a cluster file system; empty if it does not
+     * @param online the systems on which it runs, fully or in part
+     * @param stopped by system, the programs that are offline while the group runs
+     */
     record Group(
             String name,
             boolean parallel,
-            String type,
+            List<String> programs,
+            String point,
             List<String> systems,
             Set<String> faulted,
-            Set<String> online) {}
+            Set<String> disabled,
+            Set<String> online,
+            Map<String, Set<String>> stopped) {
+
+        boolean runs(String program, String system) {
+            return online.contains(system) && !stoppedOn(system).contains(program);
+        }
+
+        Set<String> stoppedOn(String system) {
+            return stopped.computeIfAbsent(system, any -> new TreeSet<>());
+        }
+    }
 
     /** @param relationship as {@code hagrp -dep} prints it */
     record Link(Group parent, Group child, String relationship) {
@@ -46,6 +65,7 @@ final class VendorRules {
         List<String> broken = new ArrayList<>();
         rule(broken, "the system is in the SystemList", group.systems().contains(system));
         rule(broken, "the system is not frozen", !frozen.contains(system));
+        rule(broken, "the group is enabled there", !group.disabled().contains(system));
         rule(broken, "the group is not faulted there", !group.faulted().contains(system));
         rule(
                 broken,
@@ -54,6 +74,10 @@ final class VendorRules {
         for (Link link : below(group)) {
             Set<String> child = link.child().online();
             rule(broken, "the child is online", !link.is("online") || !child.isEmpty());
+            rule(
+                    broken,
+                    "a local child runs in full",
+                    !link.is("online local") || link.child().stoppedOn(system).isEmpty());
             rule(broken, "a local child is on the system", !link.is("online local") || child.contains(system));
             rule(broken, "a remote child is not on the system", !link.is("remote") || !child.contains(system));
             rule(broken, "an offline child is not on the system", !link.is("offline") || !child.contains(system));
@@ -87,6 +111,9 @@ final class VendorRules {
     /** Carries out the command line, and returns the rules that it has broken. */
     List<String> run(String line) {
         String[] words = line.replace("'", "").split(" ");
+        if (words[0].equals("hares")) {
+            return runForResource(words[1].equals("-online"), words[2], words[4]);
+        }
         Group group = groups.get(words[2]);
         List<String> broken = new ArrayList<>();
         boolean switches = words[1].equals("-switch");
@@ -94,11 +121,44 @@ final class VendorRules {
         if (!words[1].equals("-online")) {
             String from = switches ? String.join("", group.online()) : words[4];
             broken.addAll(againstOffline(group, from));
+            rule(
+                    broken,
+                    "no program loses its mount",
+                    group.point().isEmpty()
+                            || group.programs().stream().noneMatch(program -> group.runs(program, from)));
+            rule(
+                    broken,
+                    "a switch leaves no program behind",
+                    !switches || group.stoppedOn(from).isEmpty());
             group.online().remove(from);
+            group.stoppedOn(from).clear();
         }
         if (!words[1].equals("-offline")) {
             broken.addAll(againstOnline(group, words[4]));
             group.online().add(words[4]);
+        }
+        return broken;
+    }
+
+    private List<String> runForResource(boolean starts, String program, String system) {
+        Group group = groups.values().stream()
+                .filter(one -> one.programs().contains(program))
+                .findFirst()
+                .orElseThrow();
+        int index = group.programs().indexOf(program);
+        List<String> broken = new ArrayList<>();
+        if (starts) {
+            rule(broken, "the group runs there", group.online().contains(system));
+            rule(broken, "the program is offline", group.stoppedOn(system).contains(program));
+            group.stoppedOn(system)
+                    .removeAll(group.programs().subList(index, group.programs().size()));
+        } else {
+            broken.addAll(againstOffline(group, system));
+            rule(
+                    broken,
+                    "its parents are offline",
+                    group.stoppedOn(system).containsAll(group.programs().subList(0, index)));
+            rule(broken, "the program is online", group.stoppedOn(system).add(program));
         }
         return broken;
     }

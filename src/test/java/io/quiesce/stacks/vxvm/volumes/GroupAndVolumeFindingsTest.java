@@ -5,6 +5,7 @@ import static io.quiesce.core.facts.Finding.needsConsent;
 import static io.quiesce.stacks.vxvm.cluster.Fixtures.host;
 import static io.quiesce.stacks.vxvm.cluster.Fixtures.mounted;
 import static io.quiesce.stacks.vxvm.cluster.Fixtures.silent;
+import static io.quiesce.stacks.vxvm.cluster.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Finding;
@@ -14,6 +15,8 @@ import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Group;
 import io.quiesce.stacks.vxvm.plan.LeaveFindings;
 import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
+import io.quiesce.stacks.vxvm.vcs.GroupLink;
+import io.quiesce.stacks.vxvm.vcs.ResourceClaims;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.List;
@@ -101,26 +104,32 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         }
 
         @Test
-        void blocksWhileTheGroupOfCvmHasMountedFileSystemsItself() {
+        void saysThatTheMountsOfTheCvmGroupGoLast() {
             cvm.groups.get("mnt_sg").types("CVMVolDg").points();
             cvm.groups.get("cvm").types("CVMCluster", "CFSMount").points("/data", "/crs");
 
-            assertOnlyBlocks("cvm", VcsCode.CVM_HAS_MOUNTS, List.of("/data"));
+            assertThat(graver()).isEmpty();
+            assertInforms("cvm", VcsCode.CVM_MOUNTS_LAST, List.of("/crs", "/data"));
         }
 
         /** As after a person has taken the mounts offline one by one. */
         @Test
         void letsTheGroupOfCvmGoWhenItsFileSystemsAreUnmounted() {
             cvm.groups.get("cvm").types("CVMCluster", "CFSMount").points("/crs").on("vx2", "PARTIAL");
+            cvm.groups.get("cvm").stopped.add("CFSMount");
 
             assertThat(graver()).isEmpty();
         }
 
         @Test
-        void asksWhereTheGroupOfCvmHoldsOtherResources() {
-            cvm.groups.get("cvm").types("CVMCluster", "Netlsnr", "CSSD");
+        void namesTheProgramsThatStopBeforeTheMountsOfTheCvmGroup() {
+            cvm.groups
+                    .get("cvm")
+                    .chain("Netlsnr", "CSSD", "CFSMount", "CVMCluster")
+                    .points("/crs");
 
-            assertOnlyAsks("cvm", VcsCode.CVM_HAS_PROGRAMS, List.of("CSSD", "Netlsnr"));
+            assertThat(graver()).isEmpty();
+            assertInforms("cvm", VcsCode.PROGRAMS_FIRST, List.of("cvm_Netlsnr", "cvm_CSSD"));
         }
     }
 
@@ -159,26 +168,84 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         }
 
         @Test
-        void asksWhenAGroupHoldsBothProgramsAndMounts() {
-            cvm.group("mix_sg").types("CFSMount", "CVMVolDg", "Application").points("/mix");
+        void namesTheProgramsThatStopBeforeTheirMounts() {
+            cvm.group("mix_sg")
+                    .chain("Netlsnr", "Application", "CFSMount", "CVMVolDg")
+                    .points("/mix");
 
-            assertOnlyAsks("mix_sg", VcsCode.PROGRAMS_AND_MOUNTS);
+            assertThat(graver()).isEmpty();
+            assertInforms("mix_sg", VcsCode.PROGRAMS_FIRST, List.of("mix_sg_Netlsnr", "mix_sg_Application"));
         }
 
         @Test
-        void asksWhenOneStaysForTheMountsOfAnother() {
+        void namesNoProgramsOfAGroupWithoutMounts() {
+            assertThat(findings()).extracting(Finding::code).doesNotContain(VcsCode.PROGRAMS_FIRST.id());
+        }
+
+        @Test
+        void asksWhenAProgramRunsBetweenTwoMounts() {
+            cvm.group("mix_sg").chain("Mount", "Application", "CFSMount").points("/mix");
+
+            assertOnlyAsks("mix_sg", VcsCode.PROGRAMS_BETWEEN_MOUNTS, List.of("mix_sg_Application"));
+        }
+
+        @Test
+        void asksNothingWhenProgramsStayForTheMountsOfAnotherGroup() {
             cvm.group("lock_sg").types("Application");
-            cvm.groups.get("mnt_sg").requires("cvm", "lock_sg");
+            cvm.group("mix_sg").types("CFSMount", "Application").points("/mix");
+            cvm.groups.get("mnt_sg").requires("cvm", "lock_sg", "mix_sg");
 
-            assertOnlyAsks("lock_sg", VcsCode.HALTED_AFTER_DRAIN);
+            assertThat(graver()).isEmpty();
         }
 
         @Test
-        void asksTwiceWhenProgramsAndMountsStayForTheMountsOfAnother() {
-            cvm.group("mix_sg").types("CFSMount", "Application").points("/mix");
-            cvm.groups.get("mnt_sg").requires("cvm", "mix_sg");
+        void asksWhenVcsMayStartAResourceThatIsOfflineNow() {
+            app.on("vx2", "PARTIAL").stopped.add("IP");
 
-            assertThat(graver()).extracting(Finding::subject).containsExactly("mix_sg", "mix_sg");
+            assertOnlyAsks("app_sg", VcsCode.PARTLY_ONLINE, List.of("app_sg_IP"));
+        }
+
+        @Test
+        void switchesAGroupThatIsPartialOnlyByADisabledResource() {
+            app.on("vx2", "PARTIAL").disabled.add("IP");
+
+            assertThat(graver()).isEmpty();
+            assertInforms("app_sg", VcsCode.SWITCHED_TO, "vx1.lab");
+        }
+
+        @Test
+        void aParallelGroupThatIsAlwaysPartialKeepsRunningElsewhere() {
+            Group web = cvm.group("web_sg").types("Application", "IP");
+            web.disabled.add("IP");
+            cvm.nodes.keySet().forEach(node -> web.on(node, "PARTIAL"));
+
+            assertThat(graver()).isEmpty();
+            assertInforms("web_sg", VcsCode.KEEPS_RUNNING_ON, List.of("vx1.lab", "vx3.lab", "vx4.lab"));
+        }
+
+        @Test
+        void saysWhereOneIsDisabledAndSwitchesItElsewhere() {
+            app.disabledOn.addAll(List.of(host("vx3"), host("vx1")));
+
+            assertThat(graver()).isEmpty();
+            assertInforms("app_sg", VcsCode.DISABLED_ON, List.of("vx1.lab", "vx3.lab"));
+            assertInforms("app_sg", VcsCode.SWITCHED_TO, "vx4.lab");
+        }
+
+        @Test
+        void blocksWhenAFailoverGroupIsAutodisabledAnywhere() {
+            app.autoDisabledOn.add(host("vx4"));
+
+            assertBlocks("app_sg", VcsCode.AUTO_DISABLED, List.of("vx4.lab"));
+        }
+
+        @Test
+        void saysNothingOfAParallelGroupThatIsDisabledOrAutodisabledElsewhere() {
+            List<Finding> before = findings();
+            cvm.groups.get("mnt_sg").autoDisabledOn.add(host("vx4"));
+            cvm.groups.get("mnt_sg").disabledOn.add(host("vx3"));
+
+            assertThat(findings()).isEqualTo(before);
         }
 
         @Test
@@ -217,12 +284,9 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void doesNotAskAboutProgramsThatTheRunStops() {
-            String group = cvm.plan().moves().stream()
-                    .filter(move -> !move.mounts())
-                    .findFirst()
-                    .orElseThrow()
-                    .group();
-            cvm.programsOfGroups = Map.of(group, Set.of("oracle"), "elsewhere", Set.of("rman"));
+            cvm.group("elsewhere").types("Application").onlyOn("vx1");
+            cvm.claims = new ResourceClaims(
+                    Map.of("app_sg_Application", Set.of("oracle"), "elsewhere_Application", Set.of("rman")), Map.of());
             cvm.applications.add(new Application("collector", "status", "stop", "start"));
             cvm.running = Set.of("collector");
             heldBy(
@@ -233,6 +297,38 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             assertThat(graver()).singleElement().satisfies(finding -> assertThat(
                             finding.values().get("programs"))
                     .containsExactly("pid 3 (rman, user oracle)"));
+        }
+
+        @Test
+        void doesNotAskAboutAnApplicationOnANodeWithoutVcs() {
+            cvm.bare().volumes.set(0, volume("dg1/vol1", true));
+            cvm.applications.add(new Application("collector", "status", "stop", "start"));
+            cvm.running = Set.of("collector");
+            heldBy(new Holder(HolderKind.PROCESS, "pid 2 (collectord, user collect)"));
+
+            assertThat(findings())
+                    .extracting(Finding::code)
+                    .contains(OpenVolumeCode.HELD_BY.id())
+                    .doesNotContain(OpenVolumeCode.USED_BY_PROGRAMS.id());
+        }
+
+        /** That group stops only on the other node. */
+        @Test
+        void asksAboutAProgramThatIsNamedLikeOneOfAParentElsewhere() {
+            cvm.group("web").types("Application").onlyOn("vx1").link("app_sg", GroupLink.Location.GLOBAL);
+            cvm.claims = new ResourceClaims(Map.of("web_Application", Set.of("httpd")), Map.of());
+            heldBy(new Holder(HolderKind.PROCESS, "pid 2 (httpd, user www)"));
+
+            assertThat(graver()).extracting(Finding::code).contains(OpenVolumeCode.USED_BY_PROGRAMS.id());
+        }
+
+        @Test
+        void asksOnlyAboutAnExportThatNoShareResourceOwns() {
+            cvm.groups.get("app_sg").types("Share", "IP");
+            cvm.claims = new ResourceClaims(Map.of(), Map.of("app_sg_Share", Set.of("/data/public")));
+            heldBy(new Holder(HolderKind.NFS_EXPORT, "/data/public"), new Holder(HolderKind.NFS_EXPORT, "/data/own"));
+
+            assertOnlyAsks("dg1/vol1", OpenVolumeCode.HELD_BY_EXPORT, "NFS export /data/own");
         }
 
         @Test

@@ -35,7 +35,7 @@ class UnmountingTest {
     private static final LeavePlan PLAN = Leaving.plan(List.of(MOUNTS), List.of(PRIMARY), "");
 
     private static final AskVcs OFFLINE =
-            new AskVcs(new GroupRequest(GroupRequest.Kind.STOP, MOUNTS, List.of(), "vx3.lab"));
+            new AskVcs(new GroupRequest(GroupRequest.Kind.STOP, MOUNTS, "", List.of(), "vx3.lab"));
 
     private static Predicate<GroupRequest> group(String... states) {
         return request -> request.isDone(Leaving.vcs("ora_mnt", false, "CFSMount", states), List.of());

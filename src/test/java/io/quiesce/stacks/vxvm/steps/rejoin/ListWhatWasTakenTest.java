@@ -6,6 +6,7 @@ import io.quiesce.stacks.vxvm.steps.rejoin.ListWhatWasTaken.TakenThing;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ListWhatWasTakenTest {
@@ -20,7 +21,7 @@ class ListWhatWasTakenTest {
                 .withPrimary("/weblogs")
                 .withMount(new ClusterMount("datadg/datavol", "/data", "", false, "", "", ""));
 
-        assertThat(ListWhatWasTaken.rows(record))
+        assertThat(ListWhatWasTaken.rows(record, Map.of()))
                 .containsExactly(
                         new TakenThing("service group oradb", "switched to vx-1"),
                         new TakenThing("service group ora_mnt", "taken offline here"),
@@ -31,6 +32,15 @@ class ListWhatWasTakenTest {
 
     @Test
     void isEmptyWhereNothingWasTaken() {
-        assertThat(ListWhatWasTaken.rows(LeaveRecord.EMPTY.withNode("vx-3"))).isEmpty();
+        assertThat(ListWhatWasTaken.rows(LeaveRecord.EMPTY.withNode("vx-3"), Map.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void showsWhatIsTrueOfAGroupNow() {
+        LeaveRecord record = LeaveRecord.EMPTY.withGroup(new GroupMove("oradb", "vx-1", true));
+
+        assertThat(ListWhatWasTaken.rows(record, Map.of("oradb", "half stopped")))
+                .containsExactly(new TakenThing("service group oradb", "half stopped"));
     }
 }

@@ -45,7 +45,7 @@ class LeaveWordingTest {
             List.of(
                     new GroupMove("oradb", "vx-2.lab", false),
                     new GroupMove("web", "", false),
-                    new GroupMove("ora_mnt", "", true)),
+                    new GroupMove("ora_mnt", "", true, "", List.of(), List.of("/oradata"))),
             List.of("collector"),
             List.of(new ClusterMount("rawdg/rawvol", "/raw", "", false, "", "", "")),
             List.of(new PrimaryMove("/oradata", "vx-2")),

@@ -43,6 +43,7 @@ class NodeRoundTest {
                 new SpareNodes(),
                 null,
                 new Waits(tries.transcript()),
+                null,
                 null);
         StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
         return new NodeRound(rounds, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
@@ -51,7 +52,8 @@ class NodeRoundTest {
     private Optional<Outcome> halt(Set<String> on, int minutesLater) {
         Application reports = new Application(
                 "reports", "running", "halt", "start", Optional.of(on), Optional.of(Duration.ofHours(1)));
-        return round("first", minutesLater).change(Verb.HALT, reports, Optional::empty);
+        NodeRound round = round("first", minutesLater);
+        return round.change(Verb.HALT, reports, round::checkMayStop, Optional::empty);
     }
 
     @Test
