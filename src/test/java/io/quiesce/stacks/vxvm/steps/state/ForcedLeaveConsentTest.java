@@ -72,4 +72,12 @@ class ForcedLeaveConsentTest {
                         .isForced())
                 .isTrue();
     }
+
+    @Test
+    void aRetryOfTheDrainOfAGroupEndsTheConsent() {
+        assertThat(ForcedLeaveConsent.of(
+                                List.of(confirmed(force(List.of(ORACLE))), atFailure("retry", "sampleMountHolders")))
+                        .isForced())
+                .isFalse();
+    }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import static io.quiesce.stacks.vxvm.cluster.Fixtures.mounted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.volumes.Holder;
@@ -8,7 +9,9 @@ import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -89,5 +92,59 @@ class HeldVolumesTest {
         assertThat(rest.holders().get("oradg/oravol")).containsExactly(MOUNT, byHand);
         assertThat(rest.hasSubmounts()).isTrue();
         assertThat(none.hasSubmounts()).isFalse();
+    }
+
+    @Test
+    void aRowOfANodeThatStaysNamesThatNodeAndMayBeAMount() {
+        assertThat(HeldVolumes.onPeer("vx-1", held(Map.of("oradg/oravol", List.of(MOUNT, ORACLE)))))
+                .extracting(DrainRow::what)
+                .containsExactly("/oradata on vx-1", ORACLE.name() + " on vx-1");
+    }
+
+    @Test
+    void consentToCutOffAProcessDoesNotCoverItsTwinOnAnotherNode() {
+        VolumeUsage usage = held(Map.of("oradg/oravol", List.of(ORACLE)));
+
+        assertThat(Stream.of(
+                                HeldVolumes.users("vx-3", usage),
+                                HeldVolumes.onPeer("vx-1", usage),
+                                HeldVolumes.onPeer("vx-2", usage))
+                        .map(rows -> rows.get(0).key()))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void onlyTheUsersOfAMountAndTheMountsOnItAreInItsWay() {
+        Holder nested = new Holder(HolderKind.MOUNT, "/oradata/old");
+        Holder editor = new Holder(HolderKind.PROCESS, "pid 7 (vim, user anna)");
+        VolumeUsage usage = new VolumeUsage(
+                1,
+                List.of(),
+                List.of(
+                        mounted("oradg/oravol", "/oradata"),
+                        mounted("oradg/old", "/oradata/old"),
+                        mounted("webdg/web", "/web")),
+                Map.of(
+                        "oradg/oravol",
+                        List.of(MOUNT, ORACLE),
+                        "oradg/old",
+                        List.of(nested, editor),
+                        "webdg/web",
+                        List.of(new Holder(HolderKind.MOUNT, "/web"), editor)));
+
+        assertThat(HeldVolumes.ofMounts(usage, Set.of("/oradata")).allHolders())
+                .containsExactlyInAnyOrder(ORACLE, nested);
+        assertThat(HeldVolumes.ofMounts(usage, Set.of("/oradata", "/oradata/old"))
+                        .allHolders())
+                .containsExactlyInAnyOrder(ORACLE, editor);
+        assertThat(HeldVolumes.ofMounts(usage, Set.of("/unmounted")).allHolders())
+                .isEmpty();
+    }
+
+    @Test
+    void aHolderThatIsNoProcessIsNotCalledAProgram() {
+        assertThat(HeldVolumes.users(
+                        "vx-3", held(Map.of("oradg/oravol", List.of(new Holder(HolderKind.SWAP, "/swap"))))))
+                .containsExactly(DrainRow.ofUser("/swap", "vx-3", "oradg/oravol", "swap", "swap"));
     }
 }

@@ -1,11 +1,16 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import static io.quiesce.core.facts.Finding.informs;
+import static io.quiesce.stacks.vxvm.cluster.Fixtures.mounted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.vcs.GroupLink.Location;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -38,5 +43,57 @@ class LeavePreflightResultTest {
                         "bring the service group mnt_sg online",
                         "switch the service group app_sg back from vx1.lab",
                         "wait until no volume is resynchronising");
+    }
+
+    private static LeavePreflightResult reboot(Cvm cvm, boolean keepsGroups) {
+        List<Finding> findings = keepsGroups ? List.of(informs("vx2", VcsCode.GROUPS_STAY)) : List.of();
+        return new LeavePreflightResult(cvm.plan(), findings, true, LeaveRecord.EMPTY);
+    }
+
+    private static Cvm withAnotherGroup() {
+        Cvm cvm = Cvm.ofFour();
+        cvm.group("db_sg").chain("Oracle", "CFSMount").points("/db").onlyOn("vx2");
+        return cvm;
+    }
+
+    private static boolean isCovered(Cvm now) {
+        return reboot(now, true).onlyRestoresMoreThan(reboot(Cvm.ofFour(), true));
+    }
+
+    @Test
+    void aPlanThatKeepsGroupsCoversOneThatWasLeftOnTheNodeMeanwhile() {
+        assertThat(isCovered(withAnotherGroup())).isTrue();
+    }
+
+    @Test
+    void bothPlansMustKeepGroups() {
+        assertThat(reboot(withAnotherGroup(), true).onlyRestoresMoreThan(reboot(Cvm.ofFour(), false)))
+                .isFalse();
+        assertThat(reboot(withAnotherGroup(), false).onlyRestoresMoreThan(reboot(Cvm.ofFour(), true)))
+                .isFalse();
+    }
+
+    @Test
+    void itDoesNotCoverAGroupThatWouldRunNowhere() {
+        Cvm cvm = Cvm.ofFour();
+        cvm.groups.get("app_sg").systems.retainAll(List.of("vx2.lab"));
+
+        assertThat(isCovered(cvm)).isFalse();
+    }
+
+    @Test
+    void itDoesNotCoverTheRestartOfAParentElsewhere() {
+        Cvm cvm = withAnotherGroup();
+        cvm.group("web_sg").types("Application").onlyOn("vx3").link("db_sg", Location.GLOBAL);
+
+        assertThat(isCovered(cvm)).isFalse();
+    }
+
+    @Test
+    void itDoesNotCoverAnotherMount() {
+        Cvm cvm = withAnotherGroup();
+        cvm.mounts.add(mounted("dg1/vol2", "/hand"));
+
+        assertThat(isCovered(cvm)).isFalse();
     }
 }

@@ -3,8 +3,10 @@ package io.quiesce.stacks.vxvm.steps.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.core.basics.Json;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.SampleVcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import java.time.Instant;
 import java.util.List;
@@ -117,5 +119,50 @@ class LeaveRecordTest {
         DatedLeaveRecord out = new DatedLeaveRecord("out", Instant.EPOCH, ofNode.withLeave(LeaveProgress.OUT));
 
         assertThat(LeaveRecords.lastByNode(List.of(rejected, back, out))).containsOnly(Map.entry("vx-1", back));
+    }
+
+    @Test
+    void aLaterMoveOfAGroupTakesThePlaceOfTheEarlierOneAndRemembersWhatRan() {
+        SampleVcs vcs = new SampleVcs();
+        vcs.database("db").on("a");
+        GroupMove first = vcs.move("db");
+        vcs.group("db").without("a", "db_lsnr").disabledOn("b");
+
+        LeaveRecord record = LeaveRecord.EMPTY.withGroup(first).withGroup(vcs.move("db"));
+
+        assertThat(record.groups()).singleElement().satisfies(move -> {
+            assertThat(move.to()).isEqualTo("c");
+            assertThat(move.contents()).isEqualTo(first.contents());
+        });
+    }
+
+    @Test
+    void recordingAMoveAgainChangesNothing() {
+        SampleVcs vcs = new SampleVcs();
+        vcs.database("db").on("a");
+        LeaveRecord once = LeaveRecord.EMPTY.withGroup(vcs.move("db"));
+
+        assertThat(once.withGroup(vcs.move("db"))).isEqualTo(once);
+        assertThat(Json.read("a record", Json.write(once), LeaveRecord.class)).isEqualTo(once);
+    }
+
+    @Test
+    void keepsEachInstanceOfAParallelGroup() {
+        GroupMove here = new GroupMove("web", "", false);
+        GroupMove elsewhere = new GroupMove("web", "b", false, "b", List.of("db"), List.of());
+
+        assertThat(LeaveRecord.EMPTY.withGroup(here).withGroup(elsewhere).groups())
+                .containsExactly(here, elsewhere);
+    }
+
+    /** Otherwise the way back would mount /db/logs before /db. */
+    @Test
+    void aGroupWhoseProgramsStoppedEarlyTakesItsPlannedPlace() {
+        GroupMove logs = new GroupMove("logs", "", true, "", List.of(), List.of("/db/logs"));
+        GroupMove db = new GroupMove("db", "", true, "", List.of(), List.of("/db"));
+
+        LeaveRecord record = LeaveRecord.EMPTY.withGroup(db).withGroup(logs).inOrderOf(List.of(logs, db));
+
+        assertThat(record.groups()).containsExactly(logs, db);
     }
 }

@@ -1,0 +1,194 @@
+package io.quiesce.stacks.vxvm.vcs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.stacks.vxvm.vcs.GroupContents.PeerApplication;
+import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
+import io.quiesce.stacks.vxvm.vcs.GroupLink.Location;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GroupReturnsTest {
+
+    private final SampleVcs vcs = new SampleVcs();
+
+    private GroupMove refreshed(GroupMove move) {
+        return GroupReturns.refresh(List.of(move), vcs.build(), "a").get(0);
+    }
+
+    /** Returns the groups that stay, if all may but these. */
+    private List<String> staying(String... calledBack) {
+        return staying(vcs.moves(), calledBack);
+    }
+
+    private List<String> staying(List<GroupMove> moves, String... calledBack) {
+        return GroupReturns.keep(
+                        moves, vcs.build(), "a", move -> !List.of(calledBack).contains(move.group()))
+                .stream()
+                .filter(GroupMove::stays)
+                .map(GroupMove::group)
+                .toList();
+    }
+
+    @Test
+    void aMoveStaysAsItIsIfNothingHasChanged() {
+        vcs.database("db").on("a");
+        GroupMove move = vcs.move("db");
+        vcs.group("db").on("b");
+
+        assertThat(refreshed(move)).isEqualTo(move);
+    }
+
+    @Test
+    void followsAGroupThatHasFailedOver() {
+        vcs.application("web").on("a");
+        GroupMove move = vcs.move("web");
+        vcs.group("web").resource("added", "IP").on("c");
+
+        assertThat(refreshed(move).to()).isEqualTo("c");
+        assertThat(refreshed(move).contents()).isEqualTo(move.contents());
+    }
+
+    @Test
+    void aGroupThatRunsNowhereOrIsGoneKeepsItsMoveButNotAnEarlierChoiceToStay() {
+        GroupMove move = new GroupMove("web", "b", false);
+        assertThat(refreshed(move.staying(true))).isEqualTo(move);
+
+        vcs.application("web");
+        assertThat(refreshed(move.staying(true))).isEqualTo(move);
+    }
+
+    @Test
+    void theOtherInstancesOfAParallelGroupAreNotItsTarget() {
+        vcs.database("db").parallel().on("a", "b");
+        GroupMove move = vcs.move("db");
+        vcs.group("db").on("b");
+
+        assertThat(refreshed(move)).isEqualTo(move);
+    }
+
+    @Test
+    void aParentElsewhereKeepsItsSystem() {
+        vcs.application("web").on("b");
+        GroupMove move = new GroupMove("web", "c", false, "c", List.of("db"), List.of());
+
+        assertThat(refreshed(move)).isEqualTo(move);
+    }
+
+    @Test
+    void stopsAProgramThatWasAddedAndExpectsOneThatHasStopped() {
+        vcs.database("db").on("a");
+        GroupMove move = vcs.move("db");
+        vcs.group("db").resource("added", "Application", "db_mnt").on("b").without("b", "db_lsnr");
+
+        assertThat(refreshed(move).contents().programs()).containsExactly("added", "db_lsnr", "db_ora");
+    }
+
+    @Test
+    void keepsTheRecordedOrderAndApplications() {
+        vcs.database("db").on("b");
+        GroupContents contents = new GroupContents(
+                List.of("db_lsnr", "db_ora", "db_mnt"),
+                List.of("db_lsnr", "db_ora"),
+                ProgramOrder.AFTER_PARENTS,
+                List.of(new PeerApplication("collector", "node-b")));
+
+        assertThat(refreshed(new GroupMove("db", "b", true).withContents(contents))
+                        .contents())
+                .isEqualTo(contents);
+    }
+
+    @Test
+    void findsTheProgramsOfAGroupThatAnEarlierReleaseHasSwitched() {
+        vcs.database("db").on("b");
+
+        GroupMove move = refreshed(new GroupMove("db", "b", false));
+
+        assertThat(move.contents().programs()).containsExactly("db_lsnr", "db_ora");
+        assertThat(move.contents().order()).isEqualTo(ProgramOrder.FIRST);
+        assertThat(move.switches()).isFalse();
+    }
+
+    @Test
+    void suchProgramsWaitForTheParentsOfTheirGroup() {
+        vcs.database("db").on("b");
+        vcs.application("web").firm(Location.LOCAL, "db").on("b");
+
+        assertThat(refreshed(new GroupMove("db", "b", false)).contents().order())
+                .isEqualTo(ProgramOrder.AFTER_PARENTS);
+    }
+
+    @Test
+    void aGroupThatWasOnlyTakenOfflineNeverStays() {
+        vcs.application("web").on("a");
+        vcs.mounts("files", "/files").parallel().on("a", "b");
+
+        assertThat(staying()).containsExactly("web");
+    }
+
+    @Test
+    void groupsWithoutALinkDoNotCallEachOtherBack() {
+        vcs.application("dns").parallel().on("b");
+        vcs.application("mail").firm(Location.LOCAL, "dns").on("a");
+        vcs.application("web").on("a");
+
+        assertThat(staying("mail")).containsExactly("web");
+    }
+
+    @Test
+    void aChildThatReturnsCallsBackTheParentsThatMustStopForIt() {
+        vcs.application("db").on("a");
+        vcs.application("web").firm(Location.GLOBAL, "db").on("c");
+
+        assertThat(staying()).containsExactly("web", "db");
+        assertThat(staying("db")).isEmpty();
+    }
+
+    @Test
+    void aParentThatReturnsCallsBackItsLocalChildAndSoThatChildsOtherParents() {
+        vcs.application("db").on("a");
+        vcs.application("batch").mayRunOn("a").firm(Location.LOCAL, "db").on("a");
+        vcs.application("web").firm(Location.LOCAL, "db").on("a");
+
+        assertThat(staying()).isEmpty();
+    }
+
+    @Test
+    void aParentThatReturnsLeavesItsGlobalChildWhereItIs() {
+        vcs.application("db").on("a");
+        vcs.application("web").firm(Location.GLOBAL, "db").on("a");
+
+        assertThat(staying("web")).containsExactly("db");
+    }
+
+    @Test
+    void aParentThatReturnsLeavesItsRemoteChildOnAnotherSystem() {
+        vcs.application("db").on("a");
+        vcs.application("web").firm(Location.REMOTE, "db").on("c");
+
+        assertThat(staying("web")).containsExactly("db");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"web, db", "db, web"})
+    void aGroupMakesWayForARivalThatReturnsToItsSystem(String parent, String child) {
+        vcs.group(parent).firm(Location.APART, child);
+        List<GroupMove> moves = List.of(
+                new GroupMove("web", "", false, "b", List.of("dns"), List.of()), new GroupMove("db", "b", false));
+
+        assertThat(staying(moves)).isEmpty();
+    }
+
+    @Test
+    void anInstanceElsewhereCallsBackNeitherAParentNorALocalChild() {
+        vcs.group("cache").firm(Location.LOCAL, "db");
+        List<GroupMove> moves = List.of(
+                new GroupMove("web", "b", false, "", List.of("cache"), List.of()),
+                new GroupMove("cache", "", false, "b", List.of("dns"), List.of()),
+                new GroupMove("db", "b", false));
+
+        assertThat(staying(moves)).containsExactly("web", "db");
+    }
+}
