@@ -10,6 +10,7 @@ import io.quiesce.steps.support.RunParticipants.Away;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * The volumes without an answering owner that a shutdown need not wait for, by {@code vpool/id}. Pure.
  *
- * @param flushed those that were flushed when their node went off, each with that node
+ * @param flushed those that were flushed when their node went off and cannot have run since, each with that node
  * @param unverified those that a shutdown on battery skips under the policy {@code go-on}, each with its likely owner,
  *     or an empty string if that is unknown
  */
@@ -40,7 +41,9 @@ public record AbsentVolumes(Map<String, String> flushed, Map<String, String> unv
                 .toList();
         boolean isWaitingUseless = !away.isEmpty() && !away.containsValue(Away.MAY_RUN);
         for (String volume : volumes) {
-            String node = remembered.getOrDefault(volume, crashed.size() == 1 ? crashed.get(0) : "");
+            String node = Optional.ofNullable(remembered.get(volume))
+                    .map(owner -> mayHaveFailedOver(owner, away) ? "" : owner)
+                    .orElse(crashed.size() == 1 ? crashed.get(0) : "");
             if (away.get(node) == Away.SHUT_DOWN) {
                 flushed.put(volume, node);
             } else if (goesOn && isWaitingUseless) {
@@ -48,6 +51,13 @@ public record AbsentVolumes(Map<String, String> flushed, Map<String, String> unv
             }
         }
         return new AbsentVolumes(flushed, unverified);
+    }
+
+    /** Another node that went away without a flush may have taken the volume over, and written to it. */
+    private static boolean mayHaveFailedOver(String owner, Map<String, Away> away) {
+        return away.entrySet().stream()
+                .filter(other -> !other.getKey().equals(owner))
+                .anyMatch(other -> other.getValue() == Away.PROVED_OFF || other.getValue() == Away.MAY_RUN);
     }
 
     /** Returns the volumes whose last owner was lost during the run and is still silent, unless they have failed over. */

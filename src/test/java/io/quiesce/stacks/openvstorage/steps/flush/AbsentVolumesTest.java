@@ -32,7 +32,11 @@ class AbsentVolumesTest {
                     """
     # flushed on e2 | e2           | e3         | go-on | finding
     true            | SHUT_DOWN    |            | false | FLUSHED_BEFORE e2
-    true            | SHUT_DOWN    | MAY_RUN    | true  | FLUSHED_BEFORE e2
+    true            | SHUT_DOWN    | SHUT_DOWN  | false | FLUSHED_BEFORE e2
+    true            | SHUT_DOWN    | MAY_RUN    | true  |
+    true            | SHUT_DOWN    | PROVED_OFF | true  | UNVERIFIED ovs
+    true            | SHUT_DOWN    | PROVED_OFF | false |
+    true            | PROVED_OFF   |            | true  | UNVERIFIED e2
     true            | PRESUMED_OFF |            | true  | UNVERIFIED e2
     true            | PRESUMED_OFF |            | false |
     true            | MAY_RUN      |            | true  |
