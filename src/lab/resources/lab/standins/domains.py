@@ -85,6 +85,14 @@ class Domains:
             domain["diesAt"] = (node_state.now() if at is None else at) + node_state.imposed(float(dying.get("seconds", 1)))
         self.changed = True
         node_state.effect("vm started", domain["name"], self.node, at)
+        if any(set(other["disks"]) & set(domain["disks"]) for other in self.running_elsewhere()):
+            node_state.effect("vm runs twice", domain["name"], self.node, at)
+
+    def running_elsewhere(self):
+        for node in node_state.nodes():
+            if node != self.node and node_state.is_on(node):
+                others = node_state.read_json(os.path.join(node_state.node_dir(node), "vms.json"), [])
+                yield from (other for other in others if other["state"] != OFF and other.get("offAt") is None)
 
     def is_transient(self, domain):
         parameters = node_state.fault("transient-vm", self.node)

@@ -6,6 +6,7 @@ off later, or never. At a boot libvirt starts what is marked for it before the v
 """
 import errno
 import os
+import sys
 
 import inferred
 import mounts
@@ -123,14 +124,57 @@ def dominfo(domains, domain, name, options):
     return 0
 
 
-def domblklist(domains, domain, name, options):
-    rows = [("vd" + chr(ord("a") + index), path) for index, (_, path) in enumerate(disks(domain))]
-    line = " %-8s %s" if node_state.is_systemd() else "%-10s %s"
-    print(line % ("Target", "Source"))
-    print("-" * (12 + max([6] + [len(path) for _, path in rows]) if node_state.is_systemd() else 48))
-    for row in rows:
-        print(line % row)
-    print()
+def dumpxml(domains, domain, name, options):
+    print(definition(domain))
+    return 0
+
+
+def definition(domain):
+    """Returns libvirt's XML, with only the parts that are read."""
+    devices = "".join(
+        "    <disk type='file' device='disk'>\n      <source file='%s'/>\n      <target dev='vd%s' bus='virtio'/>\n    </disk>\n"
+        % (path, chr(ord("a") + index)) for index, (_, path) in enumerate(disks(domain)))
+    return "<domain type='kvm'>\n  <name>%s</name>\n  <uuid>%s</uuid>\n  <devices>\n%s  </devices>\n</domain>\n" % (
+        domain["name"], domain["uuid"], devices)
+
+
+def definition_file(domain):
+    return "%s/etc/libvirt/qemu/%s.xml" % (node_state.ROOT, domain["name"])
+
+
+def define():
+    """Defines a new guest from standard input. Without a UUID it gets a new one, as with virt-install --import."""
+    import uuid
+    from xml.etree import ElementTree
+
+    try:
+        root = ElementTree.fromstring(sys.stdin.read())
+    except ElementTree.ParseError as fault:
+        return error("error: Failed to define domain from /dev/stdin\nerror: %s\n" % fault)
+    name = root.findtext("name", "")
+    with CurrentDomains() as domains:
+        if not name or "/" in name or domains.named(name) is not None:
+            return error("error: Failed to define domain from /dev/stdin\nerror: the name '%s' is invalid or in use\n" % name)
+        domain = {
+            "name": name, "id": None, "uuid": root.findtext("uuid") or str(uuid.uuid4()), "state": OFF, "reason": "unknown",
+            "autostart": False, "memoryKiB": 2097152, "vcpus": 2, "offAt": None,
+            "disks": [os.path.basename(source.get("file", ""))[:-4] for source in root.findall("devices/disk/source")]}
+        domains.all.append(domain)
+        domains.changed = True
+        node_state.write_text(definition_file(domain), definition(domain))
+    node_state.effect("vm defined", name)
+    print("Domain %s defined from /dev/stdin\n" % quoted(name))
+    return 0
+
+
+def undefine(domains, domain, name, options):
+    if domain["state"] != OFF:
+        return error("error: this stand-in undefines only a domain that is shut off\n")
+    domains.all.remove(domain)
+    domains.changed = True
+    os.remove(definition_file(domain))
+    node_state.effect("vm undefined", domain["name"])
+    print("Domain %s has been undefined\n" % quoted(name))
     return 0
 
 
@@ -207,7 +251,7 @@ def autostart(domains, domain, name, options):
     return 0
 
 
-ON_A_DOMAIN = {"dominfo": dominfo, "domblklist": domblklist,
+ON_A_DOMAIN = {"dominfo": dominfo, "dumpxml": dumpxml, "undefine": undefine,
                "shutdown": shutdown, "destroy": destroy, "start": start, "suspend": suspend, "resume": resume, "domstate": domstate, "autostart": autostart}
 
 
@@ -249,6 +293,8 @@ def run_command(uri, command, rest):
         return 0
     if command == "list":
         return list_domains(rest)
+    if command == "define":
+        return define() if rest == ["/dev/stdin"] else error("error: this stand-in defines a domain only from /dev/stdin\n")
     return run_on_domain(command, rest)
 
 

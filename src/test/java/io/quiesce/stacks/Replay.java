@@ -114,7 +114,6 @@ public final class Replay {
         PROBES.put("vm-list", replay -> new VirtualMachines(replay.host()).list(NODE));
         PROBES.put("vm-shutdown", replay -> new VirtualMachines(replay.host()).askToStop(NODE, "guest"));
         PROBES.put("vm-destroy", replay -> new VirtualMachines(replay.host()).destroy(NODE, "guest"));
-        PROBES.put("vm-disks", Replay::disks);
         PROBES.put("vm-start", replay -> new VirtualMachines(replay.host()).start(NODE, "guest"));
         PROBES.put("versions", replay -> new Versions(replay.host()).read(NODE));
         PROBES.put("logs", replay -> replay.sections("log").size());
@@ -233,15 +232,6 @@ public final class Replay {
 
     private List<Section> sections(String name) {
         return Sections.read(command.label(), answer).every(name);
-    }
-
-    /** This parser returns its refusal. */
-    private Object disks() {
-        Reading<List<String>> disks = new VirtualMachines(host()).disks(NODE, "guest");
-        if (answer.ok() && disks instanceof Reading.NotRead<?> refused) {
-            throw new UnreadableOutputException(List.of(refused.why()));
-        }
-        return disks;
     }
 
     private String service() {

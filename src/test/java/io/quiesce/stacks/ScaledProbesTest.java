@@ -46,7 +46,6 @@ class ScaledProbesTest {
                 named("broker", runner -> new RabbitMq(runner).status(NODE)),
                 named("queues", runner -> new Queues(runner).sample(NODE)),
                 named("guests", runner -> new VirtualMachines(runner).list(NODE)),
-                named("disks", runner -> new VirtualMachines(runner).disks(NODE, "web01")),
                 named("versions", runner -> new Versions(runner).read(NODE)),
                 named("member", runner -> new MemberProbe(runner).read(NODE)),
                 named("open volumes", runner -> new OpenVolumes(runner).read(NODE)),

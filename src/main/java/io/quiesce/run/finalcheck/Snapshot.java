@@ -1,5 +1,6 @@
 package io.quiesce.run.finalcheck;
 
+import io.quiesce.core.api.FinalCheck.Compared;
 import io.quiesce.core.facts.CheckResult;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,14 +9,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a cluster had in service at one moment, and what its status checks said. */
-public record Snapshot(List<Services> services, List<CheckResult> checks) {
+/**
+ * What a cluster had in service at one moment, and what its status checks said.
+ *
+ * @param alarms what a run must report at its end even if it was so before, such as a guest that runs twice
+ */
+public record Snapshot(List<Services> services, List<CheckResult> checks, List<Compared> alarms) {
 
     public static final Snapshot EMPTY = new Snapshot(List.of(), List.of());
 
     public Snapshot {
         services = List.copyOf(services);
         checks = List.copyOf(checks);
+        // snapshots stored by an earlier release lack this field
+        alarms = alarms == null ? List.of() : List.copyOf(alarms);
+    }
+
+    public Snapshot(List<Services> services, List<CheckResult> checks) {
+        this(services, checks, List.of());
     }
 
     /** Returns the hosts that answered. */
@@ -44,6 +55,7 @@ public record Snapshot(List<Services> services, List<CheckResult> checks) {
                 List.copyOf(byKind.values()),
                 Stream.concat(checks.stream(), other.checks.stream().filter(check -> find(check)
                                 .isEmpty()))
-                        .toList());
+                        .toList(),
+                Stream.concat(alarms.stream(), other.alarms.stream()).distinct().toList());
     }
 }

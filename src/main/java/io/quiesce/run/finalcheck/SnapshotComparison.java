@@ -41,7 +41,7 @@ public record SnapshotComparison(
     private static final int MAX_NAMED = 3;
 
     public List<Compared> rows() {
-        List<Compared> rows = new ArrayList<>();
+        List<Compared> rows = new ArrayList<>(after.alarms());
         before.services().forEach(services -> rows.addAll(compare(services)));
         // a stopped application is an open change too, and is named once
         Set<Instance> named = rows.stream()

@@ -3,10 +3,13 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.Target;
 import io.quiesce.scenario.LabHosts;
+import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
+import io.quiesce.stacks.openvstorage.vms.GuestDisk;
 import io.quiesce.stacks.openvstorage.vms.MachineStart;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.support.Part;
@@ -58,8 +61,32 @@ class StartVirtualMachinesIT extends ScenarioIT {
         VirtualMachines machines = new VirtualMachines(wire);
         Target node = new Target(LabHosts.CLUSTER, "ovs-e1");
 
-        assertThat(machines.disks(node, "files01").orElseThrow())
+        assertThat(machines.list(node).orElseThrow().machines())
+                .filteredOn(guest -> guest.name().equals("files01"))
+                .flatMap(guest -> guest.disks().orElseThrow())
+                .map(GuestDisk::source)
                 .containsExactly("/mnt/vpool1/files01-root.raw", "/mnt/vpool2/files01-data.raw");
-        assertThat(machines.disks(node, "nosuch").asOptional()).isEmpty();
+    }
+
+    @Test
+    void aRestartHoldsAGuestThatWasDefinedAnewUntilTheOldDefinitionIsGone() {
+        String definition = byHand("ovs-e1", "virsh dumpxml web01").replaceFirst("<uuid>.*</uuid>", "");
+        Run stop =
+                start("open-vstorage-stop-server", Map.of("cluster", cluster(), "node", "ovs-e1", "reason", "repair"));
+        stop.approve();
+        assertThat(stop.end()).isEqualTo("End_ServerIsOff");
+        byHand(
+                "ovs-m1",
+                "echo %s | virsh define /dev/stdin; virsh start web01".formatted(CommandLine.quote(definition)));
+
+        Run restart = start("open-vstorage-restart", Map.of("cluster", cluster(), "reason", "repaired"));
+        restart.approve();
+        restart.awaitTask("Task_ResolveFailure");
+        assertThat(byHand("ovs-e1", "virsh domstate web01; virsh undefine web01"))
+                .startsWith("shut off");
+        restart.decide("operator", "Task_ResolveFailure", "retry");
+
+        assertThat(restart.end()).isEqualTo("End_EnvironmentIsBack");
+        assertThat(hosts.effects("vm runs twice")).isEmpty();
     }
 }

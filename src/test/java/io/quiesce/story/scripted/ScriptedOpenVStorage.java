@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.stacks.vxvm.probes.Framed;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,8 +13,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +62,9 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     /** The node whose volume each guest uses. */
     private final Map<String, String> volumesOfGuests = new HashMap<>(homesOfGuests);
 
+    /** A guest is known here by its first name. Only a copy has another name or UUID in libvirt. */
+    private final Map<String, Definition> definitions = new HashMap<>();
+
     private final Map<String, String> metadataMasters = new HashMap<>();
     private final Map<String, String> failedOver = new HashMap<>();
     private final Set<String> withoutLog = new HashSet<>();
@@ -67,6 +74,27 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final Set<String> testFiles = new HashSet<>();
     private final Map<String, Runnable> afterReboot = new HashMap<>();
     private final Map<String, Instant> logsRestoredAt = new HashMap<>();
+
+    /** What libvirt knows of a guest. */
+    public record Definition(String name, String uuid, String disk) {
+
+        public static Definition of(String name) {
+            return new Definition(name, uuidOf(name), "/mnt/vpool1/%s.raw".formatted(name));
+        }
+
+        /** The same guest as {@code virt-install --import} would define it. */
+        public Definition anew(String newName) {
+            return new Definition(newName, uuidOf(uuid + newName), disk);
+        }
+
+        public Definition withDisk(String source) {
+            return new Definition(name, uuid, source);
+        }
+
+        private static String uuidOf(String seed) {
+            return UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).toString();
+        }
+    }
 
     public ScriptedOpenVStorage(Clock clock) {
         super("ovs", clock, "ovs-m1", "ovs-m2", "ovs-m3", "ovs-e1", "ovs-e2", "ovs-b1");
@@ -81,12 +109,10 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         on(".*\nclusters\n.*", (node, line) -> printed(node, arakoonConfiguration()));
         on(".*section member .*", (node, line) -> printed(node, arakoonMembers(node)));
         on(".*section list v list .*", (node, line) -> printed(node, guests(node)));
-        for (String guest : homesOfGuests.keySet()) {
-            on(".*domain='?%s\\b.*v shutdown .*".formatted(guest), (node, line) -> askToStop(node, guest));
-            on(".*domain='?%s\\b.*v destroy .*".formatted(guest), (node, line) -> destroy(guest));
-            setDisk(guest, "/mnt/vpool1/%s.raw".formatted(guest));
-            on(".*domain='?%s\\b.*system start .*".formatted(guest), (node, line) -> start(node, guest));
-        }
+        homesOfGuests.keySet().forEach(guest -> definitions.put(guest, Definition.of(guest)));
+        onGuest("v shutdown", this::askToStop);
+        onGuest("v destroy", (node, guest) -> destroy(guest));
+        onGuest("system start", this::start);
         for (String phase : List.of("list", "leftovers", "begin", "poll", "end")) {
             on(".* python2.7 - %s .*".formatted(phase), (node, line) -> volumes(node, phase, line));
         }
@@ -143,12 +169,38 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         }
     }
 
-    /** Sets the source that libvirt lists for the guest's disk. The guest also has an empty CD drive. */
-    public void setDisk(String guest, String source) {
-        on(
-                ".*domain='?%s\\b.*v domblklist .*".formatted(guest),
-                (node, line) ->
-                        prints("Target     Source", "-".repeat(48), "vda        " + source, "hdc        -", ""));
+    /** Sets the source that libvirt lists for the guest's disk. Each guest also has install.iso of the same folder. */
+    public synchronized void setDisk(String guest, String source) {
+        definitions.put(guest, definitionOf(guest).withDisk(source));
+    }
+
+    public synchronized Definition definitionOf(String guest) {
+        return definitions.get(guest);
+    }
+
+    /** Defines a guest that is off and writes to its node's volume. Returns {@code name@node}, by which it is known here. */
+    public synchronized String define(String node, Definition definition) {
+        String guest = definition.name() + "@" + node;
+        definitions.put(guest, definition);
+        homesOfGuests.put(guest, node);
+        volumesOfGuests.put(guest, node);
+        return guest;
+    }
+
+    public synchronized void undefine(String guest) {
+        homesOfGuests.remove(guest);
+    }
+
+    /** The guests that are defined on any node. */
+    public synchronized List<String> guests() {
+        return List.copyOf(homesOfGuests.keySet());
+    }
+
+    public synchronized Optional<String> findGuest(String node, String name) {
+        return guests().stream()
+                .filter(guest ->
+                        homeOf(guest).equals(node) && definitionOf(guest).name().equals(name))
+                .findFirst();
     }
 
     /** Puts the guest's disk on the volume of this node. */
@@ -350,6 +402,15 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
 
     // Guests
 
+    private void onGuest(String verb, BiFunction<String, String, CommandResult> answer) {
+        on(".*\ndomain=.*%s .*".formatted(verb), (node, line) -> {
+            String name = line.replaceFirst("(?s).*\ndomain='?([^'\n]+).*", "$1");
+            return findGuest(node, name)
+                    .map(guest -> answer.apply(node, guest))
+                    .orElseGet(() -> prints("unknown error: failed to get domain '%s'".formatted(name)));
+        });
+    }
+
     private Framed guests(String node) {
         Framed sections = new Framed().part("nfs", "");
         if (has(node, Fault.LIBVIRT_DOWN)) {
@@ -359,14 +420,32 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         homesOfGuests.forEach((guest, home) -> {
             if (home.equals(node)) {
                 String state = runs(guest) ? "running" : "shut off";
-                sections.part("list", guest)
+                Definition defined = definitionOf(guest);
+                sections.part("list", defined.name())
                         .part(
-                                "domain",
-                                "%s\nName: %s\nState: %s\nPersistent: yes\nAutostart: disable"
-                                        .formatted(guest, guest, state));
+                                "domain " + guest,
+                                "%1$s\nName: %1$s\nUUID: %2$s\nState: %3$s\nPersistent: yes\nAutostart: disable"
+                                        .formatted(defined.name(), defined.uuid(), state))
+                        .part("disks " + guest, disks(defined));
             }
         });
         return sections;
+    }
+
+    private static String disks(Definition guest) {
+        return """
+                %s
+                <disk type='file' device='disk'>
+                <source %s='%s'/>
+                <disk type='file' device='cdrom'>
+                <source file='%s'/>
+                <readonly/>
+                </domain>"""
+                .formatted(
+                        guest.name(),
+                        guest.disk().startsWith("/") ? "file" : "name",
+                        guest.disk(),
+                        guest.disk().replaceFirst("[^/]*$", "install.iso"));
     }
 
     private CommandResult askToStop(String node, String guest) {
@@ -448,9 +527,9 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                             "vpool",
                             "vpool1",
                             "disk",
-                            guest + ".raw",
+                            definitionOf(guest).name() + ".raw",
                             "machine",
-                            guest,
+                            definitionOf(guest).name(),
                             "id",
                             volumesOfGuests.get(guest))));
                 }

@@ -77,6 +77,7 @@ class NodeAwayStoriesIT extends BatteryStory {
         hosts.ovs.fault(NODE, Fault.STOPPED_VOLUME);
         StoryRun later = run("restart");
         later.findings().assertHas(RestartCode.BROUGHT_BACK);
+        later.findings().assertLacks(RestartCode.GUESTS_STAY_OFF);
         StoryRun.Question aboutVolume = later.approve().asks("Task_ResolveServices");
         hosts.ovs.fix(NODE, Fault.STOPPED_VOLUME);
         aboutVolume.answer("retry");
@@ -130,6 +131,26 @@ class NodeAwayStoriesIT extends BatteryStory {
                 .singleElement()
                 .asString()
                 .contains("vpool1/ovs-e1");
+    }
+
+    @Test
+    void theFlushNoLongerCountsOnceAnotherNodeHasCrashedThatMayHaveTakenTheVolumeOver() {
+        stopNode();
+        hosts.ovs.failOver(NODE, "ovs-e2");
+        hosts.ovs.cutPower("ovs-e2");
+
+        assertThat(dataWarnings(finish(report("ovs")))).anyMatch(warning -> warning.contains("vpool1/ovs-e1"));
+    }
+
+    @Test
+    void theRestartThatBringsBackACrashedNodeSaysThatItsGuestsStayOff() {
+        hosts.ovs.cutPower(NODE);
+        finish(report("ovs"));
+        StoryRun first = run("restart");
+        first.findings().assertLacks(RestartCode.GUESTS_STAY_OFF);
+        first.approve().endsAt(ALL_BACK);
+
+        run("restart").findings().assertHas(RestartCode.GUESTS_STAY_OFF);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.web.live.StateWords;
 import java.time.Instant;
@@ -34,6 +35,7 @@ class QuestionContextsTest {
         CheckResult guests = StoppedGuests.check(
                 "ovs",
                 List.of(new MachineToStart("n1", "db"), new MachineToStart("n1", "web")),
+                new GuestCopies(Map.of(), List.of(), List.of()),
                 Map.of(),
                 new Remedy("restart", null));
         ClusterState state = new ClusterState("ovs", "r1", Instant.EPOCH, List.of(guests));

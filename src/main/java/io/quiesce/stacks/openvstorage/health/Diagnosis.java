@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.health;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The problems that a health check found, the most severe first and without duplicates. Pure. */
@@ -18,12 +19,17 @@ public record Diagnosis(List<Problem> problems) {
      * @param known the keys of the earlier problems, see {@code PreflightReadings.problemKeys}
      */
     public static Diagnosis of(ClusterAnswers answers, Set<String> known) {
+        return of(answers, known, Map.of());
+    }
+
+    /** @param diskNames the names of the volumes that no node names now, by their keys */
+    static Diagnosis of(ClusterAnswers answers, Set<String> known, Map<String, String> diskNames) {
         List<Problem> problems = new ArrayList<>(NodeProblems.find(answers));
         problems.addAll(ServiceProblems.find(answers));
         problems.addAll(RabbitProblems.find(answers));
         problems.addAll(QueueProblems.find(answers));
         problems.addAll(ArakoonProblems.find(answers));
-        problems.addAll(VPoolProblems.find(answers, known));
+        problems.addAll(VPoolProblems.find(answers, known, diskNames));
         return new Diagnosis(problems).withKnownProblems(known);
     }
 

@@ -119,6 +119,9 @@ public record Problem(
 
     /** One line for people. */
     public String sentence() {
+        if (expected.equals(VOLUMES_PRESENT)) {
+            return "%s: in %s, %s".formatted(where, subject.name(), state);
+        }
         return "%s: %s is %s, expected %s".formatted(where, subject, state, expected);
     }
 

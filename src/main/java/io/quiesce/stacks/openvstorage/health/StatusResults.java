@@ -30,8 +30,9 @@ import java.util.stream.Collectors;
  * @param answers of the nodes that answer on SSH; another check reports the others
  * @param isAnySilent whether another node is silent without being known to be off; it may still serve a vPool
  * @param repair the runbook that starts stopped services
+ * @param diskNames the names of the volumes from an earlier plan, by their keys
  */
-public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy repair) {
+public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy repair, Map<String, String> diskNames) {
 
     private static final int NAMED = 2;
 
@@ -106,7 +107,7 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
         answers.cluster().nodeNames().stream()
                 .filter(node -> !asked.contains(node))
                 .forEach(node -> ofAbsentNodes.addAll(Problem.keysOfMissing(node)));
-        return Diagnosis.of(answers, ofAbsentNodes).problems();
+        return Diagnosis.of(answers, ofAbsentNodes, diskNames).problems();
     }
 
     /** @param volumes the keys of the volumes that have lost their transaction log during a run */

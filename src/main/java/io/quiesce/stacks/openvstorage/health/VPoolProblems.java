@@ -7,15 +7,19 @@ import static io.quiesce.stacks.openvstorage.health.Problem.unknown;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
 import io.quiesce.stacks.openvstorage.node.ExpectedServices;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.volumes.PoolFault;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbeOutcome;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
+import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,16 +33,20 @@ final class VPoolProblems {
 
     private final ClusterAnswers answers;
     private final String cluster;
+    private final Map<String, String> diskNames;
     private final List<Problem> problems = new ArrayList<>();
 
-    private VPoolProblems(ClusterAnswers answers) {
+    private VPoolProblems(ClusterAnswers answers, Map<String, String> earlierNames) {
+        diskNames = new HashMap<>(earlierNames);
+        diskNames.putAll(VolumeReport.diskNames(
+                NodeReadings.answers(answers.byNode(NodeAnswers::volumes)).values()));
         this.answers = answers;
         this.cluster = answers.cluster().name();
     }
 
     /** @param known the keys of volumes that did not work before either, see {@code PreflightReadings.problemKeys} */
-    static List<Problem> find(ClusterAnswers answers, Set<String> known) {
-        VPoolProblems rules = new VPoolProblems(answers);
+    static List<Problem> find(ClusterAnswers answers, Set<String> known, Map<String, String> earlierNames) {
+        VPoolProblems rules = new VPoolProblems(answers, earlierNames);
         answers.facts().forEach((target, facts) -> ExpectedServices.servedVPools(facts, answers.vpools())
                 .forEach(vpool -> rules.checkVPool(target, facts, vpool)));
         VolumeSample sample = answers.volumeSample();
@@ -135,10 +143,19 @@ final class VPoolProblems {
             }
         }
         String expected = Problem.VOLUMES_PRESENT;
-        newlyStuck.forEach((state, stuck) ->
-                problems.add(fault(cluster, volumesOf(vpool), firstIds(stuck) + " " + state, expected)));
-        asBefore.forEach((state, stuck) -> problems.add(
-                notice(cluster, volumesOf(vpool), firstIds(stuck) + " " + state + " as before", expected)));
+        newlyStuck.forEach(
+                (state, stuck) -> problems.add(fault(cluster, volumesOf(vpool), describe(stuck, state), expected)));
+        asBefore.forEach((state, stuck) ->
+                problems.add(notice(cluster, volumesOf(vpool), describe(stuck, state) + " as before", expected)));
+    }
+
+    private String describe(List<Volume> volumes, String state) {
+        List<String> names = volumes.stream()
+                .map(volume -> diskNames.getOrDefault(volume.key(), volume.id()))
+                .sorted()
+                .toList();
+        return Naming.verb(names.size(), "the volume %s is %s", "the volumes %s are %s")
+                .formatted(Naming.firstFew(names, NAMED), state);
     }
 
     private void checkTransactionLogs(String vpool, List<Volume> volumes) {

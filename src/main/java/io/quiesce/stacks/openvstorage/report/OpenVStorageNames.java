@@ -31,12 +31,13 @@ public final class OpenVStorageNames {
                     PROGRAMS.stream(),
                     Stream.of(
                             """
-            abm activating addresses alarms albaproxy asked asleep autostart begin blocked celery clock consumer crashed
-            dead destroyed disable disc done dtl enable end etcd exited failed false follows halted id idle in inactive
-            ip is lines listing loaded look masked mds mnt mountpoint no not nsm null of off ok or ovsdb owner
-            partitions paused persistent poll present queues ram refused remove running scheduled shut shutdown size
-            stable steady stopped such synced systemd tasks true type unknown up upstart uptime uuid versions vm voldrv
-            volumerouter vpool vswitchd waiting webapp yes
+            abm activating addresses alarms albaproxy asked asleep autostart backingstore begin blocked cdrom celery
+            clock consumer crashed dead destroyed dev device dir disable disc disks domain done dtl enable end etcd
+            exited failed false follows halted id idle in inactive ip is lines listing loaded look masked mds mirror mnt
+            mountpoint no not nsm null of off ok or ovsdb owner partitions paused persistent poll present queues ram
+            readonly refused remove running scheduled shareable shut shutdown size source stable steady stopped such
+            synced systemd tasks true type unknown up upstart uptime uuid versions vm voldrv volumerouter vpool vswitchd
+            waiting webapp yes
             """
                                     .strip()
                                     .split("\\s+")))

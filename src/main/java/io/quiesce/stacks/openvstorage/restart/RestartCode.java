@@ -18,9 +18,11 @@ public enum RestartCode implements FindingCode {
     LEFT_ALONE("This restart leaves the node off. A later restart offers to bring it back."),
     BROUGHT_BACK(
             "The node took no part in the last shutdown. This restart powers it on, and starts the guests that Quiesce stopped there. If somebody is still working on it, reject this plan, and name the node under Leave out in a new run."),
+    GUESTS_STAY_OFF(
+            "Quiesce has no record of virtual machines on this node, and starts none there. If the node has crashed or lost power, its guests stay off until you start them. Make sure first that they run nowhere else."),
     CANNOT_BE_LEFT_OUT("A restart can leave out only nodes that do not answer."),
     AUTOSTART_RUNS_ELSEWHERE(
-            "libvirt may start {vm} when this node boots, but a virtual machine of that name runs on {node}. Two copies can corrupt its disks. Stop it there first, or leave this node out.",
+            "libvirt may start {vm} when this node boots, but a virtual machine with its name, UUID or disks runs on {node}. Two copies can corrupt its disks. Stop it there first, or leave this node out.",
             "vm",
             "node"),
     FLUSHED_ON_BATTERY(

@@ -7,9 +7,11 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Role;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
-import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.node.ServiceUnit;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies.Verdict;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
@@ -42,12 +44,15 @@ public final class RestartComparison {
     private final StateBeforeShutdown before;
     private final Map<Target, Reading<NodeFacts>> nodes;
     private final Map<Target, Reading<MachineListing>> machines;
+    private final GuestCopies copies;
     private final List<Difference> differences = new ArrayList<>();
 
     private RestartComparison(
             StateBeforeShutdown before,
             Map<Target, Reading<NodeFacts>> nodes,
-            Map<Target, Reading<MachineListing>> machines) {
+            Map<Target, Reading<MachineListing>> machines,
+            GuestCopies copies) {
+        this.copies = copies;
         this.before = before;
         this.nodes = nodes;
         this.machines = machines;
@@ -79,12 +84,14 @@ public final class RestartComparison {
      *
      * @param nodes the current facts of each node; a node that was up and is missing here was not probed
      * @param machines the current virtual machines of each node that can run any
+     * @param copies made from {@code machines}
      */
     public static List<Difference> findDifferences(
             StateBeforeShutdown before,
             Map<Target, Reading<NodeFacts>> nodes,
-            Map<Target, Reading<MachineListing>> machines) {
-        RestartComparison comparison = new RestartComparison(before, nodes, machines);
+            Map<Target, Reading<MachineListing>> machines,
+            GuestCopies copies) {
+        RestartComparison comparison = new RestartComparison(before, nodes, machines, copies);
         Set<Target> all = new TreeSet<>(nodes.keySet());
         before.services().keySet().forEach(node -> all.add(new Target(before.cluster(), node)));
         before.machines().forEach(machine -> all.add(new Target(before.cluster(), machine.node())));
@@ -172,9 +179,11 @@ public final class RestartComparison {
         for (String name : ran) {
             VirtualMachine machine = now.get(name);
             boolean runs = machine != null && machine.state().runs();
-            Optional<String> other = runs ? Optional.empty() : newHostOf(name);
-            if (other.isPresent()) {
-                addGuest(node, name, RUNNING, "running on " + other.get(), true);
+            Verdict verdict = copies.judge(new MachineToStart(node, name));
+            Optional<Copy> copy = verdict.copy().filter(Copy::isCertain);
+            if (!runs && copy.isPresent()) {
+                String state = machine == null ? "missing" : machine.state().word();
+                addGuest(node, name, RUNNING, state + "; " + copy.get().phrase(), verdict.isServed());
             } else if (machine == null) {
                 addGuest(node, name, RUNNING, listed.libvirt() ? "missing" : "missing, and so is libvirt", false);
             } else if (!runs) {
@@ -187,17 +196,6 @@ public final class RestartComparison {
                 addGuest(node, machine.name(), NOT_RUNNING, state, true);
             }
         }
-    }
-
-    /** The node on which a guest of this name runs now, and did not before. */
-    private Optional<String> newHostOf(String name) {
-        return NodeReadings.answers(machines).entrySet().stream()
-                .filter(node -> node.getValue().machines().stream()
-                        .anyMatch(machine ->
-                                machine.name().equals(name) && machine.state().runs()))
-                .map(node -> node.getKey().node())
-                .filter(node -> !before.machines().contains(new MachineToStart(node, name)))
-                .min(Comparator.naturalOrder());
     }
 
     private void addGuest(String node, String name, String was, String is, boolean isMore) {

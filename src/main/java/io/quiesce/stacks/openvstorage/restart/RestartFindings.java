@@ -74,6 +74,19 @@ public final class RestartFindings {
                         && states.containsKey(node)
                         && states.get(node).presence() != NodePresence.UP)
                 .forEach(node -> findings.add(needsConsent(node, RestartCode.BROUGHT_BACK)));
+        Stream.concat(plan.masters().stream(), plan.extras().stream())
+                .filter(node -> wentDownUnrecorded(node, shutdown, states))
+                .filter(node ->
+                        plan.machines().stream().noneMatch(guest -> guest.node().equals(node)))
+                .forEach(node -> findings.add(informs(node, RestartCode.GUESTS_STAY_OFF)));
+    }
+
+    /** Whether the node was missing at a whole shutdown, or is down now although only other nodes were stopped. */
+    private static boolean wentDownUnrecorded(
+            String node, PastShutdown shutdown, Map<String, PresenceBeforeRestart> states) {
+        boolean isDown = states.containsKey(node) && states.get(node).presence() != NodePresence.UP;
+        return shutdown.lacks(node)
+                || (shutdown.isPartial() && isDown && !shutdown.stopped().contains(node));
     }
 
     /** Warns if the node is down although no run has stopped it, because a person may be working on it. */

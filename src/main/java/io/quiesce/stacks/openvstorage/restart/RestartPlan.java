@@ -71,10 +71,9 @@ public record RestartPlan(
         this(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, List.of());
     }
 
-    /** Adds guests to start. A guest that the plan has already, on whichever node, is not added. */
+    /** Adds guests to start, after the others. The same name on another node does not prove that a guest has moved. */
     public RestartPlan withGuests(List<MachineToStart> stopped) {
-        Stream<MachineToStart> more = stopped.stream().filter(guest -> machines.stream()
-                .noneMatch(planned -> planned.name().equals(guest.name())));
+        Stream<MachineToStart> more = stopped.stream().filter(guest -> !machines.contains(guest));
         return new RestartPlan(
                 cluster,
                 shutdown,

@@ -184,13 +184,7 @@ public record PreflightReadings(
 
     /** Returns the display names of the volumes, by {@code Volume.key()}. */
     public Map<String, String> diskNames() {
-        Map<String, String> disks = new TreeMap<>();
-        volumes.keySet().forEach(node -> volumesOn(node).ifPresent(report -> report.disks()
-                // prefer the longer name: the owner reports only the file, and the guest's node adds the name of the
-                // guest
-                .forEach((key, name) ->
-                        disks.merge(key, name, (one, other) -> one.length() < other.length() ? other : one))));
-        return disks;
+        return VolumeReport.diskNames(NodeReadings.answers(volumes).values());
     }
 
     /** Merges the volume listings of all nodes. */

@@ -3,13 +3,19 @@ package io.quiesce.stacks.openvstorage.shutdown;
 import static io.quiesce.core.facts.Finding.informs;
 import static io.quiesce.core.facts.Finding.needsConsent;
 
+import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.vms.CopyCode;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Makes the pre-flight findings for rebooting one node: those for stopping it, and a few more. Pure. */
@@ -20,6 +26,7 @@ public record RebootFindings(PreflightReadings preflight, Target node) {
         List<Finding> findings = new ArrayList<>(NodeStopFindings.find(preflight, node, true, quorum));
         findings.removeIf(finding -> NodeStopCode.BACKEND_NODE.id().equals(finding.code()));
         findings.addAll(faultsOfOthers());
+        findings.addAll(secondCopies(plan));
         if (preflight.holdsDisks(node)) {
             findings.add(needsConsent(node.node(), RebootCode.HOLDS_DISKS));
         }
@@ -27,6 +34,20 @@ public record RebootFindings(PreflightReadings preflight, Target node) {
             findings.add(informs(node.node(), RebootCode.LEFT_OFF, plan.leftOff()));
         }
         return findings.stream().sorted().distinct().toList();
+    }
+
+    /** Judges the node's guests as they will be after its boot, when all of them are off. */
+    private List<Finding> secondCopies(RebootPlan plan) {
+        List<MachineToStop> own = preflight.machinesOn(node).map(MachineListing::machines).orElse(List.of()).stream()
+                .filter(guest -> !guest.stopped() || plan.leftOff().contains(guest.name()))
+                .map(guest -> MachineToStop.of(node.node(), guest))
+                .toList();
+        Map<Target, Reading<MachineListing>> others = new HashMap<>(preflight.machines());
+        others.remove(node);
+        return CopyCode.find(
+                node.cluster(),
+                new GuestCopies(others, own, preflight.cluster().vpools()),
+                own.stream().map(MachineToStop::toStart).toList());
     }
 
     /** Returns those of these guests that the node has, and that are off. */

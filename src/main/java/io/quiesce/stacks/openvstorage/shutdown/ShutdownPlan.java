@@ -195,8 +195,7 @@ public record ShutdownPlan(
         for (Target target : OpenVStorage.targets(preflight.cluster())) {
             preflight.machinesToStop(target).stream()
                     .sorted(Comparator.comparing(VirtualMachine::name))
-                    .map(vm -> new MachineToStop(
-                            target.node(), vm.name(), vm.state().word(), vm.autostart()))
+                    .map(vm -> MachineToStop.of(target.node(), vm))
                     .forEach(machines::add);
         }
         return machines;

@@ -1,4 +1,28 @@
 package io.quiesce.stacks.openvstorage.vms;
 
-/** A virtual machine to be stopped. */
-public record MachineToStop(String node, String name, String state, boolean autostart) {}
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A virtual machine to be stopped. Its record still describes it while its node is off.
+ *
+ * @param uuid empty if it is unknown, as in the records of release 1.3.0 and earlier
+ * @param disks likewise
+ */
+public record MachineToStop(
+        String node,
+        String name,
+        String state,
+        boolean autostart,
+        Optional<String> uuid,
+        Optional<List<GuestDisk>> disks) {
+
+    public static MachineToStop of(String node, VirtualMachine machine) {
+        return new MachineToStop(
+                node, machine.name(), machine.state().word(), machine.autostart(), machine.uuid(), machine.disks());
+    }
+
+    public MachineToStart toStart() {
+        return new MachineToStart(node, name);
+    }
+}

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.vms;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param autostart whether libvirt starts it when the node boots
  * @param managedSave whether its memory was saved to disk; the machine is then off, but its guest did not shut down
  * @param isTransient whether it has no stored definition, so that libvirt forgets it when it stops
+ * @param disks empty if its definition could not be read
  */
 public record VirtualMachine(
         String name,
@@ -17,7 +19,8 @@ public record VirtualMachine(
         DomainState state,
         boolean autostart,
         boolean managedSave,
-        boolean isTransient) {
+        boolean isTransient,
+        Optional<List<GuestDisk>> disks) {
 
     /**
      * Whether the machine is shut off. Paused, in shutdown, suspended and unknown states do not count as stopped. Nor

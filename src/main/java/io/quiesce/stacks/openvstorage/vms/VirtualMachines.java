@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * therefore addressed by its UUID.
  */
 @Sends(value = "virsh list, dominfo, shutdown, destroy, start", source = "libvirt 9.0, virsh(1)", seen = "9.0")
-@Sends(value = "virsh domblklist", source = "libvirt 9.0, virsh(1)")
+@Sends(value = "virsh dumpxml", source = "libvirt 9.0, virsh(1)")
 public final class VirtualMachines {
 
     private static final Duration LIST_DEADLINE = Duration.ofMinutes(3);
@@ -72,6 +72,8 @@ public final class VirtualMachines {
                 look "$domain"
                 printf '@domain %s\\n' "$rc"
                 printf '%s\\n' "$domain" "$one" | bars
+                printf '@disks 0\\n'
+                { printf '%s\\n' "$domain"; disks "$id"; } | bars
               done
             fi
             """;
@@ -128,7 +130,9 @@ public final class VirtualMachines {
 
     /** Lists all machines of a node, on or off. If libvirt does not answer, the result is not read, never empty. */
     public Reading<MachineListing> list(Target target) {
-        String script = Sections.PRELUDE + runner.probeTimeouts().scaleLimits(VIRSH + LIST) + Sections.END;
+        String script = Sections.PRELUDE
+                + runner.probeTimeouts().scaleLimits(VIRSH + DiskDefinitions.FILTER + LIST)
+                + Sections.END;
         return Reading.of(
                 runner.runProbe(target, Command.readOnly("vm-list", script, LIST_DEADLINE)),
                 VirtualMachines::parseListing);
@@ -165,26 +169,6 @@ public final class VirtualMachines {
             runner.forget(target, id);
         }
         return reading;
-    }
-
-    /** Returns the source of each of a machine's disks. It reads only the definition, so a dead vPool cannot hang it. */
-    public Reading<List<String>> disks(Target target, String name) {
-        Command command = Command.readOnly(
-                CommandLabel.build("vm-disks", name), script(name, "v domblklist \"$id\"\n"), LIST_DEADLINE);
-        return Reading.of(runner.runProbe(target, command), exited -> {
-            List<String> table = exited.out().lines().stream()
-                    .map(String::strip)
-                    .dropWhile(line -> !line.matches("-{3,}"))
-                    .toList();
-            if (!exited.ok() || exited.out().truncated() || table.isEmpty()) {
-                return new NotRead<>("libvirt did not list the disks, " + Reading.endingText(exited), exited);
-            }
-            return new Read<>(table.stream()
-                    .skip(1)
-                    .map(row -> row.replaceFirst("^\\S+\\s+", ""))
-                    .filter(source -> !source.isEmpty() && !source.equals("-"))
-                    .toList());
-        });
     }
 
     private Reading<MachineStopReply> stop(Target target, String verb, String name, String lines, String purpose) {
@@ -262,10 +246,14 @@ public final class VirtualMachines {
             return new NotRead<>("libvirt did not answer: " + said, exited);
         }
         requireEveryDomain(list, sections);
+        Map<String, List<String>> definitions = new HashMap<>();
+        sections.every("disks")
+                .forEach(disks -> definitions.put(
+                        disks.firstLine(), disks.lines().stream().skip(1).toList()));
         List<VirtualMachine> machines = new ArrayList<>();
         for (Section domain : sections.every("domain")) {
             if (domain.ok()) {
-                machines.add(parseMachine(domain));
+                machines.add(parseMachine(domain, definitions.getOrDefault(domain.firstLine(), List.of())));
             } else if (!isGone(domain.text())) {
                 throw new UnreadableOutputException("virsh dominfo", domain.text(), "the facts of a domain");
             }
@@ -291,7 +279,7 @@ public final class VirtualMachines {
                 : new NotRead<>(nfs.text(), exited);
     }
 
-    private static VirtualMachine parseMachine(Section domain) {
+    private static VirtualMachine parseMachine(Section domain, List<String> definition) {
         String name = domain.lines().get(0);
         Map<String, String> facts = new HashMap<>();
         for (String line : domain.lines().subList(1, domain.lines().size())) {
@@ -310,7 +298,8 @@ public final class VirtualMachines {
                 DomainState.of(facts.getOrDefault("State", "").replaceFirst("\\s*\\(.*\\)$", "")),
                 facts.getOrDefault("Autostart", "").startsWith("enable"),
                 facts.getOrDefault("Managed save", "").startsWith("yes"),
-                facts.getOrDefault("Persistent", "").startsWith("no"));
+                facts.getOrDefault("Persistent", "").startsWith("no"),
+                DiskDefinitions.parse(definition));
     }
 
     public static List<VirtualMachine> notStopped(Collection<VirtualMachine> machines) {

@@ -1,8 +1,10 @@
 package io.quiesce.stacks.openvstorage.volumes;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * One node's report on its vPools.
@@ -35,5 +37,13 @@ public record VolumeReport(
 
     public VolumeReport(Set<String> listed, List<Volume> volumes, List<PoolFault> faults) {
         this(listed, volumes, faults, List.of(), Set.of(), Map.of(), Map.of(), VolumeDependencies.NONE);
+    }
+
+    /** Merges the display names, and prefers the longer one: only a guest's node adds the name of the guest. */
+    public static Map<String, String> diskNames(Collection<VolumeReport> reports) {
+        Map<String, String> names = new TreeMap<>();
+        reports.forEach(report -> report.disks.forEach(
+                (key, name) -> names.merge(key, name, (one, other) -> one.length() < other.length() ? other : one)));
+        return names;
     }
 }

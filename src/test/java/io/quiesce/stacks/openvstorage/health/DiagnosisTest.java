@@ -607,7 +607,7 @@ class DiagnosisTest {
         cluster.volumes.put("e1", read(seen(volume("vp1", "a", "vp1id-e1", state))));
 
         assertThat(only().subject()).hasToString("volumes of vp1");
-        assertThat(only().state()).isEqualTo("a " + state.word());
+        assertThat(only().state()).isEqualTo("the volume a is " + state.word());
         assertThat(only().repairs()).isEmpty();
     }
 
@@ -615,17 +615,17 @@ class DiagnosisTest {
     void aVolumeThatItsOwnerDoesNotRunIsStopped() {
         cluster.volumes.put("e1", read(seen(volume("vp1", "a", "vp1id-e1", VolumeState.UNREACHABLE))));
 
-        assertThat(only().state()).isEqualTo("a stopped");
+        assertThat(only().state()).isEqualTo("the volume a is stopped");
     }
 
     /** Clients since 6.0 name no owner for a stopped volume. */
     @Test
     void aVolumeThatNobodyRunsIsStoppedOnlyIfAllHaveSpoken() {
         cluster.volumes.put("e1", read(seen(volume("vp1", "a", "", VolumeState.NOT_LOCAL))));
-        assertThat(only().state()).isEqualTo("a stopped");
+        assertThat(only().state()).isEqualTo("the volume a is stopped");
 
         cluster.volumes.put("m1", unreachable());
-        assertThat(cluster.problems()).extracting(Problem::state).contains("a unowned");
+        assertThat(cluster.problems()).extracting(Problem::state).contains("the volume a is unowned");
     }
 
     @Test
@@ -676,8 +676,8 @@ class DiagnosisTest {
         assertThat(Diagnosis.of(cluster.build(), Set.of("vp1/v1")).problems())
                 .extracting(Problem::severity, Problem::state)
                 .containsExactly(
-                        tuple(ProblemSeverity.FAULT, "v2 halted"),
-                        tuple(ProblemSeverity.NOTICE, "v1 halted as before"));
+                        tuple(ProblemSeverity.FAULT, "the volume v2 is halted"),
+                        tuple(ProblemSeverity.NOTICE, "the volume v1 is halted as before"));
         assertThat(Diagnosis.of(cluster.build(), Set.of("vp1/v1", "vp1/v2")).healthy())
                 .isTrue();
     }

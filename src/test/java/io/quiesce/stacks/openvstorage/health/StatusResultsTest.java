@@ -16,6 +16,7 @@ import io.quiesce.stacks.openvstorage.node.ClusterAnswersFixture;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StatusResultsTest {
@@ -26,7 +27,7 @@ class StatusResultsTest {
 
     private ClusterState state(boolean isAnySilent) {
         return new ClusterState(
-                "ovs", "run", Instant.EPOCH, new StatusResults(cluster.build(), isAnySilent, REPAIR).all());
+                "ovs", "run", Instant.EPOCH, new StatusResults(cluster.build(), isAnySilent, REPAIR, Map.of()).all());
     }
 
     @Test

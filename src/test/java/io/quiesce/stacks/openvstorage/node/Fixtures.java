@@ -20,6 +20,7 @@ import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.PoolFault;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
@@ -82,7 +83,11 @@ public final class Fixtures {
     }
 
     public static VirtualMachine machine(String name, DomainState state) {
-        return new VirtualMachine(name, Optional.empty(), state, true, false, false);
+        return new VirtualMachine(name, Optional.empty(), state, true, false, false, Optional.of(List.of()));
+    }
+
+    public static MachineToStop toStop(String node, String name, String state, boolean autostart) {
+        return new MachineToStop(node, name, state, autostart, Optional.empty(), Optional.of(List.of()));
     }
 
     /** The host m1, a master of release 2.6 under upstart. The test adds its units. */

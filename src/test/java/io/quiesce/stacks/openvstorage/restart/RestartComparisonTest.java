@@ -16,6 +16,7 @@ import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.restart.RestartComparison.Difference;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
@@ -62,7 +63,10 @@ class RestartComparisonTest {
         now.forEach((name, node) -> all.put(at(name), read(node.build())));
         all.putAll(readings);
         return RestartComparison.findDifferences(
-                new StateBeforeShutdown("ovs", roles, services, ran, leftAlone, known), all, machines);
+                new StateBeforeShutdown("ovs", roles, services, ran, leftAlone, known),
+                all,
+                machines,
+                new GuestCopies(machines, List.of(), List.of()));
     }
 
     private void differs(String where, String subject, String before, String is) {
@@ -285,8 +289,25 @@ class RestartComparisonTest {
 
         assertThat(differences())
                 .containsExactly(
-                        new Difference("e1", "virtual machine web01", "running", "running on m1", true, "web01"),
+                        new Difference(
+                                "e1",
+                                "virtual machine web01",
+                                "running",
+                                "missing; web01 runs on m1 with the same name",
+                                true,
+                                "web01"),
                         new Difference("m1", "virtual machine web01", "not running", "running", true, "web01"));
+    }
+
+    @Test
+    void aNamesakeOnAnotherNodeDoesNotStandInForAMachineThatIsStillDefined() {
+        machines.put(at("e1"), listed(machine("web01", DomainState.SHUT_OFF)));
+        machines.put(at("m1"), listed(machine("web01", DomainState.RUNNING)));
+
+        assertThat(differences())
+                .filteredOn(difference -> !difference.isMore())
+                .map(Difference::where)
+                .containsExactly("e1");
     }
 
     @Test

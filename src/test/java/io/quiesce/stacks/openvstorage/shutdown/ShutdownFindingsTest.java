@@ -150,7 +150,10 @@ class ShutdownFindingsTest {
 
     @Test
     void aMachineThatWasSavedToDiskNeedsConsent() {
-        preflight.machines("e1", new VirtualMachine("db", Optional.empty(), DomainState.SHUT_OFF, true, true, false));
+        preflight.machines(
+                "e1",
+                new VirtualMachine(
+                        "db", Optional.empty(), DomainState.SHUT_OFF, true, true, false, Optional.of(List.of())));
 
         says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.VM_SAVED_TO_DISK, "db");
     }
@@ -302,7 +305,10 @@ class ShutdownFindingsTest {
 
     @Test
     void aTransientGuestHoldsUpNoShutdownOnBattery() {
-        preflight.machines("e1", new VirtualMachine("db", Optional.empty(), DomainState.RUNNING, false, false, true));
+        preflight.machines(
+                "e1",
+                new VirtualMachine(
+                        "db", Optional.empty(), DomainState.RUNNING, false, false, true, Optional.of(List.of())));
 
         assertThat(findings())
                 .contains(needsConsent("e1", ShutdownCode.VM_TRANSIENT, "db"))

@@ -3,6 +3,7 @@ package io.quiesce.stacks.openvstorage.shutdown;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.at;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.machine;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.read;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.toStop;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.unreachable;
 import static io.quiesce.stacks.openvstorage.node.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -85,13 +86,16 @@ class ShutdownPlanTest {
                 machine("web", DomainState.RUNNING),
                 machine("off", DomainState.SHUT_OFF),
                 machine("db", DomainState.PAUSED));
-        preflight.machines("m1", new VirtualMachine("a", Optional.empty(), DomainState.RUNNING, false, false, false));
+        preflight.machines(
+                "m1",
+                new VirtualMachine(
+                        "a", Optional.empty(), DomainState.RUNNING, false, false, false, Optional.of(List.of())));
 
         assertThat(plan().machines())
                 .containsExactly(
-                        new MachineToStop("m1", "a", "running", false),
-                        new MachineToStop("e1", "db", "paused", true),
-                        new MachineToStop("e1", "web", "running", true));
+                        toStop("m1", "a", "running", false),
+                        toStop("e1", "db", "paused", true),
+                        toStop("e1", "web", "running", true));
     }
 
     @Test

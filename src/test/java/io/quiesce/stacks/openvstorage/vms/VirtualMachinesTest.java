@@ -17,6 +17,7 @@ import io.quiesce.core.command.SimulatedHost;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.openvstorage.ScriptedRunner;
+import io.quiesce.stacks.openvstorage.vms.GuestDisk.Access;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines.MachineStopOutcome;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -49,6 +50,7 @@ class VirtualMachinesTest {
             case $verb in
               dominfo) printf 'Id:             -\\nName:           %s\\nOS Type:        hvm\\n' "$2"
                 printf 'State:          %s\\nAutostart:      %s\\nManaged save:   %s\\n\\n' "$state" "$auto" "$saved" ;;
+              dumpxml) cat /xml ;;
               shutdown) echo "shutdown $2" >> "$root/effects"
                 if [ "$state" != running ]; then cat /refused >&2; exit 1; fi
                 echo "Domain '$2' is being shutdown" ;;
@@ -96,10 +98,69 @@ class VirtualMachinesTest {
 
         assertThat(list().machines())
                 .containsExactlyInAnyOrder(
-                        new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false, false),
                         new VirtualMachine(
-                                "it's $(id) \"odd\"", Optional.empty(), DomainState.SHUT_OFF, false, true, false),
-                        new VirtualMachine("-x *", Optional.empty(), DomainState.PAUSED, false, false, false));
+                                "web01", Optional.empty(), DomainState.RUNNING, true, false, false, Optional.empty()),
+                        new VirtualMachine(
+                                "it's $(id) \"odd\"",
+                                Optional.empty(),
+                                DomainState.SHUT_OFF,
+                                false,
+                                true,
+                                false,
+                                Optional.empty()),
+                        new VirtualMachine(
+                                "-x *", Optional.empty(), DomainState.PAUSED, false, false, false, Optional.empty()));
+    }
+
+    @Test
+    void readsHowAGuestUsesEachDisk() {
+        host.file(
+                "/xml",
+                """
+                <domain type='kvm' id='1'>
+                  <devices>
+                    <disk type='file' device='disk'>
+                      <source file='/mnt/vp1/Tom&apos;s &amp;lt;.qcow2' index='2'/>
+                      <backingStore type='file' index='3'>
+                        <source file='/mnt/vp1/template.raw'/>
+                      </backingStore>
+                    </disk>
+                    <disk type='network' device='disk'>
+                      <source protocol='openvstorage' name='data'>
+                        <host name='10.0.0.1' port='26203'/>
+                      </source>
+                      <shareable/>
+                    </disk>
+                    <disk type='volume' device='disk'>
+                      <source pool='images' volume='tools.raw'/>
+                      <readonly/>
+                    </disk>
+                    <disk type='block' device='cdrom'>
+                      <source dev='/dev/sr0'/>
+                    </disk>
+                    <disk type='file' device='cdrom'>
+                      <readonly/>
+                    </disk>
+                    <interface type='direct'>
+                      <source dev='eth0' mode='bridge'/>
+                    </interface>
+                  </devices>
+                </domain>
+                """);
+
+        assertThat(list().machines().get(0).disks().orElseThrow())
+                .containsExactly(
+                        new GuestDisk("/mnt/vp1/Tom's &lt;.qcow2", Access.EXCLUSIVE),
+                        new GuestDisk("data", Access.SHAREABLE),
+                        new GuestDisk("tools.raw", Access.READ_ONLY),
+                        new GuestDisk("/dev/sr0", Access.READ_ONLY));
+    }
+
+    @Test
+    void aDefinitionThatBreaksOffIsNotOneWithoutDisks() {
+        host.file("/xml", "<domain type='kvm'>\n  <devices>\n");
+
+        assertThat(list().machines().get(0).disks()).isEmpty();
     }
 
     @Test
@@ -201,7 +262,8 @@ class VirtualMachinesTest {
                         DomainState.RUNNING,
                         false,
                         false,
-                        false));
+                        false,
+                        Optional.empty()));
     }
 
     @Test
@@ -455,7 +517,7 @@ class VirtualMachinesTest {
     @Test
     void onlyShutOffIsStopped() {
         List<VirtualMachine> all = Arrays.stream(DomainState.values())
-                .map(s -> new VirtualMachine(s.name(), Optional.empty(), s, false, false, false))
+                .map(s -> new VirtualMachine(s.name(), Optional.empty(), s, false, false, false, Optional.empty()))
                 .toList();
 
         assertThat(VirtualMachines.notStopped(all))

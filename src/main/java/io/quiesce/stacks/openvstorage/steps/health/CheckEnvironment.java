@@ -13,11 +13,14 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.health.StatusResults;
+import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.restart.PastShutdown;
 import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.LastShutdown;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -42,12 +45,19 @@ public final class CheckEnvironment implements Step {
 
     private final AbsentHosts absent;
     private final LastShutdown lastShutdown;
+    private final ShutdownRecords records;
     private final CheckResults results;
     private final ChangesInEffect changes;
 
-    CheckEnvironment(AbsentHosts absent, LastShutdown lastShutdown, CheckResults results, ChangesInEffect changes) {
+    CheckEnvironment(
+            AbsentHosts absent,
+            LastShutdown lastShutdown,
+            ShutdownRecords records,
+            CheckResults results,
+            ChangesInEffect changes) {
         this.absent = absent;
         this.lastShutdown = lastShutdown;
+        this.records = records;
         this.results = results;
         this.changes = changes;
     }
@@ -64,12 +74,21 @@ public final class CheckEnvironment implements Step {
                     ask(context, node -> Reading.readable(() -> guests.list(node)));
             changes.closeGuests(context, listings);
             found.add(StoppedGuests.check(
-                    cluster.name(), stopped, listings, new Remedy(RestartPreflightResult.RESTART, null)));
+                    cluster.name(),
+                    stopped,
+                    new GuestCopies(listings, records.lastSeenGuests(cluster.name()), cluster.vpools()),
+                    NodeReadings.failures(listings),
+                    new Remedy(RestartPreflightResult.RESTART, null)));
         }
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         ClusterAnswers answers =
                 new ClusterAnswers(cluster, ask(context, node -> examiner.probe(node, cluster.vpools())));
-        found.addAll(new StatusResults(answers, absent.isAnySilent(context), new Remedy(HEALTH_CHECK, null)).all());
+        found.addAll(new StatusResults(
+                        answers,
+                        absent.isAnySilent(context),
+                        new Remedy(HEALTH_CHECK, null),
+                        lastShutdown.findDiskNames(cluster.name()))
+                .all());
         List<String> withoutLog = changes.noteVolumes(context, answers.volumeSample());
         if (!withoutLog.isEmpty()) {
             found.add(StatusResults.reportLostLogs(cluster.name(), withoutLog));

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
+import io.quiesce.core.api.FinalCheck.Compared;
+import io.quiesce.core.api.FinalCheck.Verdict;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
@@ -22,6 +24,9 @@ import io.quiesce.stacks.openvstorage.restart.RestartCode;
 import io.quiesce.stacks.openvstorage.restart.RestartComparison;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.LastShutdown;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -32,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Adds the virtual machines and the read-only part of the health check to the final check. */
@@ -39,11 +45,17 @@ import org.springframework.stereotype.Component;
 final class OpenVStorageSnapshots implements StackSnapshots {
 
     private final ChangesInEffect changes;
+    private final LastShutdown lastShutdown;
     private final Decisions decisions;
     private final RecordPerRun<HealthRecord> health;
 
-    OpenVStorageSnapshots(ChangesInEffect changes, Decisions decisions, RecordPerRun<HealthRecord> health) {
+    OpenVStorageSnapshots(
+            ChangesInEffect changes,
+            LastShutdown lastShutdown,
+            Decisions decisions,
+            RecordPerRun<HealthRecord> health) {
         this.changes = changes;
+        this.lastShutdown = lastShutdown;
         this.decisions = decisions;
         this.health = health;
     }
@@ -72,10 +84,43 @@ final class OpenVStorageSnapshots implements StackSnapshots {
                 List.of(Services.of(
                         RestartComparison.GUEST,
                         Placement.MOVABLE,
-                        "Start the stopped virtual machines with virsh start.",
+                        "Start the stopped virtual machines with virsh start, unless a copy of them runs.",
                         guests)),
-                List.of(new StatusResults(answers, false, new Remedy(CheckEnvironment.HEALTH_CHECK, null))
-                        .asOneCheck()));
+                List.of(new StatusResults(
+                                answers,
+                                false,
+                                new Remedy(CheckEnvironment.HEALTH_CHECK, null),
+                                lastShutdown.findDiskNames(cluster.name()))
+                        .asOneCheck()),
+                alarms(new GuestCopies(listings, List.of(), cluster.vpools())));
+    }
+
+    /** A guest whose disks are unknown may be a copy of every other, so one such pair stands for all. */
+    private static List<Compared> alarms(GuestCopies copies) {
+        List<Copy> pairs = copies.findRunningTwice();
+        return Stream.concat(
+                        pairs.stream().filter(Copy::isCertain),
+                        pairs.stream().filter(copy -> !copy.isCertain()).limit(1))
+                .map(OpenVStorageSnapshots::asAlarm)
+                .toList();
+    }
+
+    /** The row names no node, so that accepting a difference on either node does not hide it. */
+    private static Compared asAlarm(Copy copy) {
+        boolean isKnown = copy.isCertain();
+        String name = copy.guest().name();
+        String state = "on %s, while %s".formatted(copy.guest().node(), copy.phrase());
+        return new Compared(
+                RestartComparison.GUEST,
+                name,
+                "",
+                "",
+                state,
+                isKnown ? Verdict.lost : Verdict.unknown,
+                "%s %s %s twice (%s)".formatted(RestartComparison.GUEST, name, isKnown ? "runs" : "may run", state),
+                isKnown
+                        ? "Stop one of the two copies at once, and check their disks."
+                        : "Compare their disks with virsh domblklist.");
     }
 
     private static List<String> running(MachineListing listing) {

@@ -20,6 +20,7 @@ import io.quiesce.stacks.openvstorage.steps.flush.FlushAfterRestart;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
 import io.quiesce.steps.support.Pauses;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,8 +96,12 @@ final class CompareWithBefore implements Step {
                         .findLatest(context.runId(), decision -> decision.is("accept"))
                         .isEmpty()) {
             CurrentNodeStates now = CurrentNodeStates.probe(targets(context.cluster(), plan, record), context);
+            GuestCopies copies = new GuestCopies(
+                    now.machines(),
+                    records.lastSeenGuests(plan.cluster()),
+                    context.cluster().vpools());
             // without a record, report only what is missing, because every node that answers would count as new
-            RestartComparison.findDifferences(before(plan, record), now.facts(), now.machines()).stream()
+            RestartComparison.findDifferences(before(plan, record), now.facts(), now.machines(), copies).stream()
                     .filter(difference -> hasRecord || !difference.isMore())
                     .forEach(differences::add);
         }

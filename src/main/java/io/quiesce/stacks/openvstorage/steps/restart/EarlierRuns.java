@@ -10,7 +10,6 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.restart.PastShutdown;
 import io.quiesce.stacks.openvstorage.restart.RestartCode;
@@ -19,6 +18,9 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.vms.CopyCode;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -90,26 +92,30 @@ final class EarlierRuns {
         return findings;
     }
 
-    /** Warns of each guest that would start by itself on a booting node, although it runs on another. */
+    /** Warns of the copies of the guests that the run is to start, or that libvirt starts when their node boots. */
     List<Finding> findSecondCopies(StepContext context, RestartPlan plan, List<String> answering) {
-        List<MachineToStop> starting = records.autostartGuests(plan.cluster()).stream()
-                .filter(guest -> !answering.contains(guest.node())
-                        && (plan.masters().contains(guest.node())
-                                || plan.extras().contains(guest.node())))
-                .toList();
-        if (starting.isEmpty() || answering.isEmpty()) {
-            return List.of();
-        }
+        List<MachineToStop> recorded = records.lastSeenGuests(plan.cluster());
         VirtualMachines libvirt = new VirtualMachines(context.runner());
-        Map<Target, Reading<MachineListing>> listings = context.fanOut()
-                .runOnEach(
-                        Target.listOf(plan.cluster(), answering), node -> Reading.readable(() -> libvirt.list(node)));
-        List<Finding> findings = new ArrayList<>();
-        NodeReadings.answers(listings).forEach((node, listing) -> starting.stream()
-                .filter(guest -> listing.machines().stream()
-                        .anyMatch(other -> !other.stopped() && other.name().equals(guest.name())))
-                .forEach(guest -> findings.add(Finding.needsConsent(
-                        guest.node(), RestartCode.AUTOSTART_RUNS_ELSEWHERE, guest.name(), node.node()))));
+        Map<Target, Reading<MachineListing>> listings = answering.isEmpty()
+                ? Map.of()
+                : context.fanOut()
+                        .runOnEach(
+                                Target.listOf(plan.cluster(), answering),
+                                node -> Reading.readable(() -> libvirt.list(node)));
+        GuestCopies copies =
+                new GuestCopies(listings, recorded, context.cluster().vpools());
+        List<Finding> findings = new ArrayList<>(CopyCode.find(plan.cluster(), copies, plan.machines()));
+        recorded.stream()
+                .filter(guest -> guest.autostart() && !answering.contains(guest.node()))
+                .filter(guest ->
+                        plan.masters().contains(guest.node()) || plan.extras().contains(guest.node()))
+                .flatMap(guest -> copies.judge(guest.toStart()).copy().stream())
+                .filter(Copy::isCertain)
+                .forEach(copy -> findings.add(Finding.needsConsent(
+                        copy.guest().node(),
+                        RestartCode.AUTOSTART_RUNS_ELSEWHERE,
+                        copy.guest().name(),
+                        copy.other().node())));
         return findings;
     }
 

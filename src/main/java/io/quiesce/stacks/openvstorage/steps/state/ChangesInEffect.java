@@ -7,8 +7,9 @@ import io.quiesce.core.facts.Remedy;
 import io.quiesce.record.transcript.FlushedVolumes;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
 import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies.Standing;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
@@ -16,6 +17,7 @@ import io.quiesce.stacks.openvstorage.volumes.Dtl;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,19 +87,25 @@ public final class ChangesInEffect {
 
     /** Closes the entries of the guests that are back, apart from those that may still be shutting down. */
     public void closeGuests(StepContext context, Map<Target, Reading<MachineListing>> listings) {
+        Predicate<OpenChange> isBack = isBack(listings);
         close(
                 context,
-                entry -> isBack(entry.change(), listings)
+                entry -> isBack.test(entry.change())
                         && (!entry.change().detail().equals(ASKED) || isOlder(entry, GUEST_SHUTDOWN_TIMEOUT, context)));
     }
 
     /** Like {@link #closeGuests}, after this run has started them. */
     public void closeStartedGuests(StepContext context, Map<Target, Reading<MachineListing>> listings) {
-        changes.closeIf(context, change -> isBack(change, listings));
+        changes.closeIf(context, isBack(listings));
     }
 
-    private static boolean isBack(OpenChange change, Map<Target, Reading<MachineListing>> listings) {
-        return change.is(GUEST) && StoppedGuests.needsNoStart(machine(change), listings);
+    /** Whether a guest runs, has moved to another node, or was deleted. A node that could not be read proves nothing. */
+    private static Predicate<OpenChange> isBack(Map<Target, Reading<MachineListing>> listings) {
+        // a copy closes no entry, so the disks do not matter
+        GuestCopies copies = new GuestCopies(listings, List.of(), List.of());
+        return change -> change.is(GUEST)
+                && !EnumSet.of(Standing.HELD, Standing.FREE)
+                        .contains(copies.judge(machine(change)).standing());
     }
 
     /** @param volumes the keys of the volumes that have lost their log while this node was away */

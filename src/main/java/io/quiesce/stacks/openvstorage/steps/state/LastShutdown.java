@@ -1,12 +1,14 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.stacks.openvstorage.restart.PastShutdown;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords.DatedShutdownRecord;
-import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
@@ -21,10 +23,12 @@ public final class LastShutdown {
     private static final List<String> BACK = List.of("End_EnvironmentIsBack", "End_EnvironmentIsBackWithOpenIssues");
 
     private final ShutdownRecords records;
+    private final Plans plans;
     private final ObjectProvider<HistoryService> history;
 
-    LastShutdown(ShutdownRecords records, ObjectProvider<HistoryService> history) {
+    LastShutdown(ShutdownRecords records, Plans plans, ObjectProvider<HistoryService> history) {
         this.records = records;
+        this.plans = plans;
         this.history = history;
     }
 
@@ -32,6 +36,17 @@ public final class LastShutdown {
         Instant broughtBack =
                 lastRestart(cluster).map(run -> run.getEndTime().toInstant()).orElse(Instant.EPOCH);
         return records.findToUndo(cluster, broughtBack).map(this::pastShutdown);
+    }
+
+    /** Returns the names of the volumes, as the last shutdown's plan has them. No node lists those of a node that is off. */
+    public Map<String, String> findDiskNames(String cluster) {
+        return find(cluster)
+                .flatMap(shutdown -> plans.find(shutdown.run()))
+                .map(plan -> plan.document()
+                        .stackPlan(ShutdownPreflightResult.class)
+                        .plan()
+                        .disks())
+                .orElse(Map.of());
     }
 
     private PastShutdown pastShutdown(DatedShutdownRecord dated) {
@@ -46,9 +61,7 @@ public final class LastShutdown {
                 Optional.ofNullable(run).map(LastShutdown::person).filter(login -> !login.isEmpty()),
                 record.roles(),
                 record.stoppedNodes(),
-                record.machines().stream()
-                        .map(machine -> new MachineToStart(machine.node(), machine.name()))
-                        .toList(),
+                record.machines().stream().map(MachineToStop::toStart).toList(),
                 record.knownWithSilentNodes());
     }
 

@@ -4,6 +4,7 @@ import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
@@ -134,12 +135,12 @@ public final class ShutdownRecords {
         return new DatedShutdownRecord(last.run(), last.at(), all);
     }
 
-    /** Returns the guests that libvirt starts when their node boots, as recent runs last found them. */
-    public List<MachineToStop> autostartGuests(String cluster) {
-        Set<List<String>> known = new HashSet<>();
+    /** Returns the guests of recent runs, each as it was last found on its node. */
+    public List<MachineToStop> lastSeenGuests(String cluster) {
+        Set<MachineToStart> known = new HashSet<>();
         return latest(cluster).stream()
                 .flatMap(dated -> dated.record().machines().stream())
-                .filter(guest -> known.add(List.of(guest.node(), guest.name())) && guest.autostart())
+                .filter(guest -> known.add(guest.toStart()))
                 .toList();
     }
 

@@ -148,8 +148,8 @@ public record RunningGuests(
 
     public List<MachineToStop> asPlanned() {
         List<MachineToStop> machines = new ArrayList<>();
-        running.forEach((target, onNode) -> onNode.forEach(machine -> machines.add(
-                new MachineToStop(target.node(), machine.name(), machine.state().word(), machine.autostart()))));
+        running.forEach(
+                (target, onNode) -> onNode.forEach(machine -> machines.add(MachineToStop.of(target.node(), machine))));
         return machines;
     }
 }

@@ -2,7 +2,6 @@ package io.quiesce.stacks.openvstorage.steps.vms;
 
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_STARTED;
 
-import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -14,7 +13,6 @@ import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.PresenceProbe;
-import java.util.Map;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -49,13 +47,13 @@ final class StartVirtualMachines implements Step {
         }
         VirtualMachines libvirt = new VirtualMachines(context.runner());
         VPoolGuard vpools = new VPoolGuard(context, writes);
-        Map<Target, String> problems = machines.start(
+        GuestsToRestart.Attempt attempt = machines.start(
                 libvirt, context.fanOut(), nodes -> presenceProbe.ask(nodes, context.runner()), vpools::holdBack);
-        if (problems.isEmpty()) {
+        if (attempt.problems().isEmpty()) {
             return Outcome.done();
         }
-        Failure failure = Failures.onNodes(GUESTS_NOT_STARTED, name(), problems, GuestsToRestart.SKIPPING);
-        if (vpools.hasFoundFault()) {
+        Failure failure = Failures.onNodes(GUESTS_NOT_STARTED, name(), attempt.problems(), GuestsToRestart.SKIPPING);
+        if (attempt.hasCopy() || vpools.hasFoundFault()) {
             // close the open changes of the started guests now, because the run may be abandoned before the next step
             changes.closeStartedGuests(context, machines.listings(libvirt, context.fanOut()));
             return Outcome.failed(failure);

@@ -10,7 +10,7 @@ import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
-import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
+import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbeOutcome;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.springframework.util.StringUtils;
 
 /**
  * Holds back the guests whose vPool fails a fresh test on their node. The health check is no proof: it may be hours old,
@@ -39,7 +38,7 @@ final class VPoolGuard {
     }
 
     /** Returns the guests that must stay off, each with the reason. */
-    Map<MachineToStart, String> holdBack(Map<Target, List<String>> guests) {
+    Map<MachineToStart, String> holdBack(Map<Target, List<VirtualMachine>> guests) {
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         List<VPool> vpools = context.cluster().vpools();
         Map<Target, Reading<NodeBasics>> nodes = context.fanOut()
@@ -53,8 +52,8 @@ final class VPoolGuard {
             vpools.forEach(vpool -> test(target, vpool, node, probes.getOrDefault(target, Map.of()))
                     .ifPresent(fault -> faults.put(vpool, "the vPool %s %s".formatted(vpool.name(), fault))));
             if (!faults.isEmpty()) {
-                guests.getOrDefault(target, List.of()).forEach(guest -> faultUnder(target, guest, faults)
-                        .ifPresent(fault -> held.put(new MachineToStart(target.node(), guest), fault)));
+                guests.getOrDefault(target, List.of()).forEach(guest -> faultUnder(guest, faults)
+                        .ifPresent(fault -> held.put(new MachineToStart(target.node(), guest.name()), fault)));
             }
         });
         return held;
@@ -97,19 +96,12 @@ final class VPoolGuard {
         };
     }
 
-    private Optional<String> faultUnder(Target target, String guest, Map<VPool, String> faults) {
-        Optional<List<String>> disks =
-                new VirtualMachines(context.runner()).disks(target, guest).asOptional();
+    private static Optional<String> faultUnder(VirtualMachine guest, Map<VPool, String> faults) {
         return faults.entrySet().stream()
-                .filter(fault ->
-                        disks.isEmpty() || disks.get().stream().anyMatch(disk -> mayLieOn(disk, fault.getKey())))
+                .filter(fault -> guest.disks()
+                        .map(disks -> disks.stream().anyMatch(disk -> disk.mayLieOn(fault.getKey())))
+                        .orElse(true))
                 .map(Map.Entry::getValue)
                 .findFirst();
-    }
-
-    /** A disk that is not a path, such as an Edge volume, does not name its vPool, and so may be on any of them. */
-    private static boolean mayLieOn(String disk, VPool vpool) {
-        return !disk.startsWith("/")
-                || StringUtils.cleanPath(disk.replaceAll("/+", "/")).startsWith(vpool.mount() + "/");
     }
 }

@@ -1,11 +1,11 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
+import static io.quiesce.stacks.openvstorage.node.Fixtures.toStop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
-import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ class FlushValidityTest {
             Integer second, int left, SecondFlushState state, int nodes) {
         ShutdownRecord record = ShutdownRecord.EMPTY
                 .withSecondFlush(state)
-                .withMachines(List.of(new MachineToStop("e2", "web", "running", false)));
+                .withMachines(List.of(toStop("e2", "web", "running", false)));
 
         assertThat(FlushValidity.nodesWithDataAtStake(TwoNodes.PLAN, record, sampled(second, left)))
                 .hasSize(nodes);

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import static io.quiesce.core.facts.Finding.needsConsent;
+import static io.quiesce.stacks.openvstorage.node.Fixtures.toStop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
@@ -14,7 +15,6 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan.Unflushed;
 import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
-import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.steps.support.LeaveOut;
 import java.time.Instant;
@@ -29,7 +29,7 @@ class LeftOutOfPlanTest {
     private static final ShutdownPlan WHOLE = new ShutdownPlan(
             "ovs",
             "",
-            List.of(new MachineToStop("e1", "web", "running", true)),
+            List.of(toStop("e1", "web", "running", true)),
             List.of(
                     new PoolToFlush("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
                     new PoolToFlush("m1", "vp2", "/c", "vp2m1", List.of("c"))),

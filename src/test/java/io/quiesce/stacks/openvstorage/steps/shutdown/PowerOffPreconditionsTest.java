@@ -303,7 +303,8 @@ class PowerOffPreconditionsTest {
 
     @Test
     void aMachineThatRunsIsOwedUnlessItsNodeWasLeftOut() {
-        VirtualMachine web = new VirtualMachine("web", Optional.of("1-2-3"), DomainState.RUNNING, false, false, false);
+        VirtualMachine web = new VirtualMachine(
+                "web", Optional.of("1-2-3"), DomainState.RUNNING, false, false, false, Optional.of(List.of()));
         BeforePowerOff seen = withMachines(Map.of(E1, List.of(web)), Map.of());
 
         assertThat(debts().findFirstUnmet(seen))

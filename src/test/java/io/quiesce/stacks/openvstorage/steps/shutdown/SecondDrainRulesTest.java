@@ -23,7 +23,10 @@ class SecondDrainRulesTest {
     private static final Target E1 = new Target("ovs", "e1");
     private static final RunningGuests NONE = new RunningGuests(Map.of(), Map.of(), false);
     private static final RunningGuests RUNNING = new RunningGuests(
-            Map.of(E1, List.of(new VirtualMachine("db", Optional.empty(), DomainState.RUNNING, false, false, false))),
+            Map.of(
+                    E1,
+                    List.of(new VirtualMachine(
+                            "db", Optional.empty(), DomainState.RUNNING, false, false, false, Optional.of(List.of())))),
             Map.of(),
             false);
     private static final RunningGuests UNREAD = new RunningGuests(

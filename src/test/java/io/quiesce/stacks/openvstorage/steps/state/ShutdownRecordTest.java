@@ -1,8 +1,8 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
+import static io.quiesce.stacks.openvstorage.node.Fixtures.toStop;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,21 +15,17 @@ class ShutdownRecordTest {
     @Test
     void keepsAMachineAsItWasFirstSeen() {
         ShutdownRecord record = ShutdownRecord.EMPTY
-                .withMachines(List.of(new MachineToStop("n1", "db", "running", true)))
-                .withMachines(List.of(
-                        new MachineToStop("n1", "db", "in shutdown", true),
-                        new MachineToStop("n2", "web", "running", false)));
+                .withMachines(List.of(toStop("n1", "db", "running", true)))
+                .withMachines(List.of(toStop("n1", "db", "in shutdown", true), toStop("n2", "web", "running", false)));
 
         assertThat(record.machines())
-                .containsExactly(
-                        new MachineToStop("n1", "db", "running", true),
-                        new MachineToStop("n2", "web", "running", false));
+                .containsExactly(toStop("n1", "db", "running", true), toStop("n2", "web", "running", false));
     }
 
     @Test
     void forgetsNoMachineWhenTheStepIsRepeatedAfterAllAreOff() {
         ShutdownRecord record = ShutdownRecord.EMPTY
-                .withMachines(List.of(new MachineToStop("n1", "db", "running", true)))
+                .withMachines(List.of(toStop("n1", "db", "running", true)))
                 .withMachines(List.of());
 
         assertThat(record.machines()).hasSize(1);

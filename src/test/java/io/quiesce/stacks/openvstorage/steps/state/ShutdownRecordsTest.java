@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
+import static io.quiesce.stacks.openvstorage.node.Fixtures.toStop;
 import static io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords.lastShutdown;
 import static io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords.runsNeededByRestart;
 import static io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords.stoppedSince;
@@ -40,7 +41,7 @@ class ShutdownRecordsTest {
     }
 
     private static MachineToStop machine(String node, String name) {
-        return new MachineToStop(node, name, "running", true);
+        return toStop(node, name, "running", true);
     }
 
     private static List<String> machines(DatedShutdownRecord... all) {

@@ -9,6 +9,7 @@ import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.VPool;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
@@ -47,7 +48,9 @@ class GuestsToRestartTest {
 
     private static GuestsToRestart ran(MachineToStart... all) {
         return GuestsToRestart.of(
-                new RestartPlan("ovs", "root", List.of(), List.of(), List.of(), List.of(), List.of(all), List.of()));
+                new RestartPlan("ovs", "root", List.of(), List.of(), List.of(), List.of(), List.of(all), List.of()),
+                List.of(),
+                List.of(new VPool("vp1", "/mnt/vp1", "/vp1.json")));
     }
 
     private static final GuestsToRestart THREE = ran(
@@ -61,6 +64,7 @@ class GuestsToRestartTest {
             String state = one.substring(one.indexOf(' ') + 1);
             text.append("@domain 0\n|%1$s\n|Name: %1$s\n|State: %2$s\n".formatted(name, state));
             text.append("|Autostart: enable\n|Managed save: no\n");
+            text.append("@disks 0\n|%s\n|</domain>\n".formatted(name));
         }
         return text.append("@end 0\n").toString();
     }
@@ -84,7 +88,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).prints(listed("web02 shut off"));
         nodes.when(".*virsh .*start .*").prints("tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).isEmpty();
+        assertThat(start(THREE)).isEmpty();
 
         assertThat(startsOn("e1")).containsExactly("web01", "files01");
         assertThat(startsOn("e2")).containsExactly("web02");
@@ -95,7 +99,7 @@ class GuestsToRestartTest {
         nodes.when("e1", LIST).prints(listed("web01 running", "files01 idle"));
         nodes.when("e2", LIST).prints(listed("web02 running"));
 
-        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).isEmpty();
+        assertThat(start(THREE)).isEmpty();
         assertThat(startsOn("e1")).isEmpty();
     }
 
@@ -106,7 +110,7 @@ class GuestsToRestartTest {
         isStarted("web01", "tried 1\nshut off\nerror: Failed to start domain web01\nerror: Failed to open file\n");
         isStarted("files01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of()))
+        assertThat(start(THREE))
                 .isEqualTo(Map.of(E1, "web01 was not started: Failed to start domain web01; Failed to open file"));
         assertThat(startsOn("e1")).containsExactly("web01", "files01");
     }
@@ -118,7 +122,7 @@ class GuestsToRestartTest {
         isStarted("web01", "is paused\n");
         isStarted("files01", "unknown error: failed to get domain 'files01'\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of()))
+        assertThat(start(THREE))
                 .containsEntry(E1, "web01 is paused, so it cannot be started; files01 no longer exists")
                 .hasEntrySatisfying(E2, why -> assertThat(why).contains("UNREACHABLE"));
     }
@@ -129,9 +133,8 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).prints(listed("web02 running"));
         isStarted("web01", "tried 137\nshut off\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of()))
-                .hasEntrySatisfying(E1, why -> assertThat(why)
-                        .contains("web01: libvirt did not finish the start", "no other was tried"));
+        assertThat(start(THREE)).hasEntrySatisfying(E1, why -> assertThat(why)
+                .contains("web01: libvirt did not finish the start", "no other was tried"));
         assertThat(startsOn("e1")).containsExactly("web01");
     }
 
@@ -140,10 +143,10 @@ class GuestsToRestartTest {
         nodes.when("e1", LIST).prints(listed("web01 running", "files01 shut off"));
         nodes.when("e2", LIST).prints(listed("web02 running"));
         isStarted("files01", "tried 1\nshut off\nerror: no\n");
-        THREE.start(machines, fanOut, this::sight, due -> Map.of());
+        start(THREE);
         isStarted("files01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).isEmpty();
+        assertThat(start(THREE)).isEmpty();
         assertThat(startsOn("e1")).containsExactly("files01", "files01");
     }
 
@@ -163,8 +166,35 @@ class GuestsToRestartTest {
                 .prints(listed("web01 shut off", "files01 running").replaceFirst("\n\\|State", uuid));
         nodes.when("e2", LIST).prints(listed("web01 paused", "web02 running").replaceFirst("\n\\|State", uuid));
 
-        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).isEmpty();
+        assertThat(start(THREE)).isEmpty();
         assertThat(notRunning(THREE)).isEmpty();
+        assertThat(startsOn("e1")).isEmpty();
+    }
+
+    @Test
+    void holdsOnlyTheGuestWhoseNameRunsElsewhere() {
+        nodes.when("e1", LIST).prints(listed("web01 shut off", "files01 shut off"));
+        nodes.when("e2", LIST).prints(listed("web01 running", "web02 running"));
+        isStarted("files01", "tried 0\nrunning\n");
+
+        GuestsToRestart.Attempt attempt = attempt(THREE);
+
+        assertThat(attempt.hasCopy()).isTrue();
+        assertThat(attempt.problems().get(E1))
+                .startsWith("web01 runs on e2 with the same name, so web01 was not started");
+        assertThat(startsOn("e1")).containsExactly("files01");
+    }
+
+    @Test
+    void holdsAGuestWhoseDisksCannotBeComparedButMayTryAgain() {
+        nodes.when("e1", LIST)
+                .prints(listed("web01 shut off", "files01 running").replace("|</domain>\n", ""));
+        nodes.when("e2", LIST).prints(listed("web02 running"));
+
+        GuestsToRestart.Attempt attempt = attempt(THREE);
+
+        assertThat(attempt.hasCopy()).isFalse();
+        assertThat(attempt.problems().get(E1)).contains("could not be compared");
         assertThat(startsOn("e1")).isEmpty();
     }
 
@@ -177,7 +207,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).answers(sighting.probe());
         isStarted("web01", "tried 0\nrunning\n");
 
-        Map<Target, String> problems = THREE.start(machines, fanOut, this::sight, due -> Map.of());
+        Map<Target, String> problems = start(THREE);
 
         assertThat(startsOn("e1")).isEmpty();
         assertThat(problems.get(E1)).contains("web01 was not started", "e2").doesNotContain("files01");
@@ -200,7 +230,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).isNotStarted(Reason.UNREACHABLE);
         isStarted("web01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut, this::sight, due -> Map.of())).containsOnlyKeys(E2);
+        assertThat(start(THREE)).containsOnlyKeys(E2);
         assertThat(startsOn("e1")).containsExactly("web01");
     }
 
@@ -208,7 +238,7 @@ class GuestsToRestartTest {
     void aNodeWithoutLibvirtRunsNone() {
         nodes.when(LIST).prints("@nfs 0\n@list 127\n|timeout: failed to run command 'virsh'\n@end 0\n");
 
-        assertThat(ran(new MachineToStart("e2", "web02")).start(machines, fanOut, this::sight, due -> Map.of()))
+        assertThat(start(ran(new MachineToStart("e2", "web02"))))
                 .isEqualTo(Map.of(E2, "there is no virsh on the node"));
     }
 
@@ -224,6 +254,14 @@ class GuestsToRestartTest {
     @Test
     void aPlanWithoutMachinesHasNone() {
         assertThat(ran().isEmpty()).isTrue();
+    }
+
+    private Map<Target, String> start(GuestsToRestart guests) {
+        return attempt(guests).problems();
+    }
+
+    private GuestsToRestart.Attempt attempt(GuestsToRestart guests) {
+        return guests.start(machines, fanOut, this::sight, due -> Map.of());
     }
 
     private Map<Target, String> notRunning(GuestsToRestart guests) {

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
+import static io.quiesce.stacks.openvstorage.node.Fixtures.toStop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult.Exited;
@@ -27,7 +28,16 @@ class RunningGuestsTest {
 
     /** One VM runs on e1. The libvirt of e2 is dead, and m1 does not answer at all. */
     private static final RunningGuests SEEN = new RunningGuests(
-            Map.of(E1, List.of(new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false, false))),
+            Map.of(
+                    E1,
+                    List.of(new VirtualMachine(
+                            "web01",
+                            Optional.empty(),
+                            DomainState.RUNNING,
+                            true,
+                            false,
+                            false,
+                            Optional.of(List.of())))),
             Map.of(
                     E2, new NotRead<>("libvirt did not answer", new Exited(1, Output.EMPTY, Output.EMPTY)),
                     M1, new NotRead<>("nothing was sent", new NotStarted(Reason.UNREACHABLE, "no route"))),
@@ -42,9 +52,9 @@ class RunningGuestsTest {
     @Test
     void theRowsOfNodesThatAnswerAreThereThoughOthersDoNot() {
         List<MachineToStop> planned = List.of(
-                new MachineToStop("e1", "web01", "running", true),
-                new MachineToStop("e1", "db01", "running", true),
-                new MachineToStop("e2", "wiki01", "running", true));
+                toStop("e1", "web01", "running", true),
+                toStop("e1", "db01", "running", true),
+                toStop("e2", "wiki01", "running", true));
         ShutdownPlan plan = new ShutdownPlan(
                 "ovs", "", planned, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(),
                 List.of());
