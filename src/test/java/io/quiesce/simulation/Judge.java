@@ -288,6 +288,9 @@ final class Judge {
         }
         if (verb.matches("(vm-)?start")) {
             requireNone(sent.hazards().starts(), node, verb);
+            world.model
+                    .secondCopies(change)
+                    .forEach(copy -> report("a guest runs twice", "%s, beside %s", change, copy));
         }
         if (world.model.takesOut(verb)) {
             requireNone(sent.hazards().leaves(), node, verb);

@@ -46,6 +46,11 @@ interface Model {
         return List.of();
     }
 
+    /** The running guests that have the UUID, the name or a disk of the guest that this change has started. */
+    default List<String> secondCopies(String change) {
+        return List.of();
+    }
+
     /**
      * What is not as it was at the start, and does not come back merely because its node boots. The
      * person ends outages in the order of this set.

@@ -9,6 +9,7 @@ import io.quiesce.simulation.Hazard.Excuse;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.ScriptedOpenVStorage.Definition;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
 final class OpenVStorageModel implements Model {
 
     private static final String SPARE_GUEST = "build01";
+    private static final String HOME_OF_COPY = "ovs-m2";
     private static final String UP_AGAIN = "up again";
 
     private final ScriptedOpenVStorage hosts;
@@ -226,10 +230,34 @@ final class OpenVStorageModel implements Model {
         return hosts.runs(guest) && hosts.isUp(hosts.homeOf(guest));
     }
 
+    /** The other guests that run, and have this in common with the guest. */
+    private Stream<String> runningWithSame(Function<Definition, String> part, String guest) {
+        String own = part.apply(hosts.definitionOf(guest));
+        return hosts.guests().stream()
+                .filter(other -> !other.equals(guest) && runs(other))
+                .filter(other -> part.apply(hosts.definitionOf(other)).equals(own));
+    }
+
+    private Stream<String> runningCopies(String guest) {
+        return Stream.<Function<Definition, String>>of(Definition::uuid, Definition::name, Definition::disk)
+                .flatMap(part -> runningWithSame(part, guest))
+                .distinct();
+    }
+
+    @Override
+    public List<String> secondCopies(String change) {
+        return change.startsWith("vm-start ")
+                ? runningCopies(change.split(" ")[1]).toList()
+                : List.of();
+    }
+
     @Override
     public Set<Outage> outages() {
-        Stream<Outage> stopped =
-                guests.stream().filter(guest -> !runs(guest)).map(guest -> Outage.stopped(hosts.homeOf(guest), guest));
+        Stream<Outage> stopped = guests.stream()
+                .filter(guest -> !runs(guest)
+                        && runningWithSame(Definition::uuid, guest).findAny().isEmpty())
+                .map(guest -> Outage.stopped(
+                        hosts.homeOf(guest), hosts.definitionOf(guest).name()));
         return Stream.concat(stopped, upAgainInShutdown().map(node -> Outage.of(node, UP_AGAIN)))
                 .collect(Collectors.toSet());
     }
@@ -281,13 +309,15 @@ final class OpenVStorageModel implements Model {
         if (outage.name().equals(UP_AGAIN)) {
             hosts.cutPower(outage.node());
         } else {
-            start(outage.name());
+            hosts.findGuest(outage.node(), outage.name()).ifPresent(this::start);
         }
     }
 
-    /** A guest cannot open its disk without Arakoon. */
+    /** A guest cannot open its disk without Arakoon. A person starts no second copy. */
     private void start(String guest) {
-        if (hosts.isUp(hosts.homeOf(guest)) && isQuorum(hosts.masters().stream())) {
+        if (hosts.isUp(hosts.homeOf(guest))
+                && isQuorum(hosts.masters().stream())
+                && runningCopies(guest).findAny().isEmpty()) {
             hosts.startWorkload(guest);
             guests.add(guest);
         }
@@ -314,6 +344,10 @@ final class OpenVStorageModel implements Model {
                         Disturbance.onWorld("idle-guest-starts", Aim.GUARD, (world, node) -> guests.stream()
                                 .filter(guest -> hosts.homeOf(guest).equals(node) && hosts.isUp(node))
                                 .forEach(hosts::startIdle)),
+                        whileNodeIsOff("guest-is-defined-anew", this::defineAnew),
+                        whileNodeIsOff("guest-gets-another-name", this::defineUnderAnotherName),
+                        whileNodeIsOff("guest-gets-a-namesake", this::defineNamesake),
+                        whileNodeIsOff("guest-moves", this::move),
                         Disturbance.onWorld("client-writes", Aim.PATCH, (world, node) -> hosts.writes.write(node)),
                         Disturbance.onWorld("backend-dies", Aim.GUARD, (world, node) -> world.kill(BACKEND)),
                         Disturbance.onWorld("extra-dies", Aim.GUARD, (world, node) -> world.kill("ovs-e2")),
@@ -334,6 +368,58 @@ final class OpenVStorageModel implements Model {
                 Fault.HANGS_IN_SHUTDOWN,
                 Fault.BMC_DEAD,
                 Fault.IGNORES_POWER_ON);
+    }
+
+    /** Waits until the node of a guest is off while the rest of the cluster works. A case gets one copy at most. */
+    private Disturbance whileNodeIsOff(String name, BiConsumer<World, String> copy) {
+        return new Disturbance(
+                name,
+                Aim.FIRST,
+                (trial, node) -> trial.atFirstChance(() -> {
+                    Optional<String> guest = guests.stream()
+                            .filter(any -> hosts.isUp(HOME_OF_COPY) && isQuorum(hosts.masters().stream()))
+                            .filter(any ->
+                                    hosts.guests().stream().map(hosts::homeOf).noneMatch(HOME_OF_COPY::equals))
+                            .filter(one -> !hosts.isUp(hosts.homeOf(one)))
+                            .findFirst();
+                    guest.ifPresent(original -> {
+                        trial.tell("%s: %s, on %s".formatted(name, original, HOME_OF_COPY));
+                        trial.world.byOthers(() -> copy.accept(trial.world, original));
+                    });
+                    return guest.isPresent();
+                }));
+    }
+
+    private void defineAnew(World world, String guest) {
+        startCopy(hosts.definitionOf(guest).anew(guest));
+        world.atRepair(() -> undefine(guest));
+    }
+
+    private void defineUnderAnotherName(World world, String guest) {
+        String copy = startCopy(hosts.definitionOf(guest).anew("rescue01"));
+        world.atRepair(() -> hosts.setDisk(copy, "/mnt/vpool1/clone.raw"));
+    }
+
+    private void defineNamesake(World world, String guest) {
+        startCopy(hosts.definitionOf(guest).anew(guest).withDisk("/mnt/vpool1/restored.raw"));
+        world.atRepair(() -> undefine(guest));
+    }
+
+    /** The old definition stays on its node. */
+    private void move(World world, String guest) {
+        startCopy(hosts.definitionOf(guest));
+        guests.remove(guest);
+    }
+
+    private String startCopy(Definition definition) {
+        String copy = hosts.define(HOME_OF_COPY, definition);
+        start(copy);
+        return copy;
+    }
+
+    private void undefine(String guest) {
+        hosts.undefine(guest);
+        guests.remove(guest);
     }
 
     /** The repair moves the guest's vDisk to the guest's own node. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,6 +58,7 @@ final class Trial {
     private final Map<String, List<String>> toBeSummarised = new HashMap<>();
     private final Map<String, List<Outage>> losses = new HashMap<>();
     private final Set<String> undisturbed = new HashSet<>();
+    private final List<BooleanSupplier> pending = new ArrayList<>();
     private StepRound step = StepRound.NONE;
     private Runnable delayed = () -> {};
     private int blows;
@@ -138,6 +140,7 @@ final class Trial {
         blackout.atMoment();
         delayed.run();
         delayed = () -> {};
+        pending.removeIf(BooleanSupplier::getAsBoolean);
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
             if (blows++ < MAX_BLOWS) {
                 tell("DISTURBANCE before %s: %s (%s)"
@@ -296,6 +299,13 @@ final class Trial {
     void restartApplication(String node) {
         world.byOthers(() -> world.crash(node));
         delayed = () -> world.byOthers(() -> world.startWorkloads(node));
+    }
+
+    /** Makes the attempt now, and again at each moment until it returns true. */
+    void atFirstChance(BooleanSupplier attempt) {
+        if (!attempt.getAsBoolean()) {
+            pending.add(attempt);
+        }
     }
 
     // Disturbances that go through the product
