@@ -12,12 +12,17 @@ PROGRAM = bytes.fromhex(
     "31c0 8ec0 b80103 bb007c b90200 ba8000 cd13"    # write the second sector through the BIOS
     "ba0406 b80020 ef f4 ebfd")                     # power off
 DISK = (PROGRAM.ljust(510, b"\0") + b"\x55\xaa").ljust(1 << 20, b"\0")
+CD = "tools"
 
 
-def define(host: Host, name: str) -> None:
-    host.disk.write(f"{DATA}/{name}.raw", DISK)
+def define(host: Host, name: str, disk: str = "") -> None:
+    """Each definition gets a new UUID. All guests have the same CD, and by default a disk with their own name."""
+    disk = disk or name
+    host.disk.write(f"{DATA}/{disk}.raw", DISK)
+    if not host.disk.path(f"{DATA}/{CD}.iso").exists():
+        host.disk.write(f"{DATA}/{CD}.iso", bytes(1 << 16))
     definition = (Path(__file__).parent / "files/guest.xml").read_text()
-    host.run("virsh define /dev/stdin", definition.format(name=name, disk=f"{MOUNT}/{name}.raw"))
+    host.run("virsh define /dev/stdin", definition.format(name=name, disk=f"{MOUNT}/{disk}.raw", cd=f"{MOUNT}/{CD}.iso"))
 
 
 def running(host: Host) -> set[str]:

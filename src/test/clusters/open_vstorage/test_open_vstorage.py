@@ -92,6 +92,32 @@ class OpenVStorage(ClusterTest):
         self.assert_power(others, self.since, [Power.HALTED, Power.ON])
         self.judge_service()
 
+    def test_defined_anew(self) -> None:
+        """While their node is off, web01 is defined anew, and the disk of db01 is given to a guest with another name."""
+        lighter, pilot = self.cluster.extra, self.cluster.node("pilot")
+        self.start_from(on=True)
+        self.start("open-vstorage-stop-server", node="lighter").finish()
+        copies = {"web01": "web01", "rescue": "db01"}
+        for name, disk in copies.items():
+            guests.define(pilot, name, disk)
+            pilot.run(f"virsh start {name}")
+
+        run = self.start("open-vstorage-restart")
+        warnings = " ".join(run.findings("needs consent"))
+        self.assertEqual(run.follow(may_ask=["Task_ResolveFailure"]), "asks")
+
+        for name, disk in copies.items():
+            self.assertIn(f"{name} runs on pilot with the same disk {framework.MOUNT}/{disk}.raw", warnings)
+        self.assertEqual(guests.running(lighter), set(), "the guests that run twice")
+
+        for name, disk in copies.items():
+            pilot.run(f"virsh destroy {name} && virsh undefine {name}")
+            pilot.disk.path(f"{framework.DATA}/{disk}.raw").unlink()
+        run.answer(run.questions()[0], "retry")
+        run.follow()
+
+        self.judge_service()
+
     def test_careless(self) -> None:
         """Stops the guests, and then presses all power buttons at once."""
         self.start_from(on=True)
@@ -127,7 +153,7 @@ class OpenVStorage(ClusterTest):
 
     def judge_leftovers(self, node: Node) -> None:
         snapshots = {each["name"] for each in json.loads(node.disk.read(framework.SNAPSHOTS)) if not each["deleted_at"]}
-        files = {file.stem for file in node.disk.path(framework.DATA).iterdir()} - GUESTS[node.name] - {"spare"}
+        files = {file.stem for file in node.disk.path(framework.DATA).iterdir()} - GUESTS[node.name] - {"spare", guests.CD}
         assert not snapshots | files, f"snapshots or test files are left on {node}: {snapshots | files}"
 
     def judge_majority(self) -> None:

@@ -9,6 +9,11 @@
       <source file="{disk}"/>
       <target dev="hda" bus="ide"/>
     </disk>
+    <disk type="file" device="cdrom">
+      <driver name="qemu" type="raw"/>
+      <source file="{cd}"/>
+      <target dev="hdc" bus="ide"/>
+    </disk>
     <memballoon model="none"/>
   </devices>
 </domain>
