@@ -256,7 +256,10 @@ public record ShutdownPlan(
         return actions;
     }
 
-    /** SHA-256 over the plan except {@code disks}, in lower-case hexadecimal. Plans with equal hashes do the same. */
+    /**
+     * SHA-256 over the plan except {@code disks} and the UUIDs and disks of guests, in lower-case hexadecimal. Plans with
+     * equal hashes do the same.
+     */
     @Override
     public String hash() {
         Canonical text = new Canonical("quiesce open-vstorage shutdown plan 2");
