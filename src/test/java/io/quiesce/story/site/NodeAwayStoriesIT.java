@@ -139,7 +139,12 @@ class NodeAwayStoriesIT extends BatteryStory {
         hosts.ovs.failOver(NODE, "ovs-e2");
         hosts.ovs.cutPower("ovs-e2");
 
-        assertThat(dataWarnings(finish(report("ovs")))).anyMatch(warning -> warning.contains("vpool1/ovs-e1"));
+        StoryRun shutdown = finish(report("ovs"));
+        run("restart").approve().endsAt(ALL_BACK);
+        assertThat(dataWarnings(shutdown)).anyMatch(warning -> warning.contains("vpool1/ovs-e1"));
+
+        run("restart").approve().endsAt(ALL_BACK);
+        assertThat(dataWarnings(shutdown)).isEmpty();
     }
 
     @Test

@@ -138,10 +138,10 @@ public record RestartPlan(
                 .toList();
     }
 
-    /** Returns the unflushed data that this restart can verify. Omits the data on nodes that stay off. */
+    /** Returns the unflushed data that this restart can verify. Omits the data that may be on a node that stays off. */
     public List<UnflushedWrites> toVerify() {
         return unflushed.stream()
-                .filter(data -> !leftAlone.contains(data.node()))
+                .filter(data -> data.node().isEmpty() ? leftAlone.isEmpty() : !leftAlone.contains(data.node()))
                 .toList();
     }
 
