@@ -889,7 +889,7 @@
             </dependencies>
             <configuration>
               <!-- includes the mutants that no test reaches; docs/development/tests.md gives the reason for each -->
-              <maxSurviving>10</maxSurviving>
+              <maxSurviving>9</maxSurviving>
               <mutators>
                 <mutator>REMOVE_CONDITIONALS</mutator>
                 <mutator>CONDITIONALS_BOUNDARY</mutator>

@@ -129,8 +129,8 @@ public final class GroupPlanner {
      */
     private boolean canSwitch(Instance instance, String system) {
         return instance.group().links().stream()
-                        .allMatch(link -> (link.firm() || link.needsSameSystem() ? onlineThroughout : onlineBefore)
-                                .serves(link, system));
+                .allMatch(link ->
+                        (link.firm() || link.needsSameSystem() ? onlineThroughout : onlineBefore).serves(link, system));
     }
 
     /** Whether a link between the two groups, in either direction, keeps {@code group} off the system. */

@@ -1,9 +1,7 @@
 package io.quiesce.stacks.vxvm.vcs;
 
 import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -47,13 +45,22 @@ public final class GroupReturns {
      */
     public static List<GroupMove> keep(List<GroupMove> moves, Vcs vcs, String host, Predicate<GroupMove> mayStay) {
         List<GroupMove> returning = withCalledBack(
-                moves.stream().filter(move -> move.to().isEmpty() || !mayStay.test(move)).toList(), moves, vcs, host);
-        return moves.stream().map(move -> move.staying(!returning.contains(move))).toList();
+                moves.stream()
+                        .filter(move -> move.to().isEmpty() || !mayStay.test(move))
+                        .toList(),
+                moves,
+                vcs,
+                host);
+        return moves.stream()
+                .map(move -> move.staying(!returning.contains(move)))
+                .toList();
     }
 
-    private static List<GroupMove> withCalledBack(List<GroupMove> returning, List<GroupMove> moves, Vcs vcs, String host) {
+    private static List<GroupMove> withCalledBack(
+            List<GroupMove> returning, List<GroupMove> moves, Vcs vcs, String host) {
         List<GroupMove> all = moves.stream()
-                .filter(move -> returning.contains(move) || returning.stream().anyMatch(other -> callsBack(other, move, vcs, host)))
+                .filter(move -> returning.contains(move)
+                        || returning.stream().anyMatch(other -> callsBack(other, move, vcs, host)))
                 .toList();
         return all.equals(returning) ? all : withCalledBack(all, moves, vcs, host);
     }

@@ -64,7 +64,10 @@ public record GroupSequence(List<GroupMove> moves, String host) {
             return Kind.KEEP;
         }
         List<GroupMove> children = awaitedBy(move, false);
-        boolean onlyChildrenStay = move.leavesNode() && !move.stopsPrograms() && !children.isEmpty() && children.stream().allMatch(GroupMove::stays);
+        boolean onlyChildrenStay = move.leavesNode()
+                && !move.stopsPrograms()
+                && !children.isEmpty()
+                && children.stream().allMatch(GroupMove::stays);
         return move.switches() || onlyChildrenStay ? Kind.SWITCH_BACK : Kind.START_AT_ORIGIN;
     }
 

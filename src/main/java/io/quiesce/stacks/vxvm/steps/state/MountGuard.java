@@ -1,10 +1,10 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.steps.state.MountDrain.Scope;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
@@ -87,13 +87,19 @@ final class MountGuard {
         if (move.contents().applications().stream().noneMatch(one -> one.node().equals(node))) {
             return Optional.empty();
         }
-        return withUsage(node, usage -> new PeerApplications(round).halt(move, node, HeldVolumes.ofMounts(usage, group.mountPoints()).allHolders()));
+        return withUsage(node, usage -> new PeerApplications(round)
+                .halt(
+                        move,
+                        node,
+                        HeldVolumes.ofMounts(usage, group.mountPoints()).allHolders()));
     }
 
     private Optional<Outcome> withUsage(String node, Function<VolumeUsage, Optional<Outcome>> check) {
         NodeRound there = round.forNode(node);
         Reading<VolumeUsage> usage = usageByNode.computeIfAbsent(node, any -> there.readVolumeUsage());
-        return usage instanceof Reading.NotRead<VolumeUsage> silent ? Optional.of(there.unanswered(silent)) : check.apply(usage.orElseThrow());
+        return usage instanceof Reading.NotRead<VolumeUsage> silent
+                ? Optional.of(there.unanswered(silent))
+                : check.apply(usage.orElseThrow());
     }
 
     private Optional<Outcome> onNodeOf(String system, ServiceGroup group, Function<String, Optional<Outcome>> check) {
@@ -111,7 +117,9 @@ final class MountGuard {
     }
 
     private Optional<Outcome> await(Scope scope, String node, String system, String group) {
-        return withUsage(node, usage -> await(new MountDrain(scope, node, system, group, work.isReturn(), watched(system)), usage));
+        return withUsage(
+                node,
+                usage -> await(new MountDrain(scope, node, system, group, work.isReturn(), watched(system)), usage));
     }
 
     private Optional<Outcome> await(MountDrain drain, VolumeUsage usage) {
@@ -120,13 +128,16 @@ final class MountGuard {
             return Optional.empty();
         }
         // somebody may have started an application again, and a plan of an earlier release stops them after its groups
-        Optional<Outcome> halting = drain.scope() == Scope.GROUP && drain.system().equals(work.host())
-                ? round.haltApplications(work.applications())
-                : Optional.empty();
+        Optional<Outcome> halting =
+                drain.scope() == Scope.GROUP && drain.system().equals(work.host())
+                        ? round.haltApplications(work.applications())
+                        : Optional.empty();
         return halting.or(() -> Optional.of(
                 GroupRound.canDrain(round)
                         ? GroupRound.pauseFor(round, drain)
-                        : round.forNode(drain.node()).disturbed(VxvmFailureReason.VOLUMES_OPEN, VxvmStepSentences.stillHeld(drain, holders))));
+                        : round.forNode(drain.node())
+                                .disturbed(
+                                        VxvmFailureReason.VOLUMES_OPEN, VxvmStepSentences.stillHeld(drain, holders))));
     }
 
     /** Watches the groups on the system whose programs the run stops, or has stopped. */

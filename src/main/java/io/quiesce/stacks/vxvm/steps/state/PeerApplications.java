@@ -1,11 +1,11 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.stacks.vxvm.vcs.GroupContents.PeerApplication;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,8 @@ public record PeerApplications(NodeRound round) {
     Optional<Outcome> halt(GroupMove move, String node, List<Holder> holders) {
         return move.contents().applications().stream()
                 .filter(one -> one.node().equals(node))
-                .filter(one -> isStopped(one) || holders.stream().anyMatch(holder -> PeerPreflight.isOf(one.name(), holder)))
+                .filter(one ->
+                        isStopped(one) || holders.stream().anyMatch(holder -> PeerPreflight.isOf(one.name(), holder)))
                 .flatMap(one -> find(one).stream())
                 .flatMap(application -> halt(move, application, node).stream())
                 .findFirst();
@@ -45,7 +46,10 @@ public record PeerApplications(NodeRound round) {
     }
 
     private boolean isStopped(PeerApplication one) {
-        return round.rounds().nodeChanges().names(round.node().cluster(), one.node(), ChangeKind.APPLICATION).contains(one.name());
+        return round.rounds()
+                .nodeChanges()
+                .names(round.node().cluster(), one.node(), ChangeKind.APPLICATION)
+                .contains(one.name());
     }
 
     private Optional<Application> find(PeerApplication one) {

@@ -81,7 +81,10 @@ public final class PeerPreflight {
                 .map(move -> member(move.to())
                         .filter(any -> move.leavesNode() && !move.stays())
                         .map(target -> listApplications(
-                                HeldVolumes.ofMounts(onOwnNode, Set.copyOf(move.points())).allHolders(), move.group(), target))
+                                HeldVolumes.ofMounts(onOwnNode, Set.copyOf(move.points()))
+                                        .allHolders(),
+                                move.group(),
+                                target))
                         .map(found -> move.withContents(move.contents().withApplications(found)))
                         .orElse(move))
                 .toList();
@@ -183,12 +186,17 @@ public final class PeerPreflight {
         List<String> names = context.cluster().applications().stream()
                 .filter(application -> application.mayRunOn(peer.node()))
                 .filter(application -> holders.stream().anyMatch(holder -> isOf(application.name(), holder)))
-                .filter(application -> new Applications(context.runner()).isRunning(target, application).asOptional().orElse(false))
+                .filter(application -> new Applications(context.runner())
+                        .isRunning(target, application)
+                        .asOptional()
+                        .orElse(false))
                 .map(Application::name)
                 .toList();
         stopped.addAll(names);
         names.forEach(name -> findings.add(Finding.needsConsent(name, VcsCode.PEER_APPLICATION, group, peer.node())));
-        return names.stream().map(name -> new PeerApplication(name, peer.node())).toList();
+        return names.stream()
+                .map(name -> new PeerApplication(name, peer.node()))
+                .toList();
     }
 
     static boolean isOf(String application, Holder holder) {
