@@ -131,9 +131,10 @@ class GroupPlannerTest {
     @Test
     void aParentElsewhereWhoseChildIsOfflineAlreadyKeepsRunning() {
         vcs.application("dns");
+        vcs.application("mail").on("a");
         vcs.application("web").firm(Location.GLOBAL, "dns").on("c");
 
-        assertThat(order()).isEmpty();
+        assertThat(order()).containsExactly("mail");
     }
 
     @Test

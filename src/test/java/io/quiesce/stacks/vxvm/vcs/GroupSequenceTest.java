@@ -273,4 +273,11 @@ class GroupSequenceTest {
                 .containsExactly(
                         "hagrp -offline web -sys b", "keep dns", "hagrp -switch db -to a", "hagrp -online web -sys a");
     }
+
+    @Test
+    void aGroupThatWasOnlyTakenOfflineIsBroughtOnline() {
+        vcs.application("web").parallel().on("a", "b");
+
+        assertThat(returning(false)).containsExactly("hagrp -online web -sys a");
+    }
 }
