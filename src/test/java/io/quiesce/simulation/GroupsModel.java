@@ -30,9 +30,16 @@ final class GroupsModel {
                 resources.put(group, nodes.isEmpty() ? List.of() : hosts.resourcesOn(group, nodes.get(0))));
     }
 
-    /** From now on, a failover group is at home on any node. */
+    /** From now on, a failover group that a run has moved is at home on any node. */
     void letMovedGroupsStay() {
         mayStay = true;
+    }
+
+    private boolean staysAway(String group) {
+        return mayStay
+                && !hosts.group(group).isParallel()
+                && !nodesOf(group).isEmpty()
+                && hosts.changes().stream().anyMatch(change -> change.matches("(switch|online) " + group + " .*"));
     }
 
     private List<String> nodesOf(String group) {
@@ -48,9 +55,7 @@ final class GroupsModel {
     /** Each group that is not online on a node where it was at the start. */
     List<Outage> outages() {
         return homes.keySet().stream()
-                .filter(group -> !mayStay
-                        || hosts.group(group).isParallel()
-                        || nodesOf(group).isEmpty())
+                .filter(group -> !staysAway(group))
                 .flatMap(group -> homes.get(group).stream()
                         .filter(home -> !nodesOf(group).contains(home))
                         .map(home -> Outage.of(home, group)))

@@ -36,6 +36,10 @@ final class HoldersModel {
 
     private final ScriptedVcs hosts;
     private final List<String> described = new ArrayList<>();
+
+    /** The copies of the application that Quiesce has stopped, each with whether it was the only one. */
+    private final Map<String, Boolean> halted = new HashMap<>();
+
     private List<String> collectorHomes = List.of();
     private Set<String> collectors = Set.of();
 
@@ -48,6 +52,12 @@ final class HoldersModel {
     void addCollector(String point) {
         collectorHomes = hosts.nodes();
         collectors = hosts.holders().application(COLLECTOR, point + "/spool", collectorHomes.toArray(String[]::new));
+        hosts.on(COLLECTOR + " stop", (node, line) -> {
+            halted.keySet().removeAll(collectors);
+            collectors.remove(node);
+            halted.put(node, collectors.isEmpty() && !halted.containsValue(false));
+            return hosts.changed("halt", COLLECTOR);
+        });
         described.add("the application %s uses %s".formatted(COLLECTOR, point));
     }
 
@@ -71,6 +81,11 @@ final class HoldersModel {
                 .filter(node -> !collectors.contains(node))
                 .map(node -> Outage.stopped(node, COLLECTOR))
                 .toList();
+    }
+
+    /** See {@link Model#looksMoved}. */
+    boolean looksMoved(Outage outage) {
+        return outage.name().equals(COLLECTOR) && halted.getOrDefault(outage.node(), false) && !collectors.isEmpty();
     }
 
     void startCollector(String node) {

@@ -198,6 +198,11 @@ final class VeritasModel implements Model {
     }
 
     @Override
+    public boolean looksMoved(Outage outage) {
+        return holders.filter(model -> model.looksMoved(outage)).isPresent();
+    }
+
+    @Override
     public boolean isInTransition() {
         return groups.filter(GroupsModel::isAnyMoving).isPresent()
                 || holders.filter(HoldersModel::isLongBackupRunning).isPresent();
