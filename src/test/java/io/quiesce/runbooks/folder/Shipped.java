@@ -55,7 +55,7 @@ public final class Shipped {
                 Set.of("planOnly", "notBefore", "drainLimit", "leaveOut", "powerOffBackend"));
         RunbookStartVariables ofNode = new RunbookStartVariables(
                 Set.of("cluster", "reason", "node"),
-                Set.of("planOnly", "notBefore", "drainLimit", "serviceGroups", "vms"));
+                Set.of("planOnly", "notBefore", "drainLimit", "serviceGroups", "movedGroups", "vms"));
         RunbookStartVariables ofAnyStack = new RunbookStartVariables(
                 Set.of("cluster", "reason"), Set.of("planOnly", "notBefore", "drainLimit", "leaveOut", "node"));
         Set<String> forOneNode = Set.of(
@@ -70,7 +70,8 @@ public final class Shipped {
             }
             if (id.equals("vxvm-rolling-reboot")) {
                 return new RunbookStartVariables(
-                        Set.of("cluster", "reason"), Set.of("planOnly", "notBefore", "drainLimit", "serviceGroups"));
+                        Set.of("cluster", "reason"),
+                        Set.of("planOnly", "notBefore", "drainLimit", "serviceGroups", "movedGroups"));
             }
             return forOneNode.contains(id) ? ofNode : ofCluster;
         }));

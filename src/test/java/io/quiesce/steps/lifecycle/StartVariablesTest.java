@@ -230,14 +230,15 @@ class StartVariablesTest {
     void aRejoinRefusesServiceGroupsBecauseTheLeaveRecordedThem() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "vx", "reason", "r", "node", "vx-3"));
 
-        assertThat(settings("vxvm-rejoin", given)).isEqualTo(Map.of("node", "vx-3", "drainLimit", "PT30M"));
+        assertThat(settings("vxvm-rejoin", given))
+                .isEqualTo(Map.of("node", "vx-3", "drainLimit", "PT30M", "movedGroups", "return"));
 
         given.put("serviceGroups", "switch");
 
         refuses(
                 "vxvm-rejoin",
                 given,
-                "does not know the variable 'serviceGroups'; it takes cluster, reason, drainLimit, node");
+                "does not know the variable 'serviceGroups'; it takes cluster, reason, drainLimit, movedGroups, node");
     }
 
     @Test

@@ -18,7 +18,7 @@ public final class VxvmNamesForMask implements StackNames {
             aborted at attribute blocks cds cfs cfsmount child clean closed cm co cvm cvmcluster cvmvoldg dc deleted dep
             detached dg disabled dm dsk enabled exited faulted fencing filename firm flags frozen gab gen hard id in
             inactive information initiated is jeopardy joined joiners joining leavers leaving llt logging logonly look
-            masterid membership memberships monitorprocesses mounts needsync nid nodeid normal not of offline out
+            masterid membership memberships monitorprocesses mounts needsync nid nodeid normal not of offline onoff ononly operations out
             parallel parent partial partition pct pl priority processononly programs progress protocol ptid rdsk reason
             reconfig recovered region relationship resource rfsm rl running rv rw sc sd seqnum since size soft sp st
             starting stopping sv systemlist taskid tfrozen type unknown used value vcs veritas visible vol vt vx

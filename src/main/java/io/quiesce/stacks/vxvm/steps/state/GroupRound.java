@@ -195,7 +195,7 @@ public final class GroupRound {
         }
         boolean isOurs =
                 wasAwaited(request, group) || sent(request.commandFor(group)).isPresent();
-        return pause(round, Map.of("awaitedRequest", isOurs ? goal(request, group) : ""));
+        return pause(round).and(Outcome.done(Map.of("awaitedRequest", isOurs ? goal(request, group) : "")));
     }
 
     static boolean canDrain(NodeRound round) {
@@ -208,17 +208,16 @@ public final class GroupRound {
     }
 
     static Outcome pauseFor(NodeRound round, MountDrain drain) {
-        return pause(round, Map.of("mountsBusy", true, "awaitedHolders", Json.write(drain)));
+        return pause(round).and(Outcome.done(Map.of("mountsBusy", true, "awaitedHolders", Json.write(drain))));
     }
 
-    private static Outcome pause(NodeRound round, Map<String, Object> awaited) {
+    private static Outcome pause(NodeRound round) {
         return done(round)
                 .and(Outcome.done(Map.of(
                         "groupMoving",
                         true,
                         "groupLimit",
-                        Waits.limit(round.context()).toString())))
-                .and(Outcome.done(awaited));
+                        Waits.limit(round.context()).toString())));
     }
 
     /**
