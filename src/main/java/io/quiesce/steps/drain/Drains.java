@@ -90,6 +90,13 @@ public final class Drains {
         return outcome(drain, "", stuckIf(isHopeless, context, progress), byAmount(progress), rows);
     }
 
+    /** @param sentence what the wait means for the cluster, for the run's page and the question */
+    public Outcome recordSample(StepContext context, String drain, String unit, List<DrainRow> rows, String sentence) {
+        saveList(context, drain, rows, DrainRow::key);
+        DrainProgress progress = progress(context, saveSample(context, drain, unit, rows.size(), 0, rows, sentence));
+        return outcome(drain, "", progress, byAmount(progress), rows);
+    }
+
     private DrainProgress stuckIf(boolean isHopeless, StepContext context, DrainProgress progress) {
         return isHopeless && rebasedNow(context).allMatch(String::isBlank)
                 ? new DrainProgress(progress.samples(), progress.rebased(), Duration.ZERO)

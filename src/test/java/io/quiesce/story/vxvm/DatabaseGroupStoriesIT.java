@@ -74,7 +74,8 @@ class DatabaseGroupStoriesIT extends DatabaseGroupStory {
         StoryRun run = leave().approve();
 
         run.asks(BUSY_MOUNTS).answer("wait");
-        run.asks(BUSY_MOUNTS);
+        assertThat(run.asks(BUSY_MOUNTS).shows("drain").path("sentence").asText())
+                .contains("sales is half stopped");
         assertThat(changesOf("sales")).containsExactly("stop-resource salesd vb-2");
         hosts.holders().finish("vb-2", "tar");
 

@@ -20,24 +20,25 @@ import java.util.stream.Stream;
 public record GroupActions(String node, List<Application> applications) {
 
     /** Returns the row of the request, after those for the applications and the drain that must precede it. */
-    public Stream<PlannedAction> of(GroupRequest request) {
+    public Stream<PlannedAction> forRequest(GroupRequest request) {
         GroupMove move = request.move();
         List<PlannedAction> rows = new ArrayList<>();
         boolean stops = request.stopsForReturn()
                 || request.kind() == GroupRequest.Kind.SWITCH_BACK
                 || (request.takesAway() && !move.leavesNode());
-        if (stops
-                && request.program()
-                        .equals(
-                                move.stopsPrograms()
-                                        ? move.contents().programs().get(0)
-                                        : "")) {
+        boolean isFirst = request.program()
+                .equals(move.stopsPrograms() ? move.contents().programs().get(0) : "");
+        String where = request.planned().system().equals(request.host())
+                ? ""
+                : " on " + request.planned().system();
+        if (stops && isFirst && move.stopsPrograms()) {
+            rows.add(LeaveActions.waiting(
+                    node, "wait until only service groups use the file systems of " + move.group() + where));
+        }
+        if (stops && isFirst) {
             move.contents().applications().forEach(one -> rows.add(row("stop", one, Application::halt)));
         }
         if (move.stopsPrograms() && request.planned().verb() == GroupCommand.Verb.OFFLINE) {
-            String where = request.planned().system().equals(request.host())
-                    ? ""
-                    : " on " + request.planned().system();
             rows.add(LeaveActions.waiting(node, "wait until nothing uses the file systems of " + move.group() + where));
         }
         rows.add(new PlannedAction(node, request.description())

@@ -61,7 +61,7 @@ public final class LeaveActions {
         GroupActions rows = new GroupActions(plan.node(), applications);
         List<GroupRequest> requests = plan.groupSequence().leaving(false);
         Stream<PlannedAction> groups = Stream.concat(
-                        requests.stream().flatMap(rows::of),
+                        requests.stream().flatMap(rows::forRequest),
                         rows.restarts(GroupRequest.restartedApplications(requests)))
                 .map(action -> action.doneBy("haltServiceGroups"));
         Stream<PlannedAction> others = plan.applications().stream().map(name -> withLine(
@@ -85,7 +85,7 @@ public final class LeaveActions {
         List<PlannedAction> actions = new ArrayList<>();
         for (MountStep step : MountOrder.leaving(plan)) {
             if (step instanceof MountStep.ByVcs group) {
-                rows.of(group.request()).forEach(actions::add);
+                rows.forRequest(group.request()).forEach(actions::add);
             } else {
                 actions.add(unmounting(plan.node(), ((MountStep.Direct) step).mount()));
             }

@@ -89,11 +89,11 @@ public record GroupRequest(Kind kind, GroupMove move, String program, List<Group
         String effect = move.mounts() && !move.points().isEmpty() ? ", which unmounts its file systems" : "";
         String group = "the service group " + move.group();
         return switch (kind) {
-            case STOP_PROGRAM -> "stop " + program + " of " + group + where;
+            case STOP_PROGRAM -> "stop the resource " + program + " of " + group + where;
             case STOP -> "take " + group + " offline" + where + effect;
             case SWITCH -> "switch " + group + " to " + move.to();
             case START -> "bring " + group + " online on " + move.to();
-            case STOP_PROGRAM_FOR_RETURN -> "stop " + program + " of " + group + " on " + move.to();
+            case STOP_PROGRAM_FOR_RETURN -> "stop the resource " + program + " of " + group + " on " + move.to();
             case STOP_FOR_RETURN -> "take " + group + " offline on " + move.to();
             case SWITCH_BACK -> "switch " + group + " back from " + move.to();
             case START_AT_ORIGIN ->

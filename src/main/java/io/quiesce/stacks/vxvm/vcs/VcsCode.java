@@ -10,7 +10,7 @@ public enum VcsCode implements FindingCode {
     CVM_MOVING("The group is going online or offline here already."),
     FROZEN("The group must stop but is frozen. Ask who froze it, and have it unfrozen first."),
     PROGRAMS_FIRST(
-            "The run stops {programs} first. VCS unmounts the group's file systems only once nothing uses them.",
+            "The run stops {programs} before the group's file systems. VCS unmounts those only once nothing uses them.",
             "programs"),
     PROGRAMS_BETWEEN_MOUNTS(
             "A mount of the group depends on {programs}, so the run cannot stop that before the drain. If it uses a shared"

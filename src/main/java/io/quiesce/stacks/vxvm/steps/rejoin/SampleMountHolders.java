@@ -13,6 +13,7 @@ import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.MountDrain;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
@@ -55,7 +56,7 @@ final class SampleMountHolders implements Step {
     public Outcome run(StepContext context) {
         return MountDrain.parse(context.inputs().getOrDefault("awaitedHolders", ""))
                 .map(drain -> sample(context, drain))
-                .orElseGet(() -> record(context, List.of()));
+                .orElseGet(() -> record(context, List.of(), ""));
     }
 
     private Outcome sample(StepContext context, MountDrain drain) {
@@ -66,7 +67,7 @@ final class SampleMountHolders implements Step {
             return round.unanswered(silent);
         }
         if (drain.disturbedGroup(vcs.orElseThrow()).isPresent()) {
-            return record(context, List.of());
+            return record(context, List.of(), "");
         }
         NodeRound there = round.forNode(drain.node());
         Reading<VolumeUsage> usage = there.readVolumeUsage();
@@ -77,10 +78,11 @@ final class SampleMountHolders implements Step {
                 ? GroupWork.returning(taken.record(), taken.host())
                 : GroupWork.leaving(
                         context.approvedPlan(LeavePreflightResult.class).plan(), records.findByRun(context.runId()));
-        return record(context, drain.holders(round, work, vcs.orElseThrow(), usage.orElseThrow()));
+        List<DrainRow> holders = drain.holders(round, work, vcs.orElseThrow(), usage.orElseThrow());
+        return record(context, holders, holders.isEmpty() ? "" : VxvmStepSentences.awaited(drain));
     }
 
-    private Outcome record(StepContext context, List<DrainRow> holders) {
-        return drains.recordSample(context, CallActivityInputs.phaseOf(context), "holders", holders);
+    private Outcome record(StepContext context, List<DrainRow> holders, String sentence) {
+        return drains.recordSample(context, CallActivityInputs.phaseOf(context), "holders", holders, sentence);
     }
 }

@@ -164,7 +164,7 @@ public record RejoinPlan(
                 .flatMap(step -> mounting(rows, step))
                 .forEach(action -> actions.add(action.doneBy("mountFileSystems")));
         work.requests(false).stream()
-                .flatMap(rows::of)
+                .flatMap(rows::forRequest)
                 .forEach(action -> actions.add(action.doneBy("bringGroupsBack")));
         LeaveRecord.lastFirst(record.applications())
                 .forEach(name -> actions.add(LeaveActions.withLine(
@@ -180,7 +180,7 @@ public record RejoinPlan(
 
     private static Stream<PlannedAction> mounting(GroupActions rows, MountStep step) {
         if (step instanceof MountStep.ByVcs group) {
-            return rows.of(group.request());
+            return rows.forRequest(group.request());
         }
         ClusterMount mount = ((MountStep.Direct) step).mount();
         return Stream.of(

@@ -51,6 +51,21 @@ public final class VxvmStepSentences {
                 .formatted(group.name(), states.isEmpty() ? "runs nowhere" : "is " + Naming.all(states));
     }
 
+    /** Says whose mounts are being drained, and whether that group is down meanwhile. */
+    public static String awaited(MountDrain drain) {
+        String group = "The service group " + drain.group();
+        return switch (drain.scope()) {
+            case NODE -> "Shared volumes are still in use on %s.".formatted(drain.system());
+            case FOREIGN_OF_GROUP ->
+                "%s keeps running on %s while others use its file systems.".formatted(group, drain.system());
+            case GROUP ->
+                drain.watched().containsKey(drain.group())
+                        ? "%s is half stopped on %s. Its programs stay down until its file systems are free."
+                                .formatted(group, drain.system())
+                        : "%s cannot stop on %s until its file systems are free.".formatted(group, drain.system());
+        };
+    }
+
     public static String notAgreed(List<DrainRow> holders) {
         return "Shared volumes are in use by programs that nobody agreed to cut off: %s."
                 .formatted(HeldVolumes.summary(holders));
