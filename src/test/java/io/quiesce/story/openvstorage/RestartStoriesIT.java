@@ -96,13 +96,10 @@ class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
 
         StoryRun run = restart();
 
-        // only the skipped flush is left to review: its node stays off, so nothing proves it
-        StoryRun.Question review = run.asks(REVIEW);
-        assertThat(review.shows("differences").toString())
-                .contains("unflushed data")
-                .doesNotContain("nginx", "web01");
-        review.answer("accept");
-        run.endsAt("End_EnvironmentIsBackWithOpenIssues");
+        // the node of the skipped flush stays off, so no answer could prove its data, and the warning stays
+        run.endsAt("End_EnvironmentIsBack");
+        String warnings = "select sentences from caution where kind = 'WARNING' and cleared_at is null and root_id = ?";
+        assertThat(down.column(warnings)).anyMatch(warning -> warning.contains("vpool1/ovs-e2"));
         assertThat(hosts.off()).containsExactly("ovs-e2");
         assertThat(hosts.changes("vm-start")).containsExactly("db01");
         assertThat(hosts.changes("service-start")).isEmpty();
