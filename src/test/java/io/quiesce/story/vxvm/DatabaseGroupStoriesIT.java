@@ -5,6 +5,7 @@ import static io.quiesce.story.scripted.ScriptedVcs.DATABASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Dependency;
 import io.quiesce.story.scripted.ScriptedGroup;
@@ -194,8 +195,11 @@ class DatabaseGroupStoriesIT extends DatabaseGroupStory {
 
     @Test
     void aNestedMountOfAnotherGroupGoesAfterTheProgramsAndReturnsAfterItsOuterMount() {
-        addSales().program("archiver", "/sales/arch/log");
-        hosts.failoverGroup("arch").mount("/sales/arch").onlineOn("vb-2");
+        hosts.parallelGroup("sales")
+                .mount("/sales")
+                .program("archiver", "/sales/arch/log")
+                .onlineOn("vb-1", "vb-2");
+        hosts.parallelGroup("arch").mount("/sales/arch").onlineOn("vb-1", "vb-2");
 
         leave().approve().endsWithoutLossAt(LEFT);
         rejoin().approve().endsWithoutLossAt(BACK);
@@ -203,10 +207,18 @@ class DatabaseGroupStoriesIT extends DatabaseGroupStory {
         assertThat(hosts.changes())
                 .containsSubsequence(
                         "stop-resource archiver vb-2",
-                        "switch arch vb-1",
+                        "offline arch vb-2",
                         "offline sales vb-2",
                         "online sales vb-2",
-                        "switch arch vb-2");
+                        "online arch vb-2");
+    }
+
+    @Test
+    void aNestedFailoverMountWithoutALinkBlocksThePlan() {
+        addSales();
+        hosts.failoverGroup("arch").mount("/sales/arch").onlineOn("vb-2");
+
+        leave().findings().assertBlocks(VcsCode.NESTED_WITHOUT_LINK, "sales");
     }
 
     @Test

@@ -59,6 +59,7 @@ class HolderStoriesIT extends Story<ScriptedVcs> {
                 nfs_res State vb-2 %s
                 nfs_res Flags vb-2
                 """;
+        hosts.rewrite("vb-2", "types", table -> table + "Mount Operations OnOff\n");
         hosts.rewrite(
                 "vb-2",
                 "resources",

@@ -106,6 +106,7 @@ final class GroupFindings {
         }
         checkDisabledSystems(group);
         checkParents(group);
+        checkOuterMounts(move, group);
         checkDestination(move, group);
     }
 
@@ -129,6 +130,19 @@ final class GroupFindings {
         if (!onTop.isEmpty() && (move.stopsPrograms() || !move.mounts())) {
             findings.add(blocks(move.group(), VcsCode.MOUNT_IN_THE_WAY, onTop));
         }
+    }
+
+    private void checkOuterMounts(GroupMove move, ServiceGroup group) {
+        plan.moves().stream()
+                .filter(outer -> !move.to().isEmpty()
+                        && outer.leavesNode()
+                        && !outer.to().isEmpty())
+                .filter(outer -> move.leavesNode()
+                        && !outer.equals(move)
+                        && !move.waitsFor().contains(outer.group()))
+                .filter(outer ->
+                        vcs.group(outer.group()).filter(group::mountsBelow).isPresent())
+                .forEach(outer -> findings.add(blocks(group.name(), VcsCode.NESTED_WITHOUT_LINK, outer.group())));
     }
 
     private void checkDisabledSystems(ServiceGroup group) {

@@ -82,7 +82,7 @@ public record ServiceGroup(
                 .collect(Collectors.toSet());
     }
 
-    boolean mountsBelow(ServiceGroup other) {
+    public boolean mountsBelow(ServiceGroup other) {
         Set<String> outerPoints = other.mountPoints();
         return mountPoints().stream()
                 .anyMatch(inner -> outerPoints.stream().anyMatch(outer -> inner.startsWith(outer + "/")));

@@ -90,6 +90,10 @@ public enum VcsCode implements FindingCode {
             "VCS mounts and starts this group's programs in one operation, so the run could not restore {points} in"
                     + " between. Unmount that by hand, and start again.",
             "points"),
+    NESTED_WITHOUT_LINK(
+            "The group mounts below a file system of {outer}, but does not depend on that group. So it could arrive first,"
+                    + " and be hidden. Link them with hagrp -link, or move them by hand, and start again.",
+            "outer"),
     KEEPS_RUNNING_ON("The group is taken offline here and keeps running on {systems}.", "systems"),
     GIVEN_UP(
             "VCS needs manual intervention for this resource on {system} ({state}): it refuses requests until you"
