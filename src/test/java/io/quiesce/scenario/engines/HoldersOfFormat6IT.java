@@ -50,14 +50,16 @@ class HoldersOfFormat6IT extends MixedGroupsLeft {
     private Run outwaitBackup(String cluster, String node, Supplier<Run> goOn) {
         LabHosts hosts = upgrade.hosts(cluster);
         hosts.fault(node, "process-holder", Map.of("target", "/dbdata", "command", "tar"));
-        List<String> requestsBefore = requests(cluster);
+        List<String> requestsBefore = groupRequests(cluster);
         long probesBefore = probes(hosts, node);
 
         Run run = goOn.get();
 
         polling().until(() -> {
             boolean isHeld = !run.tasks().isEmpty() || probes(hosts, node) >= probesBefore + PROBES_OF_A_WAIT;
-            assertThat(requests(cluster)).as("requests while tar holds /dbdata").isEqualTo(requestsBefore);
+            assertThat(groupRequests(cluster))
+                    .as("requests while tar holds /dbdata")
+                    .isEqualTo(requestsBefore);
             assertThat(run.ended()).as("has ended").isFalse();
             return isHeld;
         });
@@ -70,6 +72,16 @@ class HoldersOfFormat6IT extends MixedGroupsLeft {
             return run.ended();
         });
         return run;
+    }
+
+    /**
+     * Only a request for the group unmounts. A new plan may stop the database before the wait: the lab of 1.3.0 gave it no
+     * process after its switch, so the run cannot tell that the backup is foreign.
+     */
+    private List<String> groupRequests(String cluster) {
+        return requests(cluster).stream()
+                .filter(request -> request.startsWith("hagrp"))
+                .toList();
     }
 
     private static long probes(LabHosts hosts, String node) {
