@@ -4,8 +4,8 @@ import io.quiesce.automation.notifications.channels.HomeAddress;
 import io.quiesce.automation.notifications.channels.Receivers;
 import io.quiesce.automation.notifications.message.Notification;
 import io.quiesce.automation.notifications.message.NotificationKind;
+import io.quiesce.core.basics.Notifier;
 import io.quiesce.inventory.ClusterRight;
-import io.quiesce.record.seal.SealNotifier;
 import io.quiesce.run.approval.ClusterRules;
 import java.time.Clock;
 import java.time.Instant;
@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Notifies groups, once, of a question or of news that belongs to no run. Uses the caller's transaction. */
 @Component
-public final class GroupNotifier implements SealNotifier {
+public final class GroupNotifier implements Notifier {
 
     private final NotificationThreadRows rows;
     private final NotificationThreads threads;

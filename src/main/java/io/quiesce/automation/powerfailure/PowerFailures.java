@@ -1,6 +1,7 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.runbooks.release.RunbookVersions;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +43,14 @@ public final class PowerFailures {
     /** Returns the clusters and sites that Quiesce can shut down by itself. */
     public List<String> clusters() {
         return shutdowns.clusters();
+    }
+
+    /** Returns the versions of the runbooks that a power failure would use now under this approval. */
+    public List<RunbookVersions.InUse> findVersions(Approval approval) {
+        return approval.clusters().stream()
+                .flatMap(name -> shutdowns.findVersions(name).stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns why a granted approval no longer covers all its clusters; empty if it does, or is not yet granted. */

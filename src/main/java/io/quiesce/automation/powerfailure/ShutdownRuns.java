@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Finds the running shutdown of a cluster, or starts one for a power failure. */
@@ -110,6 +111,14 @@ final class ShutdownRuns {
                 .flatMap(each -> inventory.cluster(each).stream())
                 .filter(cluster ->
                         versions.forStart(cluster.name(), runbook(cluster)).isPresent())
+                .toList();
+    }
+
+    /** Returns the version that would shut this cluster or site down now, followed by those of a site's clusters. */
+    List<RunbookVersions.InUse> findVersions(String name) {
+        return Stream.concat(Stream.of(name), inventory.site(name).stream().flatMap(site -> site.clusters().stream()))
+                .flatMap(each -> inventory.clusterOrSite(each).stream())
+                .flatMap(cluster -> versions.findInUse(cluster.name(), runbook(cluster)).stream())
                 .toList();
     }
 

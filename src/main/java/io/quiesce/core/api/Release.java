@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 @Schema(description = "One content of an edited runbook, and who has released it.")
 public record Release(
-        @Schema(description = "Names the content, whatever clusters and nodes its forms list.") String digest,
+        @Schema(
+                        description =
+                                "Names the content, whatever clusters and nodes its forms list. A return to shipped or released content has a digest of its own.")
+                String digest,
         String runbook,
         String name,
         int version,
@@ -25,7 +28,15 @@ public record Release(
             @Schema(description = "How its diagrams differ from the shipped ones of the same id.")
                     List<String> differences,
             @Schema(description = "Its steps that change hosts or send a command, in order.") List<DrawnCommand> steps,
-            @Schema(description = "The files that are not the shipped ones.") List<EditedFile> files) {}
+            @Schema(description = "The files that are not the shipped ones.") List<EditedFile> files,
+            @Schema(description = "The released edit that it was deployed over. Null if there is none.") @Nullable
+                    ReplacedEdit replaces) {}
+
+    public record ReplacedEdit(
+            int version,
+            @Schema(description = "The names of its steps that the new version lacks.") List<String> removedSteps,
+            @Schema(description = "All that the new version does differently, including these steps.")
+                    List<String> differences) {}
 
     public record DrawnCommand(
             String name,

@@ -1,5 +1,6 @@
 package io.quiesce.record.seal;
 
+import io.quiesce.core.basics.Notifier;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.record.audit.AuditEvent;
@@ -31,7 +32,7 @@ final class SealPublisher {
     private static final Logger log = LoggerFactory.getLogger(SealPublisher.class);
 
     private final SealSettings settings;
-    private final SealNotifier notifications;
+    private final Notifier notifications;
     private final AuditLog audit;
     private final SiemLog siem;
     private final TransactionTemplate transaction;
@@ -40,7 +41,7 @@ final class SealPublisher {
 
     SealPublisher(
             SealSettings settings,
-            SealNotifier notifications,
+            Notifier notifications,
             AuditLog audit,
             SiemLog siem,
             TransactionTemplate transaction,

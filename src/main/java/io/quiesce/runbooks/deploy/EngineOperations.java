@@ -44,7 +44,8 @@ final class EngineOperations {
     private EngineOperations() {}
 
     /** @param person null if Quiesce deploys from a folder */
-    static AuditEvent deployed(DeploymentWithDefinitions deployment, @Nullable String person) {
+    static AuditEvent deployed(
+            DeploymentWithDefinitions deployment, @Nullable String person, List<Replacement> replacements) {
         List<ProcessDefinition> processes =
                 Objects.requireNonNullElse(deployment.getDeployedProcessDefinitions(), List.of());
         String name = text(deployment.getName());
@@ -56,8 +57,11 @@ final class EngineOperations {
                         .findFirst());
         String what = runbook.map(its -> "%s, version %d".formatted(its.getKey(), its.getVersion()))
                 .orElse("'%s'".formatted(name));
-        return AuditEvent.of(
-                        AuditKind.DEPLOYED, Objects.requireNonNullElse(person, Starter.QUIESCE), "Deployed " + what)
+        String text = "Deployed " + what
+                + (replacements.isEmpty()
+                        ? ""
+                        : replacements.stream().map(Replacement::sentence).collect(Collectors.joining(" ", ". ", "")));
+        return AuditEvent.of(AuditKind.DEPLOYED, Objects.requireNonNullElse(person, Starter.QUIESCE), text)
                 .withRunbook(runbook.map(ProcessDefinition::getKey).orElse(""))
                 .with("deployment", deployment.getId())
                 .with("name", name)

@@ -54,12 +54,17 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
     private final ObjectProvider<DeletedHistory> deleted;
     private final ObjectProvider<AuditLog> audit;
     private final ObjectProvider<RunRows> runs;
+    private final ObjectProvider<ReleasedEdits> released;
 
     HistoryPlugin(
-            ObjectProvider<DeletedHistory> deleted, ObjectProvider<AuditLog> audit, ObjectProvider<RunRows> runs) {
+            ObjectProvider<DeletedHistory> deleted,
+            ObjectProvider<AuditLog> audit,
+            ObjectProvider<RunRows> runs,
+            ObjectProvider<ReleasedEdits> released) {
         this.deleted = deleted;
         this.audit = audit;
         this.runs = runs;
+        this.released = released;
     }
 
     @Override
@@ -80,7 +85,8 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
     private void recordDeployment(DeploymentEntity deployment) {
         if (deployment.isNew()) {
             String person = Context.getCommandContext().getAuthenticatedUserId();
-            audit.getObject().record(EngineOperations.deployed(deployment, person));
+            List<Replacement> replacements = new NewDeployment(deployment, person).protect(released.getObject());
+            audit.getObject().record(EngineOperations.deployed(deployment, person, replacements));
         }
     }
 

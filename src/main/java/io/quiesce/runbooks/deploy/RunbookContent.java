@@ -73,7 +73,7 @@ public record RunbookContent(Map<String, FileText> files) {
     }
 
     /** Whether a file has this text, apart from what a deployment changes in it. */
-    static boolean hasText(RunbookFile file, String text) {
+    public static boolean hasText(RunbookFile file, String text) {
         return digest(file.path(), file.text()).equals(digest(file.path(), text));
     }
 

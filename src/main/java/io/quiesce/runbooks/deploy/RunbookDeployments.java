@@ -45,6 +45,7 @@ final class RunbookDeployments {
     private final StartForms startForms;
     private final DeployedRunbooks deployed;
     private final VersionHistory history;
+    private final ReleasedEdits released;
     private final TransactionTemplate transaction;
 
     RunbookDeployments(
@@ -52,11 +53,13 @@ final class RunbookDeployments {
             StartForms startForms,
             DeployedRunbooks deployed,
             VersionHistory history,
+            ReleasedEdits released,
             PlatformTransactionManager transactions) {
         this.repository = repository;
         this.startForms = startForms;
         this.deployed = deployed;
         this.history = history;
+        this.released = released;
         this.transaction = new TransactionTemplate(transactions);
     }
 
@@ -160,10 +163,16 @@ final class RunbookDeployments {
         return true;
     }
 
-    /** An upgrade never replaces an uploaded edit. An edit in the folders beside the application does. */
+    /**
+     * An upgrade never replaces an uploaded edit, nor one whose replacement still waits for its release. An edit in the
+     * folders beside the application does.
+     */
     private boolean wouldUpgradeDropEdit(Runbook shipped) {
-        if (history.findCurrent(shipped.id()).filter(DeployedVersion::isUpload).isEmpty()
-                || history.findOwnFiles(shipped.id()).isEmpty()) {
+        if (history.findCurrent(shipped.id())
+                .filter(DeployedVersion::isUpload)
+                .filter(current ->
+                        !history.findOwnFiles(shipped.id()).isEmpty() || released.isWaiting(current.definitionId()))
+                .isEmpty()) {
             return false;
         }
         Map<String, FileText> files = new TreeMap<>();

@@ -82,6 +82,14 @@ public final class VersionHistory {
         });
     }
 
+    /**
+     * Like {@link #findFiles}, but with the current version of each runbook that this one calls. Deploying these files
+     * gives those runbooks a new version too, which must not undo an edit that was made since.
+     */
+    public List<DeployedFile> findFilesToEdit(DeployedVersion version) {
+        return new CalledRunbooks(this::findCurrent, this::findFiles).updateIn(version);
+    }
+
     Map<String, FileText> findResources(String deploymentId) {
         return jdbc
                 .sql("select name, content from %s r where deployment = ?".formatted(EngineViews.RESOURCES))

@@ -57,7 +57,7 @@ public final class DeployedTerms implements RunbookTerms {
         return versions.standing(version) == Standing.UNRELEASED
                 ? Optional.of(
                         "%s needs a second person, and this edited runbook is not released. An approver can release it at /releases/%s."
-                                .formatted(cluster, versions.digest(version)))
+                                .formatted(cluster, versions.releaseDigest(version)))
                 : Optional.empty();
     }
 
@@ -66,8 +66,7 @@ public final class DeployedTerms implements RunbookTerms {
      * are exempt: among them, only a health check changes hosts without an approval, to restart what has failed.
      */
     public Optional<String> unapproved(String version, String cluster) {
-        return versions.standing(version) == Standing.SHIPPED
-                        || versions.drawn(version).outline().hasApproval()
+        return versions.isShipped(version) || versions.drawn(version).outline().hasApproval()
                 ? Optional.empty()
                 : Optional.of(
                         "%s needs a second person, and this runbook changes hosts without an approval. Draw Approve plan before its first change."

@@ -29,7 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class EditedRunbooks {
 
     /**
-     * An edit of a runbook, identified by the digest of its files. Several versions may share it.
+     * An edit of a runbook, or a return from one, identified by the digest of its release. Several versions may share it.
      *
      * @param definitionId the newest version in use that has this content
      * @param clusters those that it could run on, and that need a second person
@@ -90,7 +90,7 @@ public final class EditedRunbooks {
     /** The engine's operation log names who has deployed. It has no entry for a deployment from a folder. */
     public ReleaseState state(Edit edit) {
         List<String> editors = versions.newestFirst(edit.runbook()).stream()
-                .filter(version -> versions.digest(version.getId()).equals(edit.digest()))
+                .filter(version -> versions.releaseDigest(version.getId()).equals(edit.digest()))
                 .flatMap(version -> versions
                         .read(engine -> engine.getHistoryService()
                                 .createUserOperationLogQuery()
@@ -139,9 +139,7 @@ public final class EditedRunbooks {
                                 .groups()));
     }
 
-    /** The engine lists a status runbook as not startable, like a phase. */
     private Stream<ProcessDefinition> newest() {
-        List<Cluster> clusters = inventory.clusters();
         return versions
                 .read(engine -> engine.getRepositoryService()
                         .createProcessDefinitionQuery()
@@ -151,8 +149,14 @@ public final class EditedRunbooks {
                         .asc()
                         .list())
                 .stream()
-                .filter(version -> version.isStartableInTasklist()
-                        || clusters.stream().anyMatch(cluster -> cluster.stack().isStatusRunbook(version.getKey())));
+                .filter(this::isRunbook);
+    }
+
+    /** The engine lists a status runbook as not startable, like a phase. */
+    boolean isRunbook(ProcessDefinition version) {
+        return version.isStartableInTasklist()
+                || inventory.clusters().stream()
+                        .anyMatch(cluster -> cluster.stack().isStatusRunbook(version.getKey()));
     }
 
     private Stream<ProcessDefinition> versionsOfActiveRuns() {
@@ -170,16 +174,21 @@ public final class EditedRunbooks {
     private Edit edit(ProcessDefinition version) {
         String runbook = version.getKey();
         return new Edit(
-                versions.digest(version.getId()),
+                versions.releaseDigest(version.getId()),
                 version.getId(),
                 runbook,
                 Objects.requireNonNullElse(version.getName(), runbook),
                 version.getVersion(),
-                inventory.clustersAndSites().stream()
-                        .filter(cluster -> cluster.stack().ownsRunbook(runbook)
-                                || cluster.stack().isStatusRunbook(runbook))
-                        .map(Cluster::name)
-                        .filter(cluster -> rules.find(cluster).secondPerson())
-                        .toList());
+                findGuardedClusters(runbook));
+    }
+
+    /** Returns the clusters and sites that a runbook could run on, and that need a second person. */
+    List<String> findGuardedClusters(String runbook) {
+        return inventory.clustersAndSites().stream()
+                .filter(cluster ->
+                        cluster.stack().ownsRunbook(runbook) || cluster.stack().isStatusRunbook(runbook))
+                .map(Cluster::name)
+                .filter(cluster -> rules.find(cluster).secondPerson())
+                .toList();
     }
 }

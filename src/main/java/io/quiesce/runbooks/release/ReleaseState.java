@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record ReleaseState(List<String> editors, List<String> editorsInPerson, List<Signature> signatures) {
 
-    private static final String APPROVER = "approver";
+    static final String APPROVER = "approver";
 
     public enum SignatureKind {
         /** The first of two releases; a second approver is still needed. */

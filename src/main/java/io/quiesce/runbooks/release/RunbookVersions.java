@@ -29,30 +29,68 @@ public final class RunbookVersions {
         UNRELEASED
     }
 
-    private record Content(String digest, boolean isInJar) {}
+    private record Content(String digest, boolean isInJar) {
+
+        static Content of(String runbook, RunbookContent files) {
+            return new Content(files.digest(runbook), files.edited().isEmpty());
+        }
+    }
 
     private final ObjectProvider<ProcessEngine> engine;
     private final DeployedDiagram diagrams;
     private final ReleaseRows rows;
+    private final ReplacementRows replacements;
     private final ClusterRules rules;
 
     /** By the id of the definition, which never changes. */
     private final Map<String, Content> contents = new ConcurrentHashMap<>();
 
     RunbookVersions(
-            ObjectProvider<ProcessEngine> engine, DeployedDiagram diagrams, ReleaseRows rows, ClusterRules rules) {
+            ObjectProvider<ProcessEngine> engine,
+            DeployedDiagram diagrams,
+            ReleaseRows rows,
+            ReplacementRows replacements,
+            ClusterRules rules) {
         this.engine = engine;
         this.diagrams = diagrams;
         this.rows = rows;
+        this.replacements = replacements;
         this.rules = rules;
     }
 
+    /** A version that replaces a released edit needs a release of its own, whatever its content. */
     public Standing standing(String definitionId) {
-        Content content = content(definitionId);
-        if (content.isInJar() || rows.has(content.digest(), SignatureKind.SHIPPED)) {
-            return Standing.SHIPPED;
-        }
-        return rows.has(content.digest(), SignatureKind.FINAL) ? Standing.RELEASED : Standing.UNRELEASED;
+        return replacements
+                .find(definitionId)
+                .map(replacement -> standingByRelease(replacement.digest()))
+                .orElseGet(() -> standing(content(definitionId)));
+    }
+
+    /** Judges a content alone. */
+    Standing standing(String runbook, RunbookContent files) {
+        return standing(Content.of(runbook, files));
+    }
+
+    private Standing standing(Content content) {
+        return isShipped(content) ? Standing.SHIPPED : standingByRelease(content.digest());
+    }
+
+    private Standing standingByRelease(String digest) {
+        return rows.has(digest, SignatureKind.FINAL) ? Standing.RELEASED : Standing.UNRELEASED;
+    }
+
+    /** Whether its content came with Quiesce. It may still need a release: see {@link #standing(String)}. */
+    boolean isShipped(String definitionId) {
+        return isShipped(content(definitionId));
+    }
+
+    private boolean isShipped(Content content) {
+        return content.isInJar() || rows.has(content.digest(), SignatureKind.SHIPPED);
+    }
+
+    /** Returns the digest under which approvers release this version. */
+    public String releaseDigest(String definitionId) {
+        return replacements.find(definitionId).map(ReplacementRows.Row::digest).orElseGet(() -> digest(definitionId));
     }
 
     /** Records that a version is shipped, so that it still counts as shipped after an upgrade replaces the jar. */
@@ -93,6 +131,24 @@ public final class RunbookVersions {
                 .map(this::drawn);
     }
 
+    /**
+     * The version of a runbook that {@link #start} takes on a cluster.
+     *
+     * @param number empty if the cluster allows none
+     * @param newest the number of the version that was deployed last
+     */
+    public record InUse(String cluster, String runbook, Optional<Integer> number, int newest) {}
+
+    /** Returns empty if the runbook is not deployed. */
+    public Optional<InUse> findInUse(String cluster, String runbook) {
+        return newestFirst(runbook).stream().findFirst().map(newest -> {
+            Optional<ProcessDefinition> used = rules.find(cluster).secondPerson()
+                    ? releasedFor(cluster, runbook).map(this::definition)
+                    : Optional.of(newest);
+            return new InUse(cluster, runbook, used.map(ProcessDefinition::getVersion), newest.getVersion());
+        });
+    }
+
     /** Like {@link #forStart}, but empty if the cluster needs a second person and no version is released. */
     public Optional<DrawnRunbook> findAllowed(String cluster, String runbook) {
         return rules.find(cluster).secondPerson()
@@ -105,12 +161,10 @@ public final class RunbookVersions {
      * and, unless it is a status runbook, must still have its approval task.
      */
     private boolean isAllowed(String runbook, String definitionId) {
-        return switch (standing(definitionId)) {
-            case SHIPPED -> true;
-            case RELEASED ->
-                runbook.endsWith(Stack.STATUS) || drawn(definitionId).outline().hasApproval();
-            case UNRELEASED -> false;
-        };
+        return standing(definitionId) != Standing.UNRELEASED
+                && (isShipped(definitionId)
+                        || runbook.endsWith(Stack.STATUS)
+                        || drawn(definitionId).outline().hasApproval());
     }
 
     public String digest(String definitionId) {
@@ -146,10 +200,7 @@ public final class RunbookVersions {
     }
 
     private Content content(String definitionId) {
-        return contents.computeIfAbsent(definitionId, id -> {
-            RunbookContent files = files(id);
-            return new Content(
-                    files.digest(definition(id).getKey()), files.edited().isEmpty());
-        });
+        return contents.computeIfAbsent(
+                definitionId, id -> Content.of(definition(id).getKey(), files(id)));
     }
 }

@@ -3,26 +3,26 @@ package io.quiesce.web.releasing;
 import io.quiesce.core.api.Release.DrawnCommand;
 import io.quiesce.core.api.Release.EditedFile;
 import io.quiesce.core.api.Release.ReleaseContent;
+import io.quiesce.core.api.Release.ReplacedEdit;
 import io.quiesce.runbooks.deploy.RunbookContent;
 import io.quiesce.runbooks.rules.drawn.DiagramDifference;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a runbook for the person who releases it. Pure. */
-public final class ReleaseContents {
+final class ReleaseContents {
 
     private ReleaseContents() {}
 
-    static ReleaseContent describe(DrawnRunbook runbook, RunbookContent content) {
+    static ReleaseContent describe(DrawnRunbook runbook, RunbookContent content, @Nullable ReplacedEdit replaced) {
         return new ReleaseContent(
                 runbook.outline().hasApproval(),
                 runbook.differences().stream()
-                        .flatMap(ReleaseContents::sentences)
+                        .flatMap(DiagramDifference::sentences)
                         .toList(),
                 runbook.outline().actions().stream()
                         .map(action ->
@@ -34,7 +34,8 @@ public final class ReleaseContents {
                                 Objects.requireNonNull(content.files().get(name))
                                         .text()
                                         .replace("\r\n", "\n")))
-                        .toList());
+                        .toList(),
+                replaced);
     }
 
     private static List<String> inputs(DrawnAction action) {
@@ -42,16 +43,5 @@ public final class ReleaseContents {
                 .entrySet().stream()
                         .map(input -> input.getKey() + " = " + input.getValue())
                         .toList();
-    }
-
-    public static Stream<String> sentences(DiagramDifference difference) {
-        return Stream.of(
-                        Map.entry("Removed from", difference.removed()),
-                        Map.entry("Changed in", difference.changed()),
-                        Map.entry("Added to", difference.added()),
-                        Map.entry("Changed connections in", difference.rerouted()))
-                .filter(part -> !part.getValue().isEmpty())
-                .map(part ->
-                        "%s %s: %s".formatted(part.getKey(), difference.process(), String.join(", ", part.getValue())));
     }
 }

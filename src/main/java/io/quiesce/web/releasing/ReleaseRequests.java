@@ -3,13 +3,16 @@ package io.quiesce.web.releasing;
 import io.quiesce.core.api.Release;
 import io.quiesce.core.api.Release.ReleaseContent;
 import io.quiesce.core.api.Release.Releaser;
+import io.quiesce.core.api.Release.ReplacedEdit;
 import io.quiesce.core.basics.SamePerson;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.runbooks.deploy.Replacement;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runbooks.release.EditedRunbooks.Edit;
 import io.quiesce.runbooks.release.ReleaseState;
+import io.quiesce.runbooks.release.Replacements;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;
 import io.quiesce.web.control.RunAbort;
@@ -24,12 +27,19 @@ public final class ReleaseRequests {
 
     private final EditedRunbooks edited;
     private final RunbookVersions versions;
+    private final Replacements replacements;
     private final SamePerson same;
     private final ClusterRules rules;
 
-    ReleaseRequests(EditedRunbooks edited, RunbookVersions versions, SamePerson same, ClusterRules rules) {
+    ReleaseRequests(
+            EditedRunbooks edited,
+            RunbookVersions versions,
+            Replacements replacements,
+            SamePerson same,
+            ClusterRules rules) {
         this.edited = edited;
         this.versions = versions;
+        this.replacements = replacements;
         this.same = same;
         this.rules = rules;
     }
@@ -41,7 +51,10 @@ public final class ReleaseRequests {
     public Release read(String digest, Visitor visitor) {
         Edit edit = find(digest);
         String version = edit.definitionId();
-        return body(edit, visitor, ReleaseContents.describe(versions.drawn(version), versions.files(version)));
+        ReplacedEdit replaced =
+                replacements.find(version).map(Replacement::replaced).orElse(null);
+        return body(
+                edit, visitor, ReleaseContents.describe(versions.drawn(version), versions.files(version), replaced));
     }
 
     /** @throws RequestRefused if this person may not release it */
@@ -79,7 +92,7 @@ public final class ReleaseRequests {
         String version = versions.newestFirst(runbook).get(0).getId();
         return new BeforeStart(
                 versions.drawn(version).outline().hasApproval(),
-                versions.standing(version) == Standing.UNRELEASED ? versions.digest(version) : "");
+                versions.standing(version) == Standing.UNRELEASED ? versions.releaseDigest(version) : "");
     }
 
     private Edit find(String digest) {

@@ -1,5 +1,6 @@
 package io.quiesce.web.rest;
 
+import io.quiesce.runbooks.release.Replacements;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import java.util.EnumSet;
@@ -35,8 +36,10 @@ class CamundaRest {
     }
 
     @Bean
-    CamundaJerseyResourceConfig engineRestResources() {
-        return new Resources();
+    CamundaJerseyResourceConfig engineRestResources(Replacements replacements) {
+        Resources resources = new Resources();
+        resources.register(new DeploymentAnswer(replacements));
+        return resources;
     }
 
     /** Answers the long polls for external tasks. */

@@ -55,7 +55,7 @@ final class RunbookDownloads {
     ResponseEntity<byte[]> download(@PathVariable String runbook, @RequestParam(defaultValue = "") String version)
             throws IOException {
         DeployedVersion selected = views.requireVersion(runbook, version);
-        RunbookArchive archive = new RunbookArchive(selected, history.findFiles(selected), shipped.readAll());
+        RunbookArchive archive = new RunbookArchive(selected, history.findFilesToEdit(selected), shipped.readAll());
         return ResponseEntity.ok()
                 .contentType(new MediaType("application", "zip"))
                 .header(

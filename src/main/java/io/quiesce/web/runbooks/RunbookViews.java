@@ -7,7 +7,7 @@ import io.quiesce.runbooks.deploy.VersionHistory;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runbooks.release.EditedRunbooks.Edit;
 import io.quiesce.runbooks.release.RunbookVersions;
-import io.quiesce.web.releasing.ReleaseContents;
+import io.quiesce.runbooks.rules.drawn.DiagramDifference;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,7 @@ final class RunbookViews {
                 ? List.of()
                 : versions.drawn(view.version().definitionId()).differences().stream()
                         .filter(difference -> own.contains(difference.process()))
-                        .flatMap(ReleaseContents::sentences)
+                        .flatMap(DiagramDifference::sentences)
                         .toList();
     }
 
@@ -80,7 +80,7 @@ final class RunbookViews {
                         version,
                         history.findFiles(version),
                         versions.standing(version.definitionId()),
-                        edits.get(versions.digest(version.definitionId()))))
+                        edits.get(versions.releaseDigest(version.definitionId()))))
                 .toList();
     }
 }

@@ -95,6 +95,9 @@ class WatchedFolderIT {
     VersionHistory history;
 
     @Autowired
+    ReleasedEdits released;
+
+    @Autowired
     PlatformTransactionManager transactions;
 
     @Autowired
@@ -232,7 +235,7 @@ class WatchedFolderIT {
                 .orElseThrow();
         StartForms otherLists = new StartForms(new Inventory(List.of()));
         RunbookDeployments withOtherInventory =
-                new RunbookDeployments(repository, otherLists, memory, history, transactions);
+                new RunbookDeployments(repository, otherLists, memory, history, released, transactions);
 
         assertThat(deployed(deployments, shutdown)).isFalse();
         assertThat(deployed(withOtherInventory, shutdown)).isTrue();
@@ -245,7 +248,7 @@ class WatchedFolderIT {
     void anInternalErrorIsReportedAsAnUndeployableRunbook() {
         StartForms broken = new StartForms(null);
 
-        DeploymentOutcome outcome = new RunbookDeployments(repository, broken, memory, history, transactions)
+        DeploymentOutcome outcome = new RunbookDeployments(repository, broken, memory, history, released, transactions)
                 .deploy(DeploymentSource.SHIPPED, Shipped.RUNBOOKS.get(0), Map.of());
 
         assertThat(outcome)

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.access.ldap.TestDirectory;
+import io.quiesce.automation.notifications.channels.WebhookReceiver;
 import io.quiesce.core.api.AnswerRequest;
 import io.quiesce.core.api.Question;
 import io.quiesce.core.api.Release;
@@ -27,7 +28,9 @@ import io.quiesce.record.transcript.RefusedAttempts;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.runbooks.EngineRest;
+import io.quiesce.runbooks.Modeler;
 import io.quiesce.runbooks.deploy.CustomStartFields;
+import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.release.RunbookVersions;
@@ -78,6 +81,8 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     @TempDir
     static Path folder;
 
+    private static final WebhookReceiver HOOKS = new WebhookReceiver();
+
     private static TestDirectory directory;
 
     private final List<String> deployments = new ArrayList<>();
@@ -110,6 +115,8 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         properties.add("quiesce.runbooks", folder.resolve("watched")::toString);
         properties.add("quiesce.runbooks-every", () -> "PT0.3S");
         properties.add("quiesce.approval.second-person", () -> true);
+        properties.add("quiesce.address", () -> "https://quiesce.example.org");
+        properties.add("quiesce.notices.groups.approver.webhook", () -> HOOKS.address("/approvers"));
         properties.add("spring.datasource.url", () -> "jdbc:h2:mem:second;DB_CLOSE_DELAY=-1");
     }
 
@@ -310,6 +317,24 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         deploy("hosts-look", withoutApproval("hosts-look", "no", "").replace("check-host", "ledger stop"));
         assertThat(tryToStart("hosts-look", Map.of()).message()).contains(NOT_RELEASED);
         assertThat(desk("approver").get(Routes.ROOT + path).status()).isEqualTo(404);
+    }
+
+    @Test
+    void theApproversHearOfAReplacedEditAndItsEditorCannotReleaseThat() throws IOException {
+        deploy(SHUTDOWN, Modeler.addCommand(edited(SHUTDOWN, ""), "Call_Applications", "Flush the disks", "sync"));
+        release("approver", SHUTDOWN);
+
+        deploy(SHUTDOWN, Shipped.runbook(SHUTDOWN));
+
+        String path = "/releases/" + listed(SHUTDOWN).digest();
+        assertThat(jdbc.sql("select body from notice where to_groups = 'approver'")
+                        .query(String.class)
+                        .list())
+                .anyMatch(body -> body.contains("removes Flush the disks") && body.contains(path));
+        assertThat(new Desk(port, "edith", "secret")
+                        .post(Routes.ROOT + path, new ReleaseRequest(""))
+                        .status())
+                .isEqualTo(403);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
@@ -23,7 +24,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
 /**
- * How a process differs from the shipped one of the same id, in what the engine does. Layout, labels, documentation
+ * How a process differs from an original of the same id, in what the engine does. Layout, labels, documentation
  * and what applying a template adds do not count. Each list has the names of elements.
  *
  * @param process the id of the process
@@ -45,6 +46,23 @@ public record DiagramDifference(
                 .flatMap(original -> read(process, edited)
                         .filter(copy -> between(original, copy).isEmpty()))
                 .isPresent();
+    }
+
+    /** Compares a process in two texts. Returns empty if they do the same, or if one cannot be read. */
+    public static Optional<DiagramDifference> between(String process, String original, String edited) {
+        return read(process, original)
+                .flatMap(before -> read(process, edited).flatMap(after -> between(before, after)));
+    }
+
+    /** Returns a line for each kind of change. */
+    public Stream<String> sentences() {
+        return Stream.of(
+                        Map.entry("Removed from", removed),
+                        Map.entry("Changed in", changed),
+                        Map.entry("Added to", added),
+                        Map.entry("Changed connections in", rerouted))
+                .filter(part -> !part.getValue().isEmpty())
+                .map(part -> "%s %s: %s".formatted(part.getKey(), process, String.join(", ", part.getValue())));
     }
 
     private static Optional<Diagram> read(String process, String xml) {

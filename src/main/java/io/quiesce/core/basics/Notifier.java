@@ -1,10 +1,10 @@
-package io.quiesce.record.seal;
+package io.quiesce.core.basics;
 
 import java.util.List;
 
-/** Sends notifications about seals off the server, where somebody who alters the database cannot retract them. */
+/** Tells groups of news that belongs to no run, by mail or webhook. Uses the caller's transaction. */
 @FunctionalInterface
-public interface SealNotifier {
+public interface Notifier {
 
     /**
      * Queues a message for those of the groups that have an address. Each subject is sent only once.
