@@ -31,11 +31,6 @@ public record Application(
         nodes = nodes.map(Set::copyOf);
     }
 
-    /** An application that may run on every node, with the default timeout. */
-    public Application(String name, String running, String halt, String start) {
-        this(name, running, halt, start, Optional.empty(), Optional.empty());
-    }
-
     public boolean mayRunOn(String node) {
         return nodes.map(names -> names.contains(node)).orElse(true);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.inventory.NodeSelector.NodeSelection;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.vxvm.Vxvm;
+import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -190,8 +191,8 @@ class NodeSelectorTest {
     }
 
     private static Node node(String name, Role... roles) {
-        SshAccess ssh =
-                new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
+        SshAccess ssh = SshLogins.withKey(
+                "root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Node(name, "127.0.0.1", 22, Set.copyOf(Arrays.asList(roles)), ssh);
     }
 }

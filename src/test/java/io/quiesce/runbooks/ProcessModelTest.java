@@ -246,7 +246,7 @@ class ProcessModelTest {
             if (!step.bean().equals("runCommand")) {
                 assertThat(task.getAttributeValueNs(CAMUNDA_NS, "modelerTemplate"))
                         .as(task.getId())
-                        .isEqualTo(step.template());
+                        .isEqualTo("io.quiesce.steps." + step.bean());
                 assertThat(task.getAttributeValueNs(CAMUNDA_NS, "modelerTemplateVersion"))
                         .as("%s: apply the template again in the Modeler, or raise the number here", task.getId())
                         .isEqualTo(String.valueOf(step.version()));

@@ -77,7 +77,7 @@ public final class Replay {
         PROBES.put("membership", replay -> new MemberProbe(replay.host()).membership(NODE));
         PROBES.put("service-groups", replay -> new MemberProbe(replay.host()).groups(NODE));
         PROBES.put("time-since-boot", replay -> new MemberProbe(replay.host()).hasBeenUpFor(NODE, Duration.ZERO));
-        PROBES.put("open-volumes", replay -> new OpenVolumes(replay.host()).read(NODE));
+        PROBES.put("open-volumes", replay -> new OpenVolumes(replay.host()).read(NODE, group -> false));
         PROBES.put("recovered-blocks", replay -> new RecoveredBlocks(replay.host()).read(NODE));
         PROBES.put("mounts", replay -> new Mounts(replay.host()).isMounted(NODE, "/"));
         PROBES.put("group-programs", replay -> replay.sections("programs").stream()

@@ -48,7 +48,7 @@ class ScaledProbesTest {
                 named("guests", runner -> new VirtualMachines(runner).list(NODE)),
                 named("versions", runner -> new Versions(runner).read(NODE)),
                 named("member", runner -> new MemberProbe(runner).read(NODE)),
-                named("open volumes", runner -> new OpenVolumes(runner).read(NODE)),
+                named("open volumes", runner -> new OpenVolumes(runner).read(NODE, group -> false)),
                 named("packages", runner -> Patch.installed(NODE, List.of("ceph*"), runner)),
                 named("reboot", runner -> RebootNeed.ask(NODE, "test -e /run/reboot-required", runner)));
     }

@@ -15,6 +15,7 @@ import io.quiesce.automation.powerfailure.Situation.Shutdown;
 import io.quiesce.automation.powerfailure.Situation.Stage;
 import io.quiesce.automation.powerfailure.Situation.WaitingPlan;
 import io.quiesce.core.command.Target;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.steps.machines.HostPart;
 import io.quiesce.steps.machines.WatchedHost;
 import io.quiesce.steps.support.Sighting;
@@ -130,7 +131,7 @@ final class BatteryPolicy {
     }
 
     private BatteryMove beforeShutdown() {
-        if (facts.startedSince().stream().anyMatch(runbook -> runbook.contains("-restart"))) {
+        if (facts.startedSince().contains(RunbookPurpose.RESTART)) {
             return Kind.DONE.forRun("").withResponse(facts, ignored, SWITCHED_ON);
         }
         return endBlockingRuns()

@@ -9,9 +9,12 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.row.RunRows;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.runbooks.deploy.CustomStartFields;
+import io.quiesce.runbooks.deploy.VersionHistory;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.LeaveOut;
@@ -38,7 +41,9 @@ final class ShutdownRuns {
     private final ClusterLocks locks;
     private final Decisions decisions;
     private final RunbookVersions versions;
+    private final VersionHistory history;
     private final Plans plans;
+    private final RunRows rows;
     private final SeriesStore series;
     private final Battery battery;
     private final DelegatedDecisions delegatedDecisions;
@@ -51,7 +56,9 @@ final class ShutdownRuns {
             ClusterLocks locks,
             Decisions decisions,
             RunbookVersions versions,
+            VersionHistory history,
             Plans plans,
+            RunRows rows,
             SeriesStore series,
             Battery battery,
             DelegatedDecisions delegatedDecisions) {
@@ -62,7 +69,9 @@ final class ShutdownRuns {
         this.locks = locks;
         this.decisions = decisions;
         this.versions = versions;
+        this.history = history;
         this.plans = plans;
+        this.rows = rows;
         this.series = series;
         this.battery = battery;
         this.delegatedDecisions = delegatedDecisions;
@@ -124,7 +133,7 @@ final class ShutdownRuns {
 
     /**
      * Whether an approved, active shutdown holds this lock. A user's copy of the runbook counts if its id starts with
-     * the original's.
+     * the original's, unless it declares another purpose.
      */
     boolean isUnderWay(ClusterLock holder) {
         return inventory
@@ -132,6 +141,8 @@ final class ShutdownRuns {
                         .filter(its -> holder.runbook().startsWith(runbook(its)))
                         .isPresent()
                 && locks.runExists(holder.runId())
+                && rows.findByIds(List.of(holder.runId())).values().stream()
+                        .allMatch(run -> history.findPurpose(run) == RunbookPurpose.SHUTDOWN)
                 && isApproved(holder.runId())
                 && !isAborted(holder.runId());
     }

@@ -3,6 +3,7 @@ package io.quiesce.automation.powerfailure;
 import io.quiesce.automation.powerfailure.PowerFailureRuns.Link;
 import io.quiesce.automation.powerfailure.PowerFailureRuns.OpenTask;
 import io.quiesce.core.command.Target;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.steps.machines.HostPart;
 import io.quiesce.steps.machines.WatchedHost;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import java.util.function.Predicate;
  * @param approval empty unless two people had approved the shutdown before the power failed
  * @param ended the last shutdown of this failure that has ended, or is being aborted
  * @param holders the other runs that hold a lock which the shutdown needs
- * @param startedSince the other maintenance runbooks that were started since the last report
+ * @param startedSince the purposes of the maintenance runs that began since the last report, except shutdowns
  * @param hosts as they were seen last. Of a cluster that is plainly running, only one may have been probed
  */
 record Situation(
@@ -27,7 +28,7 @@ record Situation(
         Optional<Shutdown> running,
         Optional<Shutdown> ended,
         List<Holder> holders,
-        List<String> startedSince,
+        List<RunbookPurpose> startedSince,
         List<Question> questions,
         List<Host> hosts) {
 

@@ -12,6 +12,8 @@ import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.runbooks.RunResults;
+import io.quiesce.runbooks.deploy.VersionHistory;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.steps.machines.HostPart;
 import io.quiesce.steps.machines.HostWatch;
 import io.quiesce.steps.machines.LeftOutHosts;
@@ -33,6 +35,7 @@ final class SituationReader {
     private final ShutdownRuns shutdowns;
     private final ShutdownQuestions questions;
     private final RunRows rows;
+    private final VersionHistory history;
     private final RunResults results;
     private final HostWatch watch;
     private final LeftOutHosts leftOut;
@@ -44,6 +47,7 @@ final class SituationReader {
             ShutdownRuns shutdowns,
             ShutdownQuestions questions,
             RunRows rows,
+            VersionHistory history,
             RunResults results,
             HostWatch watch,
             LeftOutHosts leftOut,
@@ -53,6 +57,7 @@ final class SituationReader {
         this.shutdowns = shutdowns;
         this.questions = questions;
         this.rows = rows;
+        this.history = history;
         this.results = results;
         this.watch = watch;
         this.leftOut = leftOut;
@@ -100,8 +105,9 @@ final class SituationReader {
         List<Host> hosts = watch.lastSeen(name).stream()
                 .map(seen -> new Host(seen, parts.getOrDefault(seen.target(), HostPart.NONE)))
                 .toList();
-        List<String> startedSince = rows.runbooksStartedSince(failure.reportedAt(), names).stream()
-                .filter(runbook -> !runbook.contains("-shutdown"))
+        List<RunbookPurpose> startedSince = rows.findStartedSince(failure.reportedAt(), names).stream()
+                .map(history::findPurpose)
+                .filter(purpose -> purpose != RunbookPurpose.SHUTDOWN)
                 .toList();
         Optional<IfNotReady> approval =
                 shutdowns.approval(name, failure.failedAt()).map(Approval::ifNotReady);

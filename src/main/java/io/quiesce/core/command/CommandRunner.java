@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
  * <p>A step gets its runner from its context:
  *
  * <pre>{@code
- * Command command = Command.read("kernel", CommandLine.of("uname", "-r"), Duration.ofSeconds(10));
+ * Command command = Command.readOnly("kernel", CommandLine.build("uname", "-r"), Duration.ofSeconds(10));
  * CommandResult result = context.runner().run(new Target("lab", "node1"), command);
  * String message = result instanceof CommandResult.Exited exited && exited.ok()
  *         ? "kernel " + exited.out().text().strip()

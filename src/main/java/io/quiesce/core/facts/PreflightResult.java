@@ -8,9 +8,9 @@ public interface PreflightResult extends StackPlan {
     /** Returns the findings that a person should read before approving. */
     List<Finding> findings();
 
-    /** Whether a step in Java may change this node. The default allows each node that the run has not left out. */
-    default boolean mayChange(String bean, String node) {
-        return true;
+    /** Whether a node that the run has not left out is in a step's scope. A scope that the plan does not know is empty. */
+    default boolean isInScope(NodeScope scope, String node) {
+        return scope == NodeScope.CLUSTER;
     }
 
     /** Whether this plan differs from an earlier one only in putting back what Quiesce has changed since. */

@@ -20,8 +20,4 @@ public record Sample(Instant at, long left, long total, String unit, String rest
                     "a sample counts from zero, but left is %d and total is %d".formatted(left, total));
         }
     }
-
-    public Sample(Instant at, long left, long total, String unit, String rest) {
-        this(at, left, total, unit, rest, "");
-    }
 }

@@ -16,12 +16,7 @@ sealed interface LaunchReply {
      *
      * @param tags short hashes of the secrets with which it was started
      */
-    record JobExited(int code, Output out, Output err, List<String> tags) implements LaunchReply {
-
-        JobExited(int code, Output out, Output err) {
-            this(code, out, err, List.of());
-        }
-    }
+    record JobExited(int code, Output out, Output err, List<String> tags) implements LaunchReply {}
 
     /** The job does not exist, and was not started because one of its secrets is unavailable. */
     record JobAbsent() implements LaunchReply {}

@@ -1,5 +1,6 @@
 package io.quiesce.run.catalogue;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputCheck;
 import io.quiesce.run.step.Step;
@@ -31,7 +32,7 @@ public record StepDescription(
         List<StepInput> inputs,
         InputCheck check,
         Map<String, String> sets,
-        boolean destructive,
+        NodeScope changes,
         boolean raisesStepFailed,
         boolean refusesOnly,
         StepOrder order) {
@@ -79,7 +80,7 @@ public record StepDescription(
                 inputs,
                 BeanUtils.instantiateClass(described.check()),
                 sets,
-                described.destructive(),
+                described.changes(),
                 described.raisesStepFailed(),
                 described.refusesOnly(),
                 StepOrder.of(described));
@@ -100,9 +101,9 @@ public record StepDescription(
         Stream.of(written).forEach(variable -> sets.put(variable.name(), variable.text()));
     }
 
-    /** The id of its element template. */
-    public String template() {
-        return "io.quiesce.steps." + bean;
+    /** Whether it changes hosts. */
+    public boolean destructive() {
+        return changes != NodeScope.NONE;
     }
 
     /** Whether the step sends a command line written in the diagram. */

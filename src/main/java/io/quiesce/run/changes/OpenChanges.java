@@ -78,10 +78,24 @@ public final class OpenChanges implements NeededRuns {
     }
 
     public void open(String runId, String cluster, OpenChange change) {
-        transcript.write(() -> insert(cluster, new Entry(change, runId, clock.instant())));
+        transcript.write(() -> insert(cluster, new Entry(change, runId, clock.instant()), ""));
     }
 
-    private void insert(String cluster, Entry entry) {
+    /** Like {@link #open}, for a step that is about to ask a person about this change. */
+    public void openAndAsk(StepContext context, OpenChange change) {
+        Entry entry = new Entry(change, context.runId(), clock.instant());
+        transcript.write(() -> insert(context.lock().cluster(), entry, context.step()));
+    }
+
+    /** Whether this step of this run has asked about the change since it was last opened. */
+    public boolean hasAsked(StepContext context, OpenChange change) {
+        String sql = "select asked_step from open_change where root_id = ? and node = ? and kind = ? and name = ?";
+        return database.sql(sql, context.runId(), change.node(), change.kind(), key(change.name()))
+                .optional(String.class)
+                .equals(Optional.of(context.step()));
+    }
+
+    private void insert(String cluster, Entry entry, String askedStep) {
         OpenChange change = entry.change();
         Remedy remedy = change.remedy();
         String remedyNode = remedy == null ? null : remedy.node();
@@ -93,8 +107,8 @@ public final class OpenChanges implements NeededRuns {
                 key(change.name()));
         database.update(
                 """
-                insert into open_change (root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+                insert into open_change (root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at, asked_step)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
                 entry.runId(),
                 cluster,
                 change.node(),
@@ -104,7 +118,8 @@ public final class OpenChanges implements NeededRuns {
                 storable(change.detail()),
                 remedy == null ? "" : remedy.runbook(),
                 remedyNode == null ? "" : remedyNode,
-                entry.since());
+                entry.since(),
+                askedStep);
     }
 
     /** Closes the entry, of whichever run, because this step has seen it undone. Does nothing if it is not open. */
@@ -121,7 +136,7 @@ public final class OpenChanges implements NeededRuns {
         findLatest(cluster, left.node(), kind, name)
                 .ifPresent(entry -> transcript.write(() -> {
                     if (closeRows(context, left.node(), kind, name) > 0) {
-                        insert(cluster, new Entry(left, entry.runId(), entry.since()));
+                        insert(cluster, new Entry(left, entry.runId(), entry.since()), "");
                     }
                 }));
     }

@@ -78,10 +78,10 @@ public final class PlanDocument {
         json.set(VIEW, view.whole());
         ObjectNode javaSteps = json.put(RUNBOOK, drawn.runbookSha256()).putObject(JAVA_STEPS);
         new TreeMap<>(drawn.javaSteps())
-                .forEach((bean, nodes) -> javaSteps.set(
+                .forEach((bean, step) -> javaSteps.set(
                         bean,
-                        Json.treeOf(nodes.stream()
-                                .filter(node -> plan.mayChange(bean, node))
+                        Json.treeOf(step.candidates().stream()
+                                .filter(node -> plan.isInScope(step.scope(), node))
                                 .toList())));
         return new PlanDocument(json.put(LISTS_EVERY_COMMAND, true));
     }

@@ -76,20 +76,21 @@ public final class RunRows {
         return candidatesAmong(ended(MAY_DECIDE, cluster));
     }
 
-    /** Returns the runbooks of the maintenance runs that began on these clusters or sites since then, or on a site of theirs. */
-    public List<String> runbooksStartedSince(Instant since, List<String> clusters) {
+    /** Returns the maintenance runs that began on these clusters or sites since then, or on a site of theirs. */
+    public List<RunRow> findStartedSince(Instant since, List<String> clusters) {
         String sql =
                 """
-                select runbook from run r where started_at > :since and kind = 'MAINTENANCE' and %s
+                select id from run r where started_at > :since and kind = 'MAINTENANCE' and %s
                 and (cluster in (:clusters)
                      or id in (select site_run from lease where cluster in (:clusters))
                      or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))"""
                         .formatted(WITHOUT_PARENT);
-        return jdbc.sql(sql)
+        List<String> ids = jdbc.sql(sql)
                 .param("since", SqlTimes.toParameter(since))
                 .param("clusters", clusters)
                 .query((row, index) -> row.getString(1))
                 .list();
+        return List.copyOf(findByIds(ids).values());
     }
 
     /** Returns the ids that begin with these eight characters, which pages print. */

@@ -1,5 +1,6 @@
 package io.quiesce.run.step;
 
+import io.quiesce.core.facts.NodeScope;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -51,8 +52,8 @@ public @interface Described {
     /** The variables that the step may set, including those for forms, in addition to those of its {@link #parts}. */
     Sets[] sets() default {};
 
-    /** Whether it changes hosts, so that the run must hold the cluster lock. */
-    boolean destructive() default false;
+    /** The nodes that it may change, for which the run must hold the cluster lock. Choose the narrowest scope. */
+    NodeScope changes() default NodeScope.NONE;
 
     /** Whether it may raise the BPMN error {@code StepFailed}, which some boundary event has to catch. */
     boolean raisesStepFailed() default true;

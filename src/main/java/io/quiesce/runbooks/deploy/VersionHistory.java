@@ -2,9 +2,11 @@ package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.database.RecordMapper;
+import io.quiesce.run.row.RunRow;
 import io.quiesce.runbooks.deploy.DeployedFile.Status;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.FileSet;
 import io.quiesce.runbooks.folder.RunbookFile;
@@ -34,6 +36,8 @@ public final class VersionHistory {
 
     /** By the id of the definition, while memory allows. A deployment never changes. */
     private final Map<String, List<DeployedFile>> files = new ConcurrentReferenceHashMap<>();
+
+    private final Map<String, RunbookPurpose> purposes = new ConcurrentReferenceHashMap<>();
 
     VersionHistory(JdbcClient jdbc, ShippedFiles shipped) {
         this.jdbc = jdbc;
@@ -88,6 +92,17 @@ public final class VersionHistory {
      */
     public List<DeployedFile> findFilesToEdit(DeployedVersion version) {
         return new CalledRunbooks(this::findCurrent, this::findFiles).updateIn(version);
+    }
+
+    /** Returns the purpose of a run's version. If that declares none, or was deleted, the runbook's id decides. */
+    public RunbookPurpose findPurpose(RunRow run) {
+        return purposes.computeIfAbsent(run.definitionId(), id -> jdbc.sql(
+                        "select deployment from %s p where id = ?".formatted(EngineViews.DEFINITIONS))
+                .param(id)
+                .query(String.class)
+                .optional()
+                .flatMap(deployment -> new FileSet(findResources(deployment)).declaredPurpose(run.runbook()))
+                .orElseGet(() -> RunbookPurpose.guessFromId(run.runbook())));
     }
 
     Map<String, FileText> findResources(String deploymentId) {

@@ -3,6 +3,7 @@ package io.quiesce.runbooks.folder;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,6 +53,11 @@ public final class FileSet {
                 .filter(process -> process.isExecutable() && process.isStartable())
                 .map(Outline::id)
                 .toList();
+    }
+
+    /** Returns empty if the runbook is not here, or declares no purpose. */
+    public Optional<RunbookPurpose> declaredPurpose(String runbook) {
+        return Optional.ofNullable(outlines.get(runbook)).flatMap(Outline::purpose);
     }
 
     public Optional<RunbookFile> find(FileKind kind, String id) {

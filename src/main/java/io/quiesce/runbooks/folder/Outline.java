@@ -3,6 +3,7 @@ package io.quiesce.runbooks.folder;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +32,8 @@ record Outline(
         List<String> forms,
         List<String> shownPhases,
         Optional<String> stack,
-        boolean needsSite) {
+        boolean needsSite,
+        Optional<RunbookPurpose> purpose) {
 
     /**
      * Cached by the digest of the text, while memory allows. Otherwise one changed file would have all diagrams parsed
@@ -73,7 +75,8 @@ record Outline(
                 distinct(calls.stream()
                         .flatMap(call -> ExtensionProperty.findNonBlank(call, InlinedPhases.PART_OF).stream())),
                 ExtensionProperty.findNonBlank(process, "stack"),
-                ExtensionProperty.findNonBlank(process, "needsSite").equals(Optional.of("true")));
+                ExtensionProperty.findNonBlank(process, "needsSite").equals(Optional.of("true")),
+                RunbookPurpose.declaredBy(process));
     }
 
     private static List<String> distinct(Stream<String> ids) {

@@ -113,7 +113,8 @@ public final class RunbookRules implements DeploymentRules {
             case ASYNC_BEFORE -> StepRules.asyncBefore(contents);
             case UNKNOWN_PARAMETER -> contents.stepTasks().flatMap(ParameterRules::unknownParameter);
             case MISSING_PARAMETER -> VariableRules.missingParameter(contents);
-            case REFUSED_VALUE -> ParameterRules.refusedValue(contents);
+            case REFUSED_VALUE ->
+                Stream.concat(ParameterRules.refusedValue(contents), ProcessRules.unknownPurpose(contents));
             case UNKNOWN_NODES -> ParameterRules.unknownNodes(contents);
             case BROKEN_EXPRESSION -> ExpressionRules.brokenExpression(contents);
             case BROKEN_TIMER -> Timers.brokenTimer(contents);

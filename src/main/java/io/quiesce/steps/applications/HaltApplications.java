@@ -1,6 +1,7 @@
 package io.quiesce.steps.applications;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.SharedSteps;
@@ -29,7 +30,7 @@ import org.springframework.stereotype.Component;
                 + "they run. It waits until each is gone, up to the inventory's timeout. It records "
                 + "which ran where, so that just these are started again.",
         parts = ChosenNodes.class,
-        destructive = true,
+        changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
 @Component

@@ -1,7 +1,5 @@
 package io.quiesce.steps.applications;
 
-import static io.quiesce.steps.applications.StoppedApplications.ONE_OF_SEVERAL;
-import static io.quiesce.steps.applications.StoppedApplications.ONLY_COPY;
 import static io.quiesce.steps.support.StepFailureReason.MAY_RUN_ELSEWHERE;
 
 import io.quiesce.core.command.NodePresence;
@@ -76,18 +74,17 @@ public final class SecondCopyGuard {
     }
 
     /**
-     * Whether the application also ran on other nodes when it was stopped. If the entry has no detail, it is enough
+     * Whether the application also ran on other nodes when it was stopped. If that is unknown, it is enough
      * that the same run also stopped the application elsewhere.
      */
     private boolean hadOthers(StepContext context, Application application, Entry halt) {
-        if (!halt.change().detail().isEmpty()) {
-            return halt.change().detail().equals(ONE_OF_SEVERAL);
+        if (Copies.of(halt.change()) != Copies.UNKNOWN) {
+            return Copies.of(halt.change()) == Copies.ONE_OF_SEVERAL;
         }
         return context.cluster().nodeNames().stream()
                 .filter(other -> !other.equals(halt.change().node()))
                 .flatMap(other -> lastHalt(context, application, other).stream())
-                .anyMatch(other -> other.runId().equals(halt.runId())
-                        && other.change().detail().isEmpty());
+                .anyMatch(other -> other.runId().equals(halt.runId()) && Copies.of(other.change()) == Copies.UNKNOWN);
     }
 
     /**
@@ -96,16 +93,15 @@ public final class SecondCopyGuard {
      */
     private Progress runsElsewhere(
             StepContext context, Application application, OpenChange halt, List<String> running) {
-        String asked = "asked at %s of %s".formatted(context.step(), context.runId());
-        if (halt.detail().equals(asked)) {
-            changes.open(context, halt.withDetail(ONLY_COPY));
+        boolean isConfirmed = changes.hasAsked(context, halt);
+        if (isConfirmed) {
+            changes.open(context, Copies.ONLY_COPY.recordIn(halt));
         }
-        if (halt.detail().equals(asked) || halt.detail().equals(ONLY_COPY)) {
-
+        if (isConfirmed || Copies.of(halt) == Copies.ONLY_COPY) {
             stopped.closeMoved(context, application, running);
             return new Progress(State.DONE);
         }
-        changes.open(context, halt.withDetail(asked));
+        changes.openAndAsk(context, Copies.IN_DOUBT.recordIn(halt));
         return new Progress(
                 State.FAILED,
                 MAY_RUN_ELSEWHERE,

@@ -1,6 +1,7 @@
 package io.quiesce.steps.applications;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.gate.PlanCheck;
@@ -35,7 +36,7 @@ import org.springframework.stereotype.Component;
                 + "where they ran, in reverse order. If several runs stopped the same one, the last "
                 + "counts. It waits until each runs, and leaves alone what runs already.",
         parts = ChosenNodes.class,
-        destructive = true,
+        changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
 @Component

@@ -19,18 +19,11 @@ import org.springframework.stereotype.Component;
 /**
  * Tracks stopped applications as open changes. Thread-safe.
  *
- * <p>An application may be moved while it is stopped, and a second instance could corrupt its data. So the detail of
- * each entry says whether it was the only instance; see {@link SecondCopyGuard}. An empty detail means unknown: a node
- * did not answer at the time, or an earlier release wrote the entry.
+ * <p>An application may be moved while it is stopped, and a second instance could corrupt its data. So each entry
+ * records its {@link Copies}; see {@link SecondCopyGuard}.
  */
 @Component
 public final class StoppedApplications {
-
-    /** The detail of an application that ran on another node too. */
-    static final String ONE_OF_SEVERAL = "one of several";
-
-    /** The detail of an application that ran on no other node. */
-    static final String ONLY_COPY = "only copy";
 
     private final OpenChanges changes;
 
@@ -68,20 +61,20 @@ public final class StoppedApplications {
         List<String> asked =
                 Stream.concat(running.stream(), idle.stream().map(Target::node)).toList();
         boolean hasOthers = running.size() > 1
-                || stopped(context, application)
-                        .anyMatch(change -> change.detail().equals(ONE_OF_SEVERAL));
-        String detail = hasOthers
-                ? ONE_OF_SEVERAL
-                : detailOf(ApplicationInstances.probeUntilFound(context, application, node -> !asked.contains(node)));
-        halts.forEach(halt -> changes.open(context, halt.withDetail(detail)));
+                || stopped(context, application).anyMatch(change -> Copies.of(change) == Copies.ONE_OF_SEVERAL);
+        Copies copies = hasOthers
+                ? Copies.ONE_OF_SEVERAL
+                : copiesAmong(
+                        ApplicationInstances.probeUntilFound(context, application, node -> !asked.contains(node)));
+        halts.forEach(halt -> changes.open(context, copies.recordIn(halt)));
         closeMoved(context, application, running);
     }
 
-    private static String detailOf(ApplicationInstances others) {
+    private static Copies copiesAmong(ApplicationInstances others) {
         if (!others.running().isEmpty()) {
-            return ONE_OF_SEVERAL;
+            return Copies.ONE_OF_SEVERAL;
         }
-        return others.unknown().isEmpty() ? ONLY_COPY : "";
+        return others.unknown().isEmpty() ? Copies.ONLY_COPY : Copies.UNKNOWN;
     }
 
     /** Asks these nodes, and closes the entries of the applications that run again, or have moved. */
@@ -94,7 +87,7 @@ public final class StoppedApplications {
                             node -> answering.contains(node)
                                     && open.stream()
                                             .anyMatch(change -> change.node().equals(node)
-                                                    || change.detail().equals(ONLY_COPY)))
+                                                    || Copies.of(change) == Copies.ONLY_COPY))
                     .running();
             if (!running.isEmpty()) {
                 recordRunning(context, application.name(), running);
@@ -106,7 +99,7 @@ public final class StoppedApplications {
     /** Closes the entry of a single-instance application that was stopped on one node and now runs on another. */
     void closeMoved(StepContext context, Application application, List<String> running) {
         stopped(context, application)
-                .filter(change -> change.detail().equals(ONLY_COPY) && !running.contains(change.node()))
+                .filter(change -> Copies.of(change) == Copies.ONLY_COPY && !running.contains(change.node()))
                 .forEach(change -> {
                     context.note("%s has moved to %s, so it is not started on %s again."
                             .formatted(change.name(), Naming.all(running), change.node()));
@@ -175,7 +168,7 @@ public final class StoppedApplications {
     /** Returns the entries whose application has moved: a later run has stopped it on another node. */
     static List<OpenChange> moved(List<Entry> stopped) {
         return stopped.stream()
-                .filter(entry -> !entry.change().detail().equals(ONE_OF_SEVERAL))
+                .filter(entry -> Copies.of(entry.change()) != Copies.ONE_OF_SEVERAL)
                 .filter(entry -> stopped.stream()
                         .anyMatch(later ->
                                 later.change().name().equals(entry.change().name())

@@ -1,5 +1,6 @@
 package io.quiesce.steps.drawn;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
@@ -127,7 +128,7 @@ import org.springframework.stereotype.Component;
                     kind = InputKind.NAME)
         },
         sets = @Described.Sets(name = CallActivityInputs.ANSWER, text = "the answer, if the call keeps it"),
-        destructive = true)
+        changes = NodeScope.SELECTED_BY_TASK)
 @Component
 public final class ActByCommand implements Step {
 

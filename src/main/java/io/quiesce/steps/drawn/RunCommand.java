@@ -1,5 +1,6 @@
 package io.quiesce.steps.drawn;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
@@ -139,7 +140,7 @@ import org.springframework.stereotype.Component;
                             + "nodes have to give the same answer. It is empty if the command fails.",
                     kind = InputKind.NAME)
         },
-        destructive = true)
+        changes = NodeScope.SELECTED_BY_TASK)
 @Component
 public final class RunCommand implements Step {
 

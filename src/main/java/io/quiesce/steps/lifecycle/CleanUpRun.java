@@ -1,5 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ClusterLocks;
@@ -23,7 +24,7 @@ import org.springframework.stereotype.Component;
                 + "snapshots, job directories, test files. The run names what cannot be removed. If a "
                 + "change may still be running, the cluster stays locked until an administrator has "
                 + "checked it.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         raisesStepFailed = false)
 @Component
 final class CleanUpRun implements Step {

@@ -95,13 +95,9 @@ public final class KnownRunbooks implements Originals {
     /**
      * Checks the variables of a start.
      *
+     * @param ofSteps the variables that the runbook takes because of its steps
      * @throws RequestRefused if one is missing, unknown or wrong
      */
-    StartVariables checkStart(String runbook, Map<String, @Nullable Object> given) {
-        return checkStart(runbook, given, Map.of());
-    }
-
-    /** @param ofSteps the variables that the runbook takes because of its steps */
     StartVariables checkStart(String runbook, Map<String, @Nullable Object> given, Map<String, StartSetting> ofSteps) {
         Optional<Map<String, StartSetting>> known = settingsOf(runbook);
         if (known.isEmpty()) {

@@ -79,11 +79,11 @@ public final class DrawnPlanner {
                 .forEach(planner::add);
         planner.warnOfUnusedHooks();
         planner.findings.addAll(scope.leaveOut().findings(scope.cluster()));
-        Map<String, List<String>> javaSteps = new HashMap<>();
+        Map<String, DrawnPlan.JavaStep> javaSteps = new HashMap<>();
         actions.stream()
-                .map(DrawnAction::bean)
-                .filter(bean -> !SharedSteps.isDrawnStep(bean))
-                .forEach(bean -> javaSteps.put(bean, scope.remainingNodes("all")));
+                .filter(action -> !SharedSteps.isDrawnStep(action.bean()))
+                .forEach(action -> javaSteps.put(
+                        action.bean(), new DrawnPlan.JavaStep(action.step().changes(), scope.remainingNodes("all"))));
         return new DrawnPlan(
                 planner.rows, planner.findings, planner.scriptTexts, planner.idle, javaSteps, "", List.of());
     }

@@ -14,6 +14,7 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.record.transcript.Decisions;
@@ -54,7 +55,7 @@ import org.springframework.stereotype.Component;
         text = "Runs the inventory's patch command on the chosen nodes, if the run was started with patch. "
                 + "A retry waits for a command that still runs, and leaves patched nodes alone.",
         parts = ChosenNodes.class,
-        destructive = true,
+        changes = NodeScope.SELECTED_BY_TASK,
         plan = true)
 @Component
 final class PatchHosts implements Step {

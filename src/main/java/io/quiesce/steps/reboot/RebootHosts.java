@@ -9,6 +9,7 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.remote.hosts.BlockerProbe;
 import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.Reboot;
@@ -62,7 +63,7 @@ import org.springframework.stereotype.Component;
                 + "finished its boot. If the run was started with onlyIfNeeded, it asks each node first. A node of "
                 + "Open vStorage or VxVM must be out of service.",
         parts = ChosenNodes.class,
-        destructive = true,
+        changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
 @Component

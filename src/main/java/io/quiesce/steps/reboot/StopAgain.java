@@ -1,6 +1,7 @@
 package io.quiesce.steps.reboot;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.NodeReboot;
@@ -28,7 +29,7 @@ import org.springframework.stereotype.Component;
                 + "earlier change that has the property repeatAfterPatch, on the chosen nodes that await their reboot. "
                 + "Then it repeats the waits that follow that change.",
         parts = ChosenNodes.class,
-        destructive = true,
+        changes = NodeScope.SELECTED_BY_TASK,
         plan = true)
 @Component
 final class StopAgain implements Step {

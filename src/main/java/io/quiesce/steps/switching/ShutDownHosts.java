@@ -1,6 +1,7 @@
 package io.quiesce.steps.switching;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.NodeMachines;
@@ -33,7 +34,7 @@ import org.springframework.stereotype.Component;
         text = "Sends a shutdown to the chosen nodes, after verifying that each is the host in the approved plan. An"
                 + " Open vStorage or VxVM node is shut down only when none of its data is at risk.",
         parts = ChosenNodes.class,
-        destructive = true,
+        changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
         owes = "waitUntilHostsAreOff")
 @Component

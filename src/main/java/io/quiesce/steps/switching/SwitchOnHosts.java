@@ -3,6 +3,7 @@ package io.quiesce.steps.switching;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_SWITCHED_ON;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
@@ -25,7 +26,7 @@ import org.springframework.stereotype.Component;
         text = "Powers on, through their BMCs, the chosen nodes that are off. It skips nodes that are on. If no BMC"
                 + " can do it, the run asks an operator to press the power button.",
         parts = ChosenNodes.class,
-        destructive = true,
+        changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
         owes = "waitUntilHostsAnswer")
 @Component

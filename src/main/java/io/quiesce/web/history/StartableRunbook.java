@@ -16,11 +16,6 @@ public record StartableRunbook(
         ends = List.copyOf(ends);
     }
 
-    /** A runbook whose diagram gives no label for its button. */
-    public StartableRunbook(String key, String name, String purpose, List<RunbookEnd> ends, boolean needsNodes) {
-        this(key, name, purpose, ends, needsNodes, RunbookAction.NONE);
-    }
-
     /**
      * Returns the label of a button that starts this runbook. It always names the node or the cluster.
      *

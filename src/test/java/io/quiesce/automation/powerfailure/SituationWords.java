@@ -15,6 +15,7 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.power.PowerState;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.steps.machines.HostPart;
 import io.quiesce.steps.machines.WatchedHost;
 import io.quiesce.steps.support.Sighting;
@@ -119,7 +120,7 @@ final class SituationWords {
                 oneOf(List.of(Stage.FINISHED, Stage.STOPPED))
                         .map(stage -> new Shutdown("last", stage, false, NOW.minusSeconds(50), link)),
                 has("locked") ? List.of(new Holder("other", has("yields"), !has("part"))) : List.of(),
-                has("since") ? List.of(values.get("since")) : List.of(),
+                has("since") ? List.of(RunbookPurpose.valueOf(values.get("since"))) : List.of(),
                 questions(),
                 hosts);
     }

@@ -12,11 +12,11 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SecretSource;
-import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.VPool;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.vxvm.Vxvm;
+import io.quiesce.support.SshLogins;
 import io.quiesce.support.Stacks;
 import java.io.IOException;
 import java.net.URI;
@@ -50,7 +50,7 @@ class InventoryFileTest extends InventoryFolder {
         assertThat(node.roles()).containsExactly(OpenVStorage.MASTER);
         assertThat(node.power()).isEmpty();
         assertThat(node.ssh())
-                .isEqualTo(new SshAccess(
+                .isEqualTo(SshLogins.withKey(
                         "root",
                         home.resolve(".ssh/id_ed25519"),
                         home.resolve(".ssh/known_hosts"),
@@ -145,8 +145,14 @@ class InventoryFileTest extends InventoryFolder {
 
         assertThat(inventory.clusters().get(0).applications())
                 .containsExactly(
-                        new Application("reporting", "pgrep -x reportd", "kill $(cat r.pid)", "reportd"),
-                        new Application("export", "true", "a && b", "a; b"));
+                        new Application(
+                                "reporting",
+                                "pgrep -x reportd",
+                                "kill $(cat r.pid)",
+                                "reportd",
+                                Optional.empty(),
+                                Optional.empty()),
+                        new Application("export", "true", "a && b", "a; b", Optional.empty(), Optional.empty()));
     }
 
     @Test

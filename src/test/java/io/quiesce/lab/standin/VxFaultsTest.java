@@ -57,7 +57,7 @@ class VxFaultsTest {
                 .endsWith("coracle\nf20u\nn/dev/odm/fid\n");
         assertThat(lab.on("vx-4", "umount /oradata").err()).contains("Device busy");
         assertThat(new OpenVolumes(lab.runner())
-                        .read(new Target("vx-lab", "vx-4"))
+                        .read(new Target("vx-lab", "vx-4"), group -> false)
                         .orElseThrow()
                         .holders()
                         .get("oradg/oravol"))

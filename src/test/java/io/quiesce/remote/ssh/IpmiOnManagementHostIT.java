@@ -25,6 +25,7 @@ import io.quiesce.remote.power.SimulatedIpmitool;
 import io.quiesce.remote.power.SwitchResult;
 import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.support.SshLogins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +126,7 @@ class IpmiOnManagementHostIT {
     }
 
     private PoweredRunner runner(String password, int port) {
-        SshAccess ssh = new SshAccess(
+        SshAccess ssh = SshLogins.withKey(
                 "root", servers.identityFile(), servers.knownHosts(), Duration.ofSeconds(2), Optional.empty(), true);
         Ipmi control = new Ipmi(
                 "10.1.1.1",

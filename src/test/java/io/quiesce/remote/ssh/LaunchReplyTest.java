@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Output;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class LaunchReplyTest {
@@ -19,13 +20,13 @@ final class LaunchReplyTest {
         LaunchReply reply =
                 reply("quiesce started\nquiesce exited 3 3 " + SHA + " 0 " + Output.EMPTY.sha256() + "\nab\n", "");
 
-        assertThat(reply).isEqualTo(new LaunchReply.JobExited(3, Output.of("ab\n"), Output.EMPTY));
+        assertThat(reply).isEqualTo(new LaunchReply.JobExited(3, Output.of("ab\n"), Output.EMPTY, List.of()));
     }
 
     @Test
     void doesWithoutANodesHash() {
         assertThat(reply("quiesce attached\nquiesce exited 0 3 - 1 -\nab\n", "x"))
-                .isEqualTo(new LaunchReply.JobExited(0, Output.of("ab\n"), Output.of("x")));
+                .isEqualTo(new LaunchReply.JobExited(0, Output.of("ab\n"), Output.of("x"), List.of()));
     }
 
     @Test
@@ -49,7 +50,7 @@ final class LaunchReplyTest {
     @Test
     void passesOverWhatALoginShellPrints() {
         assertThat(reply("welcome ü\nquiesce started\nquiesce exited 0 3 " + SHA + " 0 -\nab\n", ""))
-                .isEqualTo(new LaunchReply.JobExited(0, Output.of("ab\n"), Output.EMPTY));
+                .isEqualTo(new LaunchReply.JobExited(0, Output.of("ab\n"), Output.EMPTY, List.of()));
     }
 
     @Test
@@ -57,7 +58,7 @@ final class LaunchReplyTest {
         String own = "quiesce lost\nquiesce exited 9 0 - 0 -\n";
 
         assertThat(reply("quiesce started\nquiesce exited 0 " + own.length() + " - 0 -\n" + own, ""))
-                .isEqualTo(new LaunchReply.JobExited(0, Output.of(own), Output.EMPTY));
+                .isEqualTo(new LaunchReply.JobExited(0, Output.of(own), Output.EMPTY, List.of()));
     }
 
     @Test

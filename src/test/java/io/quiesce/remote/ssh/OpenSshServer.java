@@ -7,6 +7,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.support.FreePort;
+import io.quiesce.support.SshLogins;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -181,7 +182,7 @@ final class OpenSshServer implements AutoCloseable {
     }
 
     Node node(String account, int atPort, Path withIdentity, Path checkedBy) {
-        SshAccess access = new SshAccess(
+        SshAccess access = SshLogins.withKey(
                 account, withIdentity, checkedBy, Duration.ofSeconds(5), Optional.empty(), sudoers.contains(account));
         return new Node(account, "127.0.0.1", atPort, Set.of(), access);
     }

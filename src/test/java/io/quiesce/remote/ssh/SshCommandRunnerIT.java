@@ -19,6 +19,7 @@ import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.remote.ssh.SshSettings.PhaseTimeouts;
+import io.quiesce.support.SshLogins;
 import io.quiesce.support.wire.Wire.Trouble;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -226,7 +227,8 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     private SshAccess access(Optional<JumpHost> jump, boolean sudo) {
-        return new SshAccess("root", servers.identityFile(), servers.knownHosts(), Duration.ofSeconds(2), jump, sudo);
+        return SshLogins.withKey(
+                "root", servers.identityFile(), servers.knownHosts(), Duration.ofSeconds(2), jump, sudo);
     }
 
     @ParameterizedTest

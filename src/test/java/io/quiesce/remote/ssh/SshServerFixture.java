@@ -4,6 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
+import io.quiesce.support.SshLogins;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -141,7 +142,7 @@ final class SshServerFixture implements AutoCloseable {
     }
 
     private Node node(String name, String user, int port, Path identityFile, Optional<JumpHost> jump) {
-        SshAccess access = new SshAccess(user, identityFile, knownHosts, Duration.ofSeconds(2), jump, false);
+        SshAccess access = SshLogins.withKey(user, identityFile, knownHosts, Duration.ofSeconds(2), jump, false);
         return new Node(name, "127.0.0.1", port, Set.of(), access);
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.run.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import java.util.List;
@@ -22,7 +23,7 @@ class StepCatalogueTest {
     void findsAStepByTheNameThatADiagramCallsItBy() {
         assertThat(SHEEP.name()).isEqualTo("Count sheep");
         assertThat(SHEEP.version()).isEqualTo(3);
-        assertThat(SHEEP.template()).isEqualTo("io.quiesce.steps.countSheep");
+        assertThat(SHEEP.changes()).isEqualTo(NodeScope.CLUSTER);
         assertThat(SHEEP.sets()).isEqualTo(Map.of("sheep", "how many there are"));
         assertThat(SHEEP.destructive()).isTrue();
         assertThat(SHEEP.raisesStepFailed()).isTrue();
@@ -139,6 +140,6 @@ class StepCatalogueTest {
                 @Described.Input(name = "pens", label = "Pens", text = "How many.", kind = InputKind.NUMBER)
             },
             sets = @Described.Sets(name = "sheep", text = "how many there are"),
-            destructive = true)
+            changes = NodeScope.CLUSTER)
     static final class CountSheep {}
 }

@@ -28,13 +28,31 @@ class OpenChangeTableTest extends StoreFixture {
         assertThat(changes.findAll()).isEqualTo(Map.of("east", List.of(entry)));
         assertThat(changes.neededRunIds()).containsExactly("run");
 
-        StepServices services =
-                new StepServices(new BmcsInMemory(source).leases(), null, null, transcript, null, clock);
-        StepContext step = new StepContext("run", "work", "Task_Step", "olga", Map.of(), 0, NOW, null, services);
-        changes.close(step, "n1", "drawn", "noout");
+        changes.close(step("run", "Task_Step"), "n1", "drawn", "noout");
 
         assertThat(changes.findByCluster("east")).isEmpty();
         assertThat(changes.findLatest("east", "n1", "drawn", "noout")).contains(entry);
         assertThat(changes.findOpenSince("east", NOW)).containsExactly(change);
+    }
+
+    @Test
+    void onlyTheStepThatHasAskedCountsAsHavingAsked() {
+        insert("lease", "cluster, root_id, settings", "east", "run", "{}");
+        OpenChanges changes = new OpenChanges(jdbc, transcript, clock, new Inventory(List.of()));
+        OpenChange ledger = OpenChange.of("n1", OpenChange.APPLICATION, "ledger", "ledger is stopped");
+
+        changes.openAndAsk(step("run", "Task_Start"), ledger);
+
+        assertThat(changes.hasAsked(step("run", "Task_Start"), ledger)).isTrue();
+        assertThat(changes.hasAsked(step("run", "Task_Other"), ledger)).isFalse();
+        assertThat(changes.hasAsked(step("later", "Task_Start"), ledger)).isFalse();
+        changes.open("run", "east", ledger);
+        assertThat(changes.hasAsked(step("run", "Task_Start"), ledger)).isFalse();
+    }
+
+    private StepContext step(String run, String task) {
+        StepServices services =
+                new StepServices(new BmcsInMemory(source).leases(), null, null, transcript, null, clock);
+        return new StepContext(run, "work", task, "olga", Map.of(), 0, NOW, null, services);
     }
 }

@@ -9,6 +9,7 @@ import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.run.lock.BmcsInMemory;
@@ -63,8 +64,8 @@ class PlanCheckTest {
     record OffPlan(String cluster, String hash, List<PlannedAction> actions, List<Finding> findings)
             implements PreflightResult {
         @Override
-        public boolean mayChange(String bean, String node) {
-            return node.equals("n2");
+        public boolean isInScope(NodeScope scope, String node) {
+            return scope == NodeScope.POWERED_OFF && node.equals("n2");
         }
     }
 

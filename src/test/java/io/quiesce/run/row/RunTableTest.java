@@ -52,7 +52,9 @@ class RunTableTest extends StoreFixture {
                         "Done",
                         NOW,
                         at(1)));
-        assertThat(rows.runbooksStartedSince(at(-1), List.of("east"))).containsExactly("reboot");
+        assertThat(rows.findStartedSince(at(-1), List.of("east")))
+                .extracting(RunRow::runbook)
+                .containsExactly("reboot");
         assertThat(rows.idsShortenedTo("0123abcd")).containsExactly(id);
 
         jdbc.sql("delete from ACT_HI_PROCINST").update();

@@ -220,7 +220,9 @@ class TakeOverIT extends EngineWithToldSteps {
     void aStepWritesNoRowAfterAnotherEngineTookItOver() {
         Map<String, Runnable> writes = Map.ofEntries(
                 entry("note", () -> transcript.note(stale, "what a stale engine believes")),
-                entry("sample", () -> transcript.recordSample(stale, "flush", new Sample(NOW, 1, 2, "volumes", ""))),
+                entry(
+                        "sample",
+                        () -> transcript.recordSample(stale, "flush", new Sample(NOW, 1, 2, "volumes", "", ""))),
                 entry("point_of_no_return", () -> transcript.recordPointOfNoReturn(stale, "n1")),
                 entry("shutdown_record", () -> memos.change(MemoKind.SHUTDOWN, stale, "test-ovs", "{}", all -> all)),
                 entry("bug_report", () -> reports.save(stale, NOW, REPORT, REPORT, number -> "report " + number)),

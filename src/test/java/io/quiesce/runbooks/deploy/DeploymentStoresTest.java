@@ -2,11 +2,17 @@ package io.quiesce.runbooks.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.run.row.RunRow;
+import io.quiesce.run.row.RunState;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.runbooks.folder.ShippedFiles;
+import io.quiesce.runbooks.folder.Xml;
 import io.quiesce.support.StoreFixture;
 import java.nio.charset.StandardCharsets;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeploymentStoresTest extends StoreFixture {
 
@@ -68,9 +74,46 @@ class DeploymentStoresTest extends StoreFixture {
                 .containsExactly(DeployedFile.Status.ADDED);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "hosts-restart-nginx,    other,    OTHER",
+        "hosts-power-on,         restart,  RESTART",
+        "hosts-restart-then-off, Shutdown, SHUTDOWN",
+        "hosts-restart-rack-9,   '',       RESTART",
+        "hosts-shutdown-restart, '',       SHUTDOWN",
+        "hosts-reboot-host,      '',       OTHER"
+    })
+    void aDeclaredPurposeComesBeforeTheName(String id, String declared, RunbookPurpose expected) {
+        createEngineTables();
+        String property = "<camunda:property name='runPurpose' value='%s'/>".formatted(declared);
+        String extension = "<extensionElements><camunda:properties>%s</camunda:properties></extensionElements>";
+        deploy(id, "modeler", Xml.file(Xml.process(id, "", extension.formatted(property))));
+
+        assertThat(new VersionHistory(jdbc, null).findPurpose(run(id))).isEqualTo(expected);
+    }
+
+    @Test
+    void theNameDecidesThePurposeOfADeletedVersion() {
+        createEngineTables();
+
+        assertThat(new VersionHistory(jdbc, null).findPurpose(run("ceph-restart")))
+                .isEqualTo(RunbookPurpose.RESTART);
+    }
+
+    private static RunRow run(String runbook) {
+        return new RunRow("run", runbook, runbook, null, "", "", null, "", RunState.ended, null, null, NOW, NOW);
+    }
+
     private void deploy(String id, String sourceName) {
-        var diagram = Bpmn.createExecutableProcess(id).startEvent().endEvent().done();
-        byte[] bytes = Bpmn.convertToString(diagram).getBytes(StandardCharsets.UTF_8);
+        deploy(
+                id,
+                sourceName,
+                Bpmn.convertToString(
+                        Bpmn.createExecutableProcess(id).startEvent().endEvent().done()));
+    }
+
+    private void deploy(String id, String sourceName, String diagram) {
+        byte[] bytes = diagram.getBytes(StandardCharsets.UTF_8);
         insert("ACT_RE_DEPLOYMENT", "ID_, SOURCE_, DEPLOY_TIME_", id, sourceName, NOW);
         insert("ACT_RE_PROCDEF", "ID_, KEY_, DEPLOYMENT_ID_", id, id, id);
         insert("ACT_GE_BYTEARRAY", "ID_, DEPLOYMENT_ID_, NAME_, BYTES_", id, id, "processes/" + id + ".bpmn", bytes);

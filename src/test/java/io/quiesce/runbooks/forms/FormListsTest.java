@@ -12,6 +12,7 @@ import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,7 +99,7 @@ class FormListsTest {
     }
 
     private static Node node(String name, Role... roles) {
-        SshAccess ssh = new SshAccess(
+        SshAccess ssh = SshLogins.withKey(
                 "root", Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(10), Optional.empty(), false);
         return new Node(name, "127.0.0.1", 22, Set.of(roles), ssh);
     }

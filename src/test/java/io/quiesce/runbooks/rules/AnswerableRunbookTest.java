@@ -67,6 +67,17 @@ class AnswerableRunbookTest {
                 .hasSize(isRefused ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"restart, false", "' ', false", "reboot, true"})
+    void aDeclaredPurposeMustBeKnown(String declared, boolean isRefused) {
+        String extension = "<extensionElements><camunda:properties><camunda:property name='runPurpose' value='%s'/>"
+                + "</camunda:properties></extensionElements><startEvent";
+        Map<String, String> files = Shipped.swapped(
+                Xml.runbook(flows("Lease", "End")), Xml.FILE, "<startEvent", extension.formatted(declared));
+
+        assertThat(elements(Rule.REFUSED_VALUE, files)).hasSize(isRefused ? 1 : 0);
+    }
+
     private static Map<String, String> question(String components, String declared) {
         String task =
                 """

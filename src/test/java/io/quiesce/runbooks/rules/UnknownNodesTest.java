@@ -15,6 +15,7 @@ import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.vxvm.Vxvm;
+import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -114,8 +115,8 @@ class UnknownNodesTest {
     }
 
     private static Cluster cluster(String name, Stack stack, String node, Role role) {
-        SshAccess ssh =
-                new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
+        SshAccess ssh = SshLogins.withKey(
+                "root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Cluster(name, stack, List.of(new Node(node, "127.0.0.1", 22, Set.of(role), ssh)), List.of());
     }
 

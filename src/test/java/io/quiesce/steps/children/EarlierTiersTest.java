@@ -13,6 +13,7 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.series.Turn;
 import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
+import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,8 +32,8 @@ class EarlierTiersTest {
             List.of(node("app-1", "10.0.0.1"), node("n1", "10.0.0.2")), List.of(node("n1", "10.0.1.1")));
 
     private static Node node(String name, String address) {
-        SshAccess ssh =
-                new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
+        SshAccess ssh = SshLogins.withKey(
+                "root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Node(name, address, 22, Set.of(), ssh);
     }
 

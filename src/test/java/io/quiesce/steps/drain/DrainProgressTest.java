@@ -94,7 +94,7 @@ class DrainProgressTest {
         List<Sample> samples = new ArrayList<>(List.of(at(0, 5)));
         while (Duration.between(START, samples.get(samples.size() - 1).at()).compareTo(Duration.ofHours(8)) < 0) {
             DrainProgress progress = new DrainProgress(samples, START, STUCK_AFTER);
-            samples.add(new Sample(progress.latest().at().plus(pause(progress)), 5, 5, "volumes", "[]"));
+            samples.add(new Sample(progress.latest().at().plus(pause(progress)), 5, 5, "volumes", "[]", ""));
         }
 
         assertThat(samples).hasSizeBetween(100, 1000);
@@ -112,7 +112,7 @@ class DrainProgressTest {
     }
 
     private static Sample at(long second, long left) {
-        return new Sample(START.plusSeconds(second), left, Math.max(left, 5), "volumes", "[]");
+        return new Sample(START.plusSeconds(second), left, Math.max(left, 5), "volumes", "[]", "");
     }
 
     private static Duration pause(DrainProgress progress) {

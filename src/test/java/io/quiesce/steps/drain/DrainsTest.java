@@ -17,7 +17,7 @@ class DrainsTest {
     private static final Instant BEGUN = Instant.parse("2026-03-01T03:00:00Z");
 
     private static Sample sample(int second, long left, long total, String rest) {
-        return new Sample(BEGUN.plusSeconds(second), left, total, "holders", rest);
+        return new Sample(BEGUN.plusSeconds(second), left, total, "holders", rest, "");
     }
 
     private static DrainProgress progress(Sample... samples) {
@@ -131,6 +131,6 @@ class DrainsTest {
     @ParameterizedTest
     @CsvSource({"processes, process", "queries, query", "databases, database", "caches, cache", "GiB, GiB"})
     void findsTheSingularOfACustomUnit(String unit, String singular) {
-        assertThat(byAmount(new Sample(BEGUN, 1, 1, unit, "[]")).unit()).isEqualTo(singular);
+        assertThat(byAmount(new Sample(BEGUN, 1, 1, unit, "[]", "")).unit()).isEqualTo(singular);
     }
 }

@@ -31,6 +31,7 @@ import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -367,8 +368,8 @@ class ParsedCommandTest {
     }
 
     private static Node node(String name, Role role) {
-        SshAccess ssh =
-                new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
+        SshAccess ssh = SshLogins.withKey(
+                "root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Node(name, "127.0.0.1", 22, Set.of(role), ssh);
     }
 

@@ -40,7 +40,8 @@ class StartVariablesTest {
 
     @Test
     void fillsInWhatWasNotSaid() {
-        StartVariables start = RUNBOOKS.checkStart(RUNBOOK, Map.of("cluster", "c1", "reason", "  power work "));
+        StartVariables start =
+                RUNBOOKS.checkStart(RUNBOOK, Map.of("cluster", "c1", "reason", "  power work "), Map.of());
 
         assertThat(start)
                 .isEqualTo(new StartVariables(
@@ -61,13 +62,14 @@ class StartVariablesTest {
     void aCopyTakesTheVariablesOfItsOriginal() {
         Map<String, Object> given = Map.of("cluster", "c1", "reason", "r");
 
-        assertThat(RUNBOOKS.checkStart(RUNBOOK + "-rack-9", given)).isEqualTo(RUNBOOKS.checkStart(RUNBOOK, given));
+        assertThat(RUNBOOKS.checkStart(RUNBOOK + "-rack-9", given, Map.of()))
+                .isEqualTo(RUNBOOKS.checkStart(RUNBOOK, given, Map.of()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"open-vstorage-shutdowns", "open-vstorage", "shutdown", ""})
     void refusesARunbookIdThatMatchesNoOriginal(String runbook) {
-        assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "c1", "reason", "r")))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "c1", "reason", "r"), Map.of()))
                 .isInstanceOf(RequestRefused.class)
                 .hasMessageStartingWith("The runbook '" + runbook + "' is not one of open-vstorage-health-check, ")
                 .hasMessageEndingWith(
@@ -79,7 +81,8 @@ class StartVariablesTest {
         KnownRunbooks runbooks = OurRunbooks.with(new Cluster("site", Stack.called("plain"), List.of(), List.of()));
         Map<String, Object> given = Map.of("cluster", "site", "reason", "r");
 
-        assertThat(runbooks.checkStart("plain-restart", given).settings()).isEqualTo(Map.of("drainLimit", "PT30M"));
+        assertThat(runbooks.checkStart("plain-restart", given, Map.of()).settings())
+                .isEqualTo(Map.of("drainLimit", "PT30M"));
         assertThat(runbooks.startOf("plain-restart"))
                 .contains(new RunbookStartVariables(
                         Set.of("cluster", "reason"),
@@ -91,7 +94,7 @@ class StartVariablesTest {
     void aStackWithoutJavaAdmitsNoRunbookOfAnotherStack(String runbook) {
         KnownRunbooks runbooks = OurRunbooks.with(new Cluster("site", Stack.called("plain"), List.of(), List.of()));
 
-        assertThatThrownBy(() -> runbooks.checkStart(runbook, Map.of("cluster", "site", "reason", "r")))
+        assertThatThrownBy(() -> runbooks.checkStart(runbook, Map.of("cluster", "site", "reason", "r"), Map.of()))
                 .isInstanceOf(RequestRefused.class);
     }
 
@@ -253,12 +256,12 @@ class StartVariablesTest {
     }
 
     private static void refuses(String runbook, Map<String, Object> given, String sentence) {
-        assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, given))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, given, Map.of()))
                 .isInstanceOf(RequestRefused.class)
                 .hasMessageContaining(sentence);
     }
 
     private static Map<String, String> settings(String runbook, Map<String, Object> given) {
-        return RUNBOOKS.checkStart(runbook, given).settings();
+        return RUNBOOKS.checkStart(runbook, given, Map.of()).settings();
     }
 }

@@ -100,7 +100,8 @@ public final class ApprovedRun {
     }
 
     private static Application application(String name) {
-        return new Application(name, name + " running", name + " halt", name + " start");
+        return new Application(
+                name, name + " running", name + " halt", name + " start", Optional.empty(), Optional.empty());
     }
 
     private PlanCheck plans() {

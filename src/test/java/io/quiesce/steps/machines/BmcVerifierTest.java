@@ -23,6 +23,7 @@ import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.support.SshLogins;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,8 +103,8 @@ class BmcVerifierTest {
     private final BmcVerifier own = with("", "https://bmc-");
 
     private BmcVerifier with(String domain, String bmcs) {
-        SshAccess ssh =
-                new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
+        SshAccess ssh = SshLogins.withKey(
+                "root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         List<Node> nodes = NODES.stream()
                 .map(name -> new Node(
                         name,

@@ -26,6 +26,7 @@ import io.quiesce.remote.power.PoweredRunner;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
+import io.quiesce.support.SshLogins;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -130,8 +131,8 @@ class PresenceProbeTest {
     }
 
     private static Node node(Target target, Optional<Bmc> power) {
-        SshAccess ssh =
-                new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
+        SshAccess ssh = SshLogins.withKey(
+                "root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Node(target.node(), "127.0.0.1", 22, Set.of(OpenVStorage.EXTRA), ssh, power);
     }
 }

@@ -182,7 +182,7 @@ class DrawnPlanTest {
                 TEST_OVS.stack(),
                 TEST_OVS.nodes(),
                 List.of(),
-                List.of(new Application("db", "db up", "db halt", "db start")));
+                List.of(new Application("db", "db up", "db halt", "db start", Optional.empty(), Optional.empty())));
         List<DrawnAction> acts = List.of(
                 PlanFixtures.act("Halt", "haltApplications", Map.of("nodes", "all")),
                 PlanFixtures.act("Start", "startApplications", Map.of("nodes", "all")));

@@ -20,7 +20,11 @@ class LeaveOutTest {
 
     private static final Cluster KNOWN = PlanFixtures.TEST_OVS;
     private static final Cluster CLUSTER = new Cluster(
-            "test-ovs", KNOWN.stack(), KNOWN.nodes(), KNOWN.vpools(), List.of(new Application("web", "a", "b", "c")));
+            "test-ovs",
+            KNOWN.stack(),
+            KNOWN.nodes(),
+            KNOWN.vpools(),
+            List.of(new Application("web", "a", "b", "c", Optional.empty(), Optional.empty())));
 
     private static Optional<String> refusal(String text) {
         return LeaveOut.of(text).refusal(CLUSTER, List.of("n2"));

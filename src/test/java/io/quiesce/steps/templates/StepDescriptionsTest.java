@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
@@ -195,6 +196,9 @@ class StepDescriptionsTest {
     @MethodSource("steps")
     void actsIfItSaysSo(String bean) {
         assertThat(step(bean).destructive()).isEqualTo(reached(bean).stream().anyMatch(ACTS::contains));
+        assertThat(step(bean).changes() == NodeScope.SELECTED_BY_TASK)
+                .as("the plan has a row for each command of " + bean)
+                .isEqualTo(step(bean).destructive() && SharedSteps.isDrawnStep(bean));
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ record StepTemplate(StepDescription step, Category category) implements Template
 
     @Override
     public String id() {
-        return step.template();
+        return idOf(step);
     }
 
     @Override
@@ -55,5 +55,10 @@ record StepTemplate(StepDescription step, Category category) implements Template
                     .append('.');
         }
         return text.toString();
+    }
+
+    /** Returns the id of a step's element template. */
+    static String idOf(StepDescription step) {
+        return "io.quiesce.steps." + step.bean();
     }
 }

@@ -3,6 +3,7 @@ package io.quiesce.steps.templates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
 import io.quiesce.run.catalogue.StepOrder;
@@ -116,7 +117,7 @@ class StepTemplateTest {
                         input("within", InputKind.DURATION, "Timeout", false, "PT[0-9]+M", "PT5M", List.of())),
                 new InputCheck.Nothing(),
                 Map.of("sheep", "how many"),
-                true,
+                NodeScope.CLUSTER,
                 true,
                 false,
                 new StepOrder(

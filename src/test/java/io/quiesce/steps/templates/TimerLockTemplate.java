@@ -13,7 +13,7 @@ record TimerLockTemplate(StepDescription step) implements Template {
 
     @Override
     public String id() {
-        return step.template() + "ForTimer";
+        return StepTemplate.idOf(step) + "ForTimer";
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.quiesce.web.evidence.TimelineSpan;
 import io.quiesce.web.history.NextRunbook;
 import io.quiesce.web.history.OpenTask;
 import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunbookAction;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.RunbookVersion;
@@ -38,8 +39,8 @@ class RunSummaryTest {
     private static final RunbookEnd OF_AN_EDITOR =
             new RunbookEnd("End_Own", "Own end", Optional.empty(), Optional.empty(), Optional.empty());
     private static final RunbookEnds ENDS = new RunbookEnds(List.of(
-            new StartableRunbook("x-down", "Shut down", "", List.of(OFF, OF_AN_EDITOR), false),
-            new StartableRunbook("x-up", "Restart", "Brings it back.", List.of(), false)));
+            new StartableRunbook("x-down", "Shut down", "", List.of(OFF, OF_AN_EDITOR), false, RunbookAction.NONE),
+            new StartableRunbook("x-up", "Restart", "Brings it back.", List.of(), false, RunbookAction.NONE)));
 
     private static final RunFacts RUNNING = run(RunState.running, null, "", List.of());
 

@@ -11,6 +11,7 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.row.RunState;
 import io.quiesce.web.control.RetainedLockReason;
 import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunbookAction;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.RunbookVersion;
@@ -53,7 +54,7 @@ final class CephCluster {
 
     private static StartableRunbook runbook(String key, @Nullable String next) {
         List<RunbookEnd> ends = List.of(end("Done", Tone.good, next), end("Aborted", Tone.bad, next));
-        return new StartableRunbook(key, key, "", ends, false);
+        return new StartableRunbook(key, key, "", ends, false, RunbookAction.NONE);
     }
 
     private static RunbookEnd end(String id, Tone tone, @Nullable String next) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.run.row.RunState;
 import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunbookAction;
 import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.RunbookVersion;
@@ -24,11 +25,16 @@ class LastRunsTest {
     private static final RunFacts LEFT = run("leave", "n1", "End_Left");
 
     private static final RunbookEnds ENDS = new RunbookEnds(List.of(
-            new StartableRunbook("stop", "Stop", "", List.of(end("End_Off", Tone.good, "start")), false),
-            new StartableRunbook("start", "Start", "", List.of(end("End_Back", Tone.good, "")), false),
-            new StartableRunbook("check", "Check", "", List.of(end("End_Aborted", Tone.bad, "")), false),
-            new StartableRunbook("leave", "Leave", "", List.of(end("End_Left", Tone.good, "join")), false),
-            new StartableRunbook("join", "Join", "", List.of(end("End_Joined", Tone.good, "")), false)));
+            new StartableRunbook(
+                    "stop", "Stop", "", List.of(end("End_Off", Tone.good, "start")), false, RunbookAction.NONE),
+            new StartableRunbook(
+                    "start", "Start", "", List.of(end("End_Back", Tone.good, "")), false, RunbookAction.NONE),
+            new StartableRunbook(
+                    "check", "Check", "", List.of(end("End_Aborted", Tone.bad, "")), false, RunbookAction.NONE),
+            new StartableRunbook(
+                    "leave", "Leave", "", List.of(end("End_Left", Tone.good, "join")), false, RunbookAction.NONE),
+            new StartableRunbook(
+                    "join", "Join", "", List.of(end("End_Joined", Tone.good, "")), false, RunbookAction.NONE)));
 
     private static RunbookEnd end(String id, Tone tone, String next) {
         Optional<String> following = Optional.of(next).filter(name -> !name.isEmpty());

@@ -1,7 +1,9 @@
 package io.quiesce.runbooks.rules.checks;
 
+import io.quiesce.core.facts.Finding;
 import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.runbooks.files.ExtensionProperty;
+import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
@@ -70,6 +72,19 @@ public final class ProcessRules {
                         diagram.process(),
                         "The process does not say how long its history is kept.",
                         "Set 'History cleanup: time to live' of the process, such as P180D."));
+    }
+
+    public static Stream<Violation> unknownPurpose(Contents contents) {
+        return contents.all()
+                .filter(diagram -> RunbookPurpose.declaredBy(diagram.process()).isEmpty())
+                .flatMap(diagram -> ExtensionProperty.findNonBlank(diagram.process(), RunbookPurpose.PROPERTY)
+                        .map(value -> diagram.violation(
+                                Rule.REFUSED_VALUE,
+                                diagram.process(),
+                                "The property %s is '%s', expected shutdown, restart or other."
+                                        .formatted(RunbookPurpose.PROPERTY, Finding.abridged(value)),
+                                "Correct it under 'Extension properties' of the process."))
+                        .stream());
     }
 
     public static Stream<Violation> decisionNotLocal(Contents contents) {

@@ -171,14 +171,6 @@ public record ShutdownPlan(
         return owners;
     }
 
-    /** Returns the display names of the volumes that a person excluded at the start. */
-    public List<String> disksLeftOut() {
-        return leftOut.stream()
-                .filter(name -> name.contains("/"))
-                .map(volume -> disks.getOrDefault(volume, volume))
-                .toList();
-    }
-
     /** Whether this is about one node and not about the whole environment. */
     public boolean coversOneNode() {
         return !server.isEmpty();

@@ -83,13 +83,9 @@ public final class OpenVolumes {
      * "closed". The result can be "nothing is open" in two cases only. Either the node reports that it is out, or
      * vxconfigd is enabled and lists at least one shared group, with every volume read.
      *
+     * @param isPrivate asked about each disabled disk group; the volumes of a private one need not be read
      * @throws io.quiesce.core.command.UnreadableOutputException if an answer has a form that is not known
      */
-    public Reading<VolumeUsage> read(Target target) {
-        return read(target, group -> false);
-    }
-
-    /** @param isPrivate asked about each disabled disk group; the volumes of a private one need not be read */
     public Reading<VolumeUsage> read(Target target, Predicate<String> isPrivate) {
         CommandResult result = probes.send(target, "open-volumes");
         return Reading.of(result, exited -> {

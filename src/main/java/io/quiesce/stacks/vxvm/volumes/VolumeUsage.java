@@ -32,11 +32,6 @@ public record VolumeUsage(
         obstacles = Map.copyOf(obstacles);
     }
 
-    public VolumeUsage(
-            int groups, List<SharedVolume> volumes, List<ClusterMount> mounts, Map<String, List<Holder>> holders) {
-        this(groups, volumes, mounts, holders, Map.of());
-    }
-
     public boolean hasSubmounts() {
         return allHolders().stream().anyMatch(holder -> holder.kind() == HolderKind.SUBMOUNT);
     }

@@ -26,6 +26,7 @@ import io.quiesce.stacks.openvstorage.volumes.PoolFault;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
+import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -243,7 +244,7 @@ public final class Fixtures {
     }
 
     public static SshAccess ssh() {
-        return new SshAccess(
+        return SshLogins.withKey(
                 "root", Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(10), Optional.empty(), false);
     }
 }

@@ -30,6 +30,7 @@ import io.quiesce.stacks.vxvm.volumes.RecoveryTask;
 import io.quiesce.stacks.vxvm.volumes.SharedVolume;
 import io.quiesce.stacks.vxvm.volumes.VolumeLog;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
+import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -358,7 +359,7 @@ public final class Fixtures {
         }
 
         private static Node inventoried(String name) {
-            SshAccess ssh = new SshAccess(
+            SshAccess ssh = SshLogins.withKey(
                     "root", Path.of("id"), Path.of("known"), Duration.ofSeconds(10), Optional.empty(), false);
             return new Node(name, "10.0.0." + name.substring(2), 22, Set.of(Vxvm.MEMBER), ssh, Optional.empty());
         }
@@ -415,7 +416,7 @@ public final class Fixtures {
         }
 
         public Reading<VolumeUsage> opened() {
-            return openness != null ? openness : read(new VolumeUsage(groupsRead, volumes, mounts, holders));
+            return openness != null ? openness : read(new VolumeUsage(groupsRead, volumes, mounts, holders, Map.of()));
         }
 
         public LeaveReadings survey() {

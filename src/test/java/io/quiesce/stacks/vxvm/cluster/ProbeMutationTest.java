@@ -48,7 +48,7 @@ class ProbeMutationTest {
     }
 
     private static Reading<VolumeUsage> openness(Exited exited) {
-        return new OpenVolumes(always(exited)).read(N1);
+        return new OpenVolumes(always(exited)).read(N1, group -> false);
     }
 
     private static CommandRunner always(Exited exited) {

@@ -82,7 +82,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
     @Test
     void namesTheApplicationsThatAreHalted() {
-        cvm.applications.add(new Application("reporting", "x", "x", "x"));
+        cvm.applications.add(new Application("reporting", "x", "x", "x", Optional.empty(), Optional.empty()));
         cvm.running = Set.of("reporting");
 
         assertInforms("vx2", LeaveCode.APPLICATION_IS_HALTED, "reporting");

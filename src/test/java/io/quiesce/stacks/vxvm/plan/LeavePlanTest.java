@@ -17,6 +17,7 @@ import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -165,7 +166,9 @@ class LeavePlanTest {
 
     @Test
     void haltsTheApplicationsThatRunInTheOrderOfTheInventory() {
-        Stream.of("z", "a", "m").forEach(name -> cvm.applications.add(new Application(name, "x", "x", "x")));
+        Stream.of("z", "a", "m")
+                .forEach(name ->
+                        cvm.applications.add(new Application(name, "x", "x", "x", Optional.empty(), Optional.empty())));
         cvm.running = Set.of("m", "z", "stranger");
 
         assertThat(cvm.plan().applications()).containsExactly("z", "m");
@@ -293,7 +296,7 @@ class LeavePlanTest {
         ObjectMapper json = new ObjectMapper();
         cvm.leaving = "vx1";
         cvm.mounts.add(new ClusterMount("dg1/vol2", "/check", "monday", true, "key", "", ""));
-        cvm.applications.add(new Application("a", "x", "x", "x"));
+        cvm.applications.add(new Application("a", "x", "x", "x", Optional.empty(), Optional.empty()));
         cvm.running = Set.of("a");
         LeavePlan plan = cvm.plan();
 

@@ -64,7 +64,7 @@ public class OpenVolumesTest {
     }
 
     private Reading<VolumeUsage> look() {
-        return new OpenVolumes(node.runner()).read(N1);
+        return new OpenVolumes(node.runner()).read(N1, group -> false);
     }
 
     private VolumeUsage read() {
@@ -210,7 +210,7 @@ public class OpenVolumesTest {
     void nothingIsOpenOnANodeThatSaysItIsOut() {
         noGroup(PRIVATE).part("nodestate", Samples.NODESTATE_OUT).part("mode", Samples.MODE_OUT);
 
-        assertThat(read()).isEqualTo(new VolumeUsage(0, List.of(), List.of(), Map.of()));
+        assertThat(read()).isEqualTo(new VolumeUsage(0, List.of(), List.of(), Map.of(), Map.of()));
         assertThat(read().allClosed()).isTrue();
     }
 
@@ -341,7 +341,7 @@ public class OpenVolumesTest {
     void aNodeThatCannotBeReachedIsNotRead() {
         var away = new ScriptedCommandRunner().when(".*").isNotStarted(Reason.UNREACHABLE);
 
-        NotRead<VolumeUsage> look = (NotRead<VolumeUsage>) new OpenVolumes(away).read(N1);
+        NotRead<VolumeUsage> look = (NotRead<VolumeUsage>) new OpenVolumes(away).read(N1, group -> false);
 
         assertThat(look.why()).startsWith("nothing was sent");
         assertThat(look.result()).isInstanceOf(CommandResult.NotStarted.class);

@@ -137,9 +137,9 @@ class ProbeCommandsTest {
     void theLookAtOpenVolumesAsksAboutOpenDevicesAndMountPoints() {
         SimulatedNode node = withFiles();
 
-        Reading<VolumeUsage> look = new OpenVolumes(node).read(N1);
+        Reading<VolumeUsage> look = new OpenVolumes(node).read(N1, group -> false);
 
-        assertThat(look).isEqualTo(new OpenVolumes(OpenVolumesTest.member().runner()).read(N1));
+        assertThat(look).isEqualTo(new OpenVolumes(OpenVolumesTest.member().runner()).read(N1, group -> false));
         assertThat(node.asked())
                 .containsExactly(
                         "vxclustadm <-v> <nodestate>",
@@ -160,7 +160,7 @@ class ProbeCommandsTest {
         SimulatedNode node =
                 withFiles().prints("ls", "ctl\nfid\n").prints("lsof", "p4711\ncoracle\nLoracle\nn/dev/odm/fid\n");
 
-        VolumeUsage volumeUsage = new OpenVolumes(node).read(N1).orElseThrow();
+        VolumeUsage volumeUsage = new OpenVolumes(node).read(N1, group -> false).orElseThrow();
 
         assertThat(volumeUsage.holders().get("mysharedg/oravol"))
                 .contains(new Holder(HolderKind.PROCESS, "pid 4711 (oracle, user oracle) by Oracle Disk Manager"));
@@ -176,7 +176,7 @@ class ProbeCommandsTest {
                         "20 1 8:1 / / rw - ext4 /dev/sda1 rw\n30 20 199:1 / " + nasty
                                 + " rw - vxfs /dev/vx/dsk/mysharedg/oravol rw\n");
 
-        VolumeUsage volumeUsage = new OpenVolumes(node).read(N1).orElseThrow();
+        VolumeUsage volumeUsage = new OpenVolumes(node).read(N1, group -> false).orElseThrow();
 
         String point = "/data/$(touch$IFS/pwned)`id`;'\"*%s%n\\ \nx";
         assertThat(volumeUsage.mounts())
@@ -207,7 +207,7 @@ class ProbeCommandsTest {
 
     @Test
     void lsofMayTakeMinutes() {
-        Reading<VolumeUsage> openness = new OpenVolumes(needing(240, "lsof", withFiles())).read(N1);
+        Reading<VolumeUsage> openness = new OpenVolumes(needing(240, "lsof", withFiles())).read(N1, group -> false);
 
         assertThat(openness.orElseThrow().holdersText("mysharedg/oravol")).contains("pid 4242");
     }
@@ -221,16 +221,17 @@ class ProbeCommandsTest {
                 })
                 .withProbeTimeouts(new ProbeTimeouts(Duration.ofSeconds(30), Duration.ofMinutes(20)));
 
-        assertThat(((NotRead<VolumeUsage>) new OpenVolumes(node).read(N1)).why())
+        assertThat(((NotRead<VolumeUsage>) new OpenVolumes(node).read(N1, group -> false)).why())
                 .contains("300 s", "quiesce.probe.lsof-timeout");
-        assertThat(new OpenVolumes(patient).read(N1).asOptional()).isPresent();
+        assertThat(new OpenVolumes(patient).read(N1, group -> false).asOptional())
+                .isPresent();
     }
 
     @Test
     void aHungQueryForThePrimaryIsNotRepeatedAndTheRestIsRead() {
         SimulatedNode node = needing(999, "fsclustadm", withFiles());
 
-        VolumeUsage volumeUsage = new OpenVolumes(node).read(N1).orElseThrow();
+        VolumeUsage volumeUsage = new OpenVolumes(node).read(N1, group -> false).orElseThrow();
 
         assertThat(volumeUsage.mounts()).extracting(ClusterMount::primary).containsExactly("", "");
         assertThat(volumeUsage.holdersText("mysharedg/oravol")).contains("pid 4242");
@@ -253,7 +254,7 @@ class ProbeCommandsTest {
 
         assertThat(withoutFencing.read(N1)).isInstanceOf(NotRead.class);
         assertThat(withoutFencing.readStorage(N1).asOptional()).isPresent();
-        assertThat(new OpenVolumes(needing(999, "losetup", withFiles())).read(N1))
+        assertThat(new OpenVolumes(needing(999, "losetup", withFiles())).read(N1, group -> false))
                 .isInstanceOf(NotRead.class);
     }
 }

@@ -30,7 +30,7 @@ class ProbePropertiesTest {
         GROUPS(MemberProbeTest::member, runner -> new MemberProbe(runner).groups(N1)),
         MEMBERSHIP(MemberProbeTest::member, runner -> new MemberProbe(runner).membership(N1)),
         BLOCKS(MemberProbeTest::member, runner -> new RecoveredBlocks(runner).read(N1)),
-        OPEN(OpenVolumesTest::member, runner -> new OpenVolumes(runner).read(N1));
+        OPEN(OpenVolumesTest::member, runner -> new OpenVolumes(runner).read(N1, group -> false));
 
         private final Supplier<Framed> output;
         private final Function<CommandRunner, Reading<?>> parser;

@@ -32,7 +32,7 @@ public final class Leaving {
 
     public static final ClusterMount DATA = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx1.lab", "");
     public static final ClusterMount MONDAY = new ClusterMount("oradg/oravol", "/monday", "monday", false, "", "", "");
-    public static final VolumeUsage CLOSED = new VolumeUsage(1, List.of(), List.of(), Map.of());
+    public static final VolumeUsage CLOSED = new VolumeUsage(1, List.of(), List.of(), Map.of(), Map.of());
 
     private Leaving() {}
 
@@ -59,7 +59,7 @@ public final class Leaving {
     }
 
     public static VolumeUsage mounted(ClusterMount... mounts) {
-        return new VolumeUsage(1, List.of(), List.of(mounts), Map.of());
+        return new VolumeUsage(1, List.of(), List.of(mounts), Map.of(), Map.of());
     }
 
     public static Membership membership(MembershipState state, Integer... leavers) {

@@ -19,6 +19,7 @@ import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.vcs.GroupCommand;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +32,13 @@ class ChangeCommandsTest {
     private static final Target VX1 = new Target("vx", "vx1");
     private static final String PATH =
             "PATH=\"$PATH:/etc/vx/bin:/opt/VRTS/bin:/opt/VRTSvcs/bin:/usr/lib/vxvm/bin\"; export PATH\n";
-    private static final Application REPORTING =
-            new Application("reporting", "pgrep -x reportd", "service reportd stop", "cd /srv && ./reportd &");
+    private static final Application REPORTING = new Application(
+            "reporting",
+            "pgrep -x reportd",
+            "service reportd stop",
+            "cd /srv && ./reportd &",
+            Optional.empty(),
+            Optional.empty());
 
     private final ScriptedCommandRunner nodes =
             new ScriptedCommandRunner().when(".*").prints("");

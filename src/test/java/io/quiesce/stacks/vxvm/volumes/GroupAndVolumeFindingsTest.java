@@ -21,6 +21,7 @@ import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -287,7 +288,8 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             cvm.group("elsewhere").types("Application").onlyOn("vx1");
             cvm.claims = new ResourceClaims(
                     Map.of("app_sg_Application", Set.of("oracle"), "elsewhere_Application", Set.of("rman")), Map.of());
-            cvm.applications.add(new Application("collector", "status", "stop", "start"));
+            cvm.applications.add(
+                    new Application("collector", "status", "stop", "start", Optional.empty(), Optional.empty()));
             cvm.running = Set.of("collector");
             heldBy(
                     new Holder(HolderKind.PROCESS, "pid 1 (oracle, user oracle)"),
@@ -302,7 +304,8 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         @Test
         void doesNotAskAboutAnApplicationOnANodeWithoutVcs() {
             cvm.bare().volumes.set(0, volume("dg1/vol1", true));
-            cvm.applications.add(new Application("collector", "status", "stop", "start"));
+            cvm.applications.add(
+                    new Application("collector", "status", "stop", "start", Optional.empty(), Optional.empty()));
             cvm.running = Set.of("collector");
             heldBy(new Holder(HolderKind.PROCESS, "pid 2 (collectord, user collect)"));
 

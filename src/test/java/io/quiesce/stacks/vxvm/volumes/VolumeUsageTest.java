@@ -19,7 +19,8 @@ class VolumeUsageTest {
                 1,
                 holders.keySet().stream().sorted().map(key -> volume(key, true)).toList(),
                 List.of(mounts),
-                holders);
+                holders,
+                Map.of());
     }
 
     @Test

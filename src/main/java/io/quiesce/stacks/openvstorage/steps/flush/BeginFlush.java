@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.run.step.Described;
@@ -22,7 +23,7 @@ import org.springframework.stereotype.Component;
         version = 2,
         text = "The step makes one snapshot of each volume of the approved plan, on the node that owns "
                 + "the volume. When a snapshot is in the backend, all data written before it is there too.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         owes = "deleteSnapshots")
 @Component

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -13,7 +14,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Delete snapshots",
         text = "Deletes every snapshot that this run made and checks that it is gone.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true)
 @Component
 public final class DeleteSnapshots implements Step {

@@ -3,6 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.flush;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -35,7 +36,7 @@ import org.springframework.stereotype.Component;
         text =
                 "Makes a snapshot of each volume of the approved plan, so that the battery does not end with nothing flushed. "
                         + "It does not wait, and does not replace the flush after the last guest. Delete snapshots removes these snapshots too.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true)
 @Component
 final class FlushEarly implements Step {

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.decisions.ObjectLists;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
@@ -27,7 +28,7 @@ import org.springframework.stereotype.Component;
         text = "Counts the volumes whose snapshot is not in the backend yet. A volume whose earlier "
                 + "snapshot was still uploading gets its own as soon as that one has arrived.",
         parts = Drains.class,
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         needs = "beginFlush",
         doneWhen = "drained")

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
@@ -43,7 +44,7 @@ import org.springframework.stereotype.Component;
                     roles = VariableRole.EVIDENCE,
                     text = "the problems, for the form of Resolve services")
         },
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         refusesOnly = true,
         owes = "cleanUpRun",
         doneWhen = "healthy")

@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -25,7 +26,7 @@ import org.springframework.stereotype.Component;
         version = 2,
         text = "Starts or restarts the services that failed the last health check, lowest layer first. It tries each"
                 + " service at most twice. The next check shows the result.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         raisesStepFailed = false)
 @Component
 public final class RepairServices implements Step {

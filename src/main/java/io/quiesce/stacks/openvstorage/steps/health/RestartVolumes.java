@@ -5,6 +5,7 @@ import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.decisions.Question;
@@ -42,7 +43,7 @@ import org.springframework.stereotype.Component;
         text = "Starts the volumes that are not running on any node, for example because a volumedriver started"
                 + " before its backend. It uses no force, so no data is lost. It runs only if a person has just"
                 + " chosen it. The next check shows the result.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         refusesOnly = true)
 @Component
 final class RestartVolumes implements Step {

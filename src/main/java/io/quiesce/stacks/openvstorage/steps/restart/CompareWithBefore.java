@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Decisions;
@@ -48,7 +49,7 @@ import org.springframework.stereotype.Component;
             @Described.Sets(name = "comparison", text = "what differs, in a sentence"),
             @Described.Sets(name = "differences", text = "what differs, for the form of Review differences")
         },
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         refusesOnly = true)
 @Component
 final class CompareWithBefore implements Step {

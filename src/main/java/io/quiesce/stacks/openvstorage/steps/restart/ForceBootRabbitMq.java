@@ -4,6 +4,7 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
@@ -32,7 +33,7 @@ import org.springframework.stereotype.Component;
                 + " confirmed it. The step forces only the broker that both of them saw. If a broker runs by now, or"
                 + " another one would be forced, the step forces none. The other brokers follow after the next"
                 + " check.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         force = "force_boot")
 @Component

@@ -3,6 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.POWER_NOT_CUT;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -34,7 +35,7 @@ import org.springframework.stereotype.Component;
                 + " another confirmed it. A node that answers by now, or answered then, is left alone. If a node's"
                 + " BMC is not verified, you must cut the power manually.",
         parts = RestartSelection.class,
-        destructive = true,
+        changes = NodeScope.POWERED_ON,
         plan = true,
         force = "force-off")
 @Component

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -24,7 +25,7 @@ import org.springframework.stereotype.Component;
         version = 2,
         text = "Starts the brokers that the last check found down, in parallel. It tries each broker at most twice."
                 + " The next check shows the result.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true)
 @Component
 final class StartRabbitMq implements Step {

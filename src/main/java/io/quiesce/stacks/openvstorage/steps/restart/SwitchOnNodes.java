@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 
 import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -30,7 +31,7 @@ import org.springframework.stereotype.Component;
             @Described.Sets(name = "waitingSince", text = "now"),
             @Described.Sets(name = "controlsSaid", roles = VariableRole.EVIDENCE, text = "the responses of the BMCs")
         },
-        destructive = true,
+        changes = NodeScope.POWERED_ON,
         plan = true,
         inOrder = "group")
 @Component

@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -41,7 +42,7 @@ import org.springframework.stereotype.Component;
                 + " be flushed, with no snapshot of this run left. No virtual machine may be running, and earlier"
                 + " nodes must be down. If a single node is stopped, the cluster must keep its quorum.",
         parts = PowerOffSelection.class,
-        destructive = true,
+        changes = NodeScope.POWERED_OFF,
         plan = true,
         inOrder = "group",
         needs = {

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.rules.model.Originals;
@@ -47,12 +48,12 @@ public record RestartPreflightResult(RestartPlan plan, List<Finding> findings) i
     }
 
     @Override
-    public boolean mayChange(String bean, String node) {
-        return switch (bean) {
-            case "switchOnNodes", "forceOffNodes" -> !plan.leftAlone().contains(node);
-            case "startVirtualMachines" ->
+    public boolean isInScope(NodeScope scope, String node) {
+        return switch (scope) {
+            case POWERED_ON -> !plan.leftAlone().contains(node);
+            case GUEST_HOSTS ->
                 plan.machines().stream().anyMatch(guest -> guest.node().equals(node));
-            default -> true;
+            default -> scope == NodeScope.CLUSTER;
         };
     }
 }

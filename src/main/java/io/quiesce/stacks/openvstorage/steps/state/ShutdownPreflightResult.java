@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.state;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.run.step.StepContext;
@@ -92,15 +93,14 @@ public record ShutdownPreflightResult(
     }
 
     @Override
-    public boolean mayChange(String bean, String node) {
-        return switch (bean) {
-            case "powerOffNodes" ->
+    public boolean isInScope(NodeScope scope, String node) {
+        return switch (scope) {
+            case POWERED_OFF ->
                 Stream.of(plan.extras(), plan.masters(), plan.backends())
                         .flatMap(List::stream)
                         .anyMatch(planned -> planned.node().equals(node));
-            case "askVirtualMachinesToStop", "destroyVirtualMachines", "startVirtualMachines" ->
-                !plan.coversOneNode() || plan.server().equals(node);
-            default -> true;
+            case GUEST_HOSTS -> !plan.coversOneNode() || plan.server().equals(node);
+            default -> scope == NodeScope.CLUSTER;
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -12,7 +13,7 @@ import org.springframework.stereotype.Component;
         text = "Asks each guest that runs on the nodes of the approved plan to shut down, as if its "
                 + "power button were pressed. It only asks: the polling afterwards shows whether they "
                 + "do.",
-        destructive = true,
+        changes = NodeScope.GUEST_HOSTS,
         plan = true,
         needs = "recordRunningVirtualMachines",
         undoes = "sampleFlush")

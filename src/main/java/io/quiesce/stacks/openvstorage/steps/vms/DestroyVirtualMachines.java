@@ -1,5 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -16,7 +17,7 @@ import org.springframework.stereotype.Component;
         text = "Cuts the power of the virtual machines that were listed when one person chose "
                 + "destroy and another confirmed it; their disks stay. Refuses without that "
                 + "confirmation. A virtual machine that was not on the list keeps running.",
-        destructive = true,
+        changes = NodeScope.GUEST_HOSTS,
         plan = true,
         force = "destroy")
 @Component

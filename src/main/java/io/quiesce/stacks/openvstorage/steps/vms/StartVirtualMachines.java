@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.vms;
 
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_STARTED;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -19,7 +20,7 @@ import org.springframework.stereotype.Component;
         name = "Start virtual machines",
         text = "Starts each virtual machine of the approved plan that does not run; those that run, and "
                 + "all others, are left alone.",
-        destructive = true,
+        changes = NodeScope.GUEST_HOSTS,
         plan = true,
         needs = "lookAtServices",
         owes = "waitForVirtualMachines")

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -20,7 +21,7 @@ import org.springframework.stereotype.Component;
         text = "The step stops the applications of the approved plan that VCS does not manage. It stops "
                 + "them one by one, in the order of the inventory. It uses the commands that the inventory "
                 + "gives. It waits until it sees that each application is stopped.",
-        destructive = true,
+        changes = NodeScope.LEAVING_NODE,
         plan = true)
 @Component
 final class HaltOtherApplications implements Step {

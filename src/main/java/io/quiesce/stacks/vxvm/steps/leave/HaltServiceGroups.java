@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -26,7 +27,7 @@ import org.springframework.stereotype.Component;
                 + " mount file systems on the node. A group has moved once it is online on another system.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true)
 @Component
 final class HaltServiceGroups implements Step {

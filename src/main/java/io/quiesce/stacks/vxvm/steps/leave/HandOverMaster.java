@@ -3,6 +3,7 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NO_SUCCESSOR;
 
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -24,7 +25,7 @@ import org.springframework.stereotype.Component;
         text = "If the node is the master of CVM, the step has it hand this role to another member. The "
                 + "approved plan names that member. The step does this only while nothing else goes on in "
                 + "the cluster. It waits until both nodes agree.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true)
 @Component
 final class HandOverMaster implements Step {

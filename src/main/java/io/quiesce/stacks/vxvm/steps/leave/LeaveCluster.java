@@ -7,6 +7,7 @@ import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
@@ -52,7 +53,7 @@ import org.springframework.stereotype.Component;
                 + "connection is lost. The request cannot be undone. The step waits until "
                 + "the node is out, however long that takes.",
         sets = @Described.Sets(name = "leftCleanly", text = "false: that it left cleanly has to be proved afterwards"),
-        destructive = true,
+        changes = NodeScope.LEAVING_NODE,
         plan = true,
         needs = {"proveVolumesClosed", "handOverMaster", "waitUntilNodeMayLeave"},
         owes = "verifyLeave")

@@ -4,6 +4,7 @@ import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -45,7 +46,7 @@ import org.springframework.stereotype.Component;
                 + " that is in use is unmounted, unless two people agreed to the cost.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         needs = {"haltServiceGroups", "haltOtherApplications", "sampleOpenVolumes or force:offline-anyway"})
 @Component

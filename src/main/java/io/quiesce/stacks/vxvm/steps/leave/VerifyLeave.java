@@ -5,6 +5,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.results.StepResults;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Origin;
@@ -51,7 +52,7 @@ import org.springframework.stereotype.Component;
                 @Described.Sets(
                         name = "leftCleanly",
                         text = "true only if both sides agree, twice, and nothing was resynchronised"),
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         needs = "leaveCluster",
         owes = "sampleRecovery",

@@ -6,6 +6,7 @@ import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUS
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -26,7 +27,7 @@ import org.springframework.stereotype.Component;
         keywords = {"hastop", "cfsdeinit", "fencing", "reboot"},
         text = "Stops VCS and then CFS on a node that has left cleanly. It waits until the GAB ports f, h, u, v "
                 + "and w are closed, because I/O fencing may panic another node if one is open at the reboot.",
-        destructive = true,
+        changes = NodeScope.LEAVING_NODE,
         plan = true,
         needs = {"surveyMemberForReboot", "verifyLeave"},
         // the pre-flight checks no longer prove membership, so a diagram must join the node before it mounts

@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.run.step.Described;
@@ -27,7 +28,7 @@ import org.springframework.stereotype.Component;
                 + " the step starts the other applications. It leaves alone what runs already.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         needs = "mountFileSystems")
 @Component

@@ -3,6 +3,7 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STALE_RECOVERY_MARK;
 
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
@@ -57,7 +58,7 @@ import org.springframework.stereotype.Component;
                                 + "person is asked. ${drainLimit}: as the run was started.",
                         kind = InputKind.DURATION,
                         defaultValue = "${drainLimit}"),
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         needs = "waitForRecovery")
 @Component

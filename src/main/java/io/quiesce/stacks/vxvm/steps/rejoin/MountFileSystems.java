@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -34,7 +35,7 @@ import org.springframework.util.function.SingletonSupplier;
                         + " their parents and programs stop first, and their mounts are drained where they run. Existing mounts are left alone.",
         parts = GroupRound.class,
         pausesWith = "groupMoving",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         needs = "joinCluster or surveyMember or surveyMemberForReboot",
         owes = "bringGroupsBack")

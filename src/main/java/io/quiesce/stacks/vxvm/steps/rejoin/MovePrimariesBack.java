@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -24,7 +25,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Move primaries back",
         text = "Restores the CFS primary roles that the node had before the leave.",
-        destructive = true,
+        changes = NodeScope.CLUSTER,
         plan = true,
         needs = "mountFileSystems")
 @Component

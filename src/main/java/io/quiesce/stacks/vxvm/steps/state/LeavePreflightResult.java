@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.core.facts.Canonical;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.inventory.Application;
@@ -11,7 +12,6 @@ import io.quiesce.stacks.vxvm.plan.RemainingCode;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -96,14 +96,10 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
         return new LeavePreflightResult(plan.withMoves(others), findings, reboots, earlier);
     }
 
-    /**
-     * Restricts three steps to the leaving node. The other steps move groups, CFS primaries and the master role, so
-     * they may send changes to the remaining members too.
-     */
+    /** The steps that move groups, CFS primaries and the master role send changes to the remaining members too. */
     @Override
-    public boolean mayChange(String bean, String node) {
-        return plan.node().equals(node)
-                || !Set.of("haltOtherApplications", "leaveCluster", "closeGabPorts")
-                        .contains(bean);
+    public boolean isInScope(NodeScope scope, String node) {
+        return scope == NodeScope.CLUSTER
+                || (scope == NodeScope.LEAVING_NODE && plan.node().equals(node));
     }
 }

@@ -16,7 +16,7 @@ class FlushValidityTest {
     private static List<Sample> sampled(Integer second, int left) {
         return second == null
                 ? List.of()
-                : List.of(new Sample(Instant.ofEpochSecond(second), left, 2, "volumes", "[]"));
+                : List.of(new Sample(Instant.ofEpochSecond(second), left, 2, "volumes", "[]", ""));
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
+import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,7 @@ class EnvironmentProbeTest {
     }
 
     private static Cluster cluster() {
-        SshAccess ssh = new SshAccess(
+        SshAccess ssh = SshLogins.withKey(
                 "root", Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(10), Optional.empty(), false);
         Node master = new Node("m1", "127.0.0.1", 22, Set.of(OpenVStorage.MASTER), ssh);
         return new Cluster("ovs", OpenVStorage.STACK, List.of(master), List.of());

@@ -75,14 +75,6 @@ class LeftOutOfPlanTest {
                         needsConsent("e1", ShutdownCode.VOLUMES_LEFT_OUT, 1, 2).withKind(LeaveOut.NOT_FLUSHED));
     }
 
-    /** Before the restart, people are told which volumes have unflushed writes. */
-    @Test
-    void onlyVolumesCountAsNotFlushed() {
-        assertThat(WHOLE.without(Set.of("vp2")).disksLeftOut()).containsExactly("disk of web");
-        assertThat(WHOLE.without(Set.of("e1")).disksLeftOut()).containsExactly("vp1/a", "vp1/b");
-        assertThat(WHOLE.without(Set.of("e2")).disksLeftOut()).isEmpty();
-    }
-
     @Test
     void findingsOfALeftOutNodeDoNotBlock() {
         assertThat(WHOLE.without(Set.of("e2")).unknown()).isEmpty();

@@ -49,7 +49,7 @@ class OutstandingAtEndTest {
     }
 
     private static Optional<Sample> left(long volumes) {
-        return Optional.of(new Sample(Instant.EPOCH, volumes, 200, "volumes", "[]"));
+        return Optional.of(new Sample(Instant.EPOCH, volumes, 200, "volumes", "[]", ""));
     }
 
     private static DrainRow row(String volume, String left) {

@@ -102,7 +102,7 @@ class PowerOffPreconditionsTest {
 
     private static List<Sample> samples(long... left) {
         return Arrays.stream(left)
-                .mapToObj(one -> new Sample(Instant.EPOCH, one, 3, "volumes", "[]"))
+                .mapToObj(one -> new Sample(Instant.EPOCH, one, 3, "volumes", "[]", ""))
                 .toList();
     }
 

@@ -12,11 +12,11 @@ class VerifyLeaveTest {
     private static final Instant BEGUN = Instant.parse("2026-03-01T03:00:00Z");
 
     private static Sample clean(int second) {
-        return new Sample(BEGUN.plusSeconds(second), 0, 1, "doubts", "[]");
+        return new Sample(BEGUN.plusSeconds(second), 0, 1, "doubts", "[]", "");
     }
 
     private static Sample doubtful(int second) {
-        return new Sample(BEGUN.plusSeconds(second), 1, 1, "doubts", "[]");
+        return new Sample(BEGUN.plusSeconds(second), 1, 1, "doubts", "[]", "");
     }
 
     @Test

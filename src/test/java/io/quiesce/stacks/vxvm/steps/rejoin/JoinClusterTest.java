@@ -14,7 +14,7 @@ class JoinClusterTest {
 
     /** One row is the reason for the refusal. Each other row is a volume under recovery. */
     private static Sample sample(int second, int rows) {
-        return new Sample(BEGUN.plusSeconds(second), rows, rows, "reasons", "[]");
+        return new Sample(BEGUN.plusSeconds(second), rows, rows, "reasons", "[]", "");
     }
 
     @Test

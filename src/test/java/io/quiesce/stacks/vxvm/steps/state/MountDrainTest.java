@@ -52,7 +52,8 @@ class MountDrainTest {
                         Stream.concat(Stream.of(new Holder(HolderKind.MOUNT, "/db")), Stream.of(holders))
                                 .toList(),
                         "dg/other",
-                        List.of(new Holder(HolderKind.MOUNT, "/other"), EDITOR)));
+                        List.of(new Holder(HolderKind.MOUNT, "/other"), EDITOR)),
+                Map.of());
     }
 
     private static GroupWork leaving(GroupMove move, List<String> applications, List<String> halted) {
