@@ -89,11 +89,7 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
             return new Answer(HttpStatus.BAD_REQUEST, unreadable(problem.getCause(), handler));
         }
         if (problem instanceof MethodArgumentTypeMismatchException mismatch) {
-            String expected = mismatch.getRequiredType() == boolean.class ? "true or false" : "a number";
-            return answerTo(
-                    request,
-                    handler,
-                    RequestRefused.unexpected(mismatch.getName(), String.valueOf(mismatch.getValue()), expected));
+            return answerTo(request, handler, refusalOf(mismatch));
         }
         if (problem instanceof HttpMediaTypeNotSupportedException) {
             return new Answer(
@@ -108,6 +104,11 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
                             .formatted(request.getMethod(), request.getServletPath(), Routes.DESCRIPTION));
         }
         return null;
+    }
+
+    static RequestRefused refusalOf(MethodArgumentTypeMismatchException mismatch) {
+        String expected = mismatch.getRequiredType() == boolean.class ? "true or false" : "a number";
+        return RequestRefused.unexpected(mismatch.getName(), String.valueOf(mismatch.getValue()), expected);
     }
 
     private static String unreadable(@Nullable Throwable cause, @Nullable Object handler) {

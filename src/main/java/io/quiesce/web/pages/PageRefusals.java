@@ -10,6 +10,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import org.springframework.web.servlet.ModelAndView;
 
 /** Tells people why a page is refused. {@link JsonRefusals} comes first, and takes the routes for programs. */
@@ -22,6 +23,12 @@ final class PageRefusals {
     PageRefusals(RefusedAttempts attempts, PageFrame frame) {
         this.attempts = attempts;
         this.frame = frame;
+    }
+
+    @ExceptionHandler
+    ModelAndView malformed(
+            MethodArgumentTypeMismatchException mismatch, HttpServletRequest request, Visitor visitor, Model model) {
+        return refused(JsonRefusals.refusalOf(mismatch), request, visitor, model);
     }
 
     /** Records a refused POST as an attempt. Refused reads are not recorded. */

@@ -4,7 +4,13 @@ import io.quiesce.runbooks.release.Replacements;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.rest.exception.ExceptionHandler;
+import org.camunda.bpm.engine.rest.exception.ProcessEngineExceptionHandler;
+import org.camunda.bpm.engine.rest.exception.RestExceptionHandler;
 import org.camunda.bpm.engine.rest.filter.CacheControlFilter;
 import org.camunda.bpm.engine.rest.filter.EmptyBodyFilter;
 import org.camunda.bpm.engine.rest.impl.CamundaRestResources;
@@ -12,6 +18,7 @@ import org.camunda.bpm.engine.rest.impl.FetchAndLockContextListener;
 import org.camunda.bpm.spring.boot.starter.property.CamundaBpmProperties;
 import org.camunda.bpm.spring.boot.starter.rest.CamundaJerseyResourceConfig;
 import org.glassfish.jersey.jackson.JacksonFeature;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.jersey.autoconfigure.JerseyApplicationPath;
 import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.context.annotation.Bean;
@@ -30,15 +37,20 @@ class CamundaRest {
         @Override
         protected void registerCamundaRestResources() {
             registerClasses(CamundaRestResources.getResourceClasses());
-            registerClasses(CamundaRestResources.getConfigurationClasses());
+            Set<Class<?>> providers = new HashSet<>(CamundaRestResources.getConfigurationClasses());
+            // EngineMistakes takes their place
+            providers.removeAll(
+                    Set.of(ExceptionHandler.class, ProcessEngineExceptionHandler.class, RestExceptionHandler.class));
+            registerClasses(providers);
             register(JacksonFeature.withoutExceptionMappers());
         }
     }
 
     @Bean
-    CamundaJerseyResourceConfig engineRestResources(Replacements replacements) {
+    CamundaJerseyResourceConfig engineRestResources(Replacements replacements, ObjectProvider<ProcessEngine> engine) {
         Resources resources = new Resources();
         resources.register(new DeploymentAnswer(replacements));
+        resources.register(new EngineMistakes(engine::getObject));
         return resources;
     }
 
