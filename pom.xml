@@ -63,7 +63,9 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <springdoc.version>3.2.0</springdoc.version>
     <swagger.version>2.2.55</swagger.version>
-    <mina-sshd.version>2.19.0</mina-sshd.version>
+    <mina-sshd.version>2.20.1</mina-sshd.version>
+    <!-- Spring Boot brings 1.22.1, which has CVE-2026-119078 and CVE-2026-124077 -->
+    <commons-codec.version>1.23.0</commons-codec.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- Jersey asks for a newer one than Spring Boot brings -->
     <jackson-2-bom.version>2.23.1</jackson-2-bom.version>
