@@ -1,8 +1,6 @@
 server:
   port: 8080
   shutdown: graceful
-  # what a proxy on this machine or in a private network says of the browser's connection
-  forward-headers-strategy: native
   tomcat:
     threads:
       # more than ordinary requests and waiting logins may take, so that power reports, aborts and answers find one

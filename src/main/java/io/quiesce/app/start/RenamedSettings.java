@@ -24,6 +24,14 @@ final class RenamedSettings implements EnvironmentPostProcessor {
             "server.servlet.encoding", "spring.servlet.encoding",
             "spring.jackson", "spring.jackson2");
 
+    /**
+     * By default, Tomcat believes what a proxy in a private network says of the browser's connection. That default
+     * cannot stand in {@code application.yml}: Spring Boot still reads the old name, and refuses to start with both.
+     */
+    private static final String FORWARDED = "server.request.header.forwarded.strategy";
+
+    private static final String FORWARDED_BEFORE = "server.forward-headers-strategy";
+
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         Binder settings = Binder.get(environment);
@@ -37,6 +45,9 @@ final class RenamedSettings implements EnvironmentPostProcessor {
                         .ifBound(below -> below.forEach((name, value) -> renamed.put(now + "." + name, value)));
             }
         });
+        if (!settings.bind(FORWARDED_BEFORE, String.class).isBound()) {
+            renamed.put(FORWARDED, "web-server");
+        }
         environment.getPropertySources().addLast(new MapPropertySource("renamed settings", renamed));
     }
 }

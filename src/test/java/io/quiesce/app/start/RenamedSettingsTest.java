@@ -29,10 +29,20 @@ class RenamedSettingsTest {
                 .isEqualTo("/new");
     }
 
+    @Test
+    void forwardedHeadersCountUnlessEitherNameSaysOtherwise() {
+        String name = "server.request.header.forwarded.strategy";
+
+        assertThat(valueOf(name)).isEqualTo("web-server");
+        assertThat(valueOf(name, "--" + name + "=none")).isEqualTo("none");
+        // Spring Boot refuses to start if both have a value
+        assertThat(valueOf(name, "--server.forward-headers-strategy=none")).isEmpty();
+    }
+
     private static String valueOf(String name, String... arguments) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(arguments));
         new RenamedSettings().postProcessEnvironment(environment, new SpringApplication());
-        return Binder.get(environment).bind(name, String.class).get();
+        return Binder.get(environment).bind(name, String.class).orElse("");
     }
 }
