@@ -13,8 +13,8 @@ public interface PreflightResult extends StackPlan {
         return scope == NodeScope.CLUSTER;
     }
 
-    /** Whether this plan differs from an earlier one only in putting back what Quiesce has changed since. */
-    default boolean onlyRestoresMoreThan(PreflightResult earlier) {
+    /** Whether this plan differs from an earlier one only in consequences of what Quiesce has done since. */
+    default boolean isCoveredByApprovalOf(PreflightResult earlier) {
         return false;
     }
 

@@ -40,7 +40,7 @@ public final class PlanChanges {
         boolean dropsActions = !without(agreed.plan().actions(), now.plan().actions())
                         .isEmpty()
                 && without(now.plan().actions(), agreed.plan().actions()).isEmpty();
-        boolean isCovered = (dropsActions || now.plan().onlyRestoresMoreThan(agreed.plan()))
+        boolean isCovered = (dropsActions || now.plan().isCoveredByApprovalOf(agreed.plan()))
                 && new WholePlan(agreed.plan(), now.drawn())
                         .inTermsOf(agreed)
                         .hash()

@@ -35,7 +35,7 @@ public record RestartPreflightResult(RestartPlan plan, List<Finding> findings) i
      * guests and the order of the masters may differ, because they come from the record of that shutdown.
      */
     @Override
-    public boolean onlyRestoresMoreThan(PreflightResult earlier) {
+    public boolean isCoveredByApprovalOf(PreflightResult earlier) {
         return earlier instanceof RestartPreflightResult agreed
                 && !plan.shutdown().equals(agreed.plan.shutdown())
                 && agreed.switchedOn().containsAll(switchedOn());

@@ -76,7 +76,7 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
      * that they move again, so its approval covers whatever keeps each of them running on another system.
      */
     @Override
-    public boolean onlyRestoresMoreThan(PreflightResult other) {
+    public boolean isCoveredByApprovalOf(PreflightResult other) {
         return other instanceof LeavePreflightResult agreed
                 && agreed.keepsGroups()
                 && keepsGroups()

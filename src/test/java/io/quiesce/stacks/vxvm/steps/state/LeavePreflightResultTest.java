@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
@@ -45,6 +46,18 @@ class LeavePreflightResultTest {
                         "wait until no volume is resynchronising");
     }
 
+    @Test
+    void onlyTheLeavingNodeIsInItsScopeAndAForeignScopeIsEmpty() {
+        LeavePreflightResult leave = new LeavePreflightResult(plan, List.of(), false, LeaveRecord.EMPTY);
+
+        assertThat(NodeScope.values())
+                .filteredOn(scope -> leave.isInScope(scope, plan.node()))
+                .containsExactly(NodeScope.CLUSTER, NodeScope.LEAVING_NODE);
+        assertThat(NodeScope.values())
+                .filteredOn(scope -> leave.isInScope(scope, "vx1"))
+                .containsExactly(NodeScope.CLUSTER);
+    }
+
     private static LeavePreflightResult reboot(Cvm cvm, boolean keepsGroups) {
         List<Finding> findings = keepsGroups ? List.of(informs("vx2", VcsCode.GROUPS_STAY)) : List.of();
         return new LeavePreflightResult(cvm.plan(), findings, true, LeaveRecord.EMPTY);
@@ -57,7 +70,7 @@ class LeavePreflightResultTest {
     }
 
     private static boolean isCovered(Cvm now) {
-        return reboot(now, true).onlyRestoresMoreThan(reboot(Cvm.ofFour(), true));
+        return reboot(now, true).isCoveredByApprovalOf(reboot(Cvm.ofFour(), true));
     }
 
     @Test
@@ -67,9 +80,9 @@ class LeavePreflightResultTest {
 
     @Test
     void bothPlansMustKeepGroups() {
-        assertThat(reboot(withAnotherGroup(), true).onlyRestoresMoreThan(reboot(Cvm.ofFour(), false)))
+        assertThat(reboot(withAnotherGroup(), true).isCoveredByApprovalOf(reboot(Cvm.ofFour(), false)))
                 .isFalse();
-        assertThat(reboot(withAnotherGroup(), false).onlyRestoresMoreThan(reboot(Cvm.ofFour(), true)))
+        assertThat(reboot(withAnotherGroup(), false).isCoveredByApprovalOf(reboot(Cvm.ofFour(), true)))
                 .isFalse();
     }
 
