@@ -36,8 +36,6 @@
     <excluded.tags>any()</excluded.tags>
     <!-- each JVM starts the shared applications again -->
     <it.forks>2</it.forks>
-    <format.skip>false</format.skip>
-    <analysis.skip>false</analysis.skip>
     <!-- only the checks that can fail the build; -Danalysis.checks= adds Error Prone's warnings -->
     <analysis.checks>-XepDisableAllWarnings</analysis.checks>
     <!-- the JVMs of the tests start much and repeat little: their optimising compiler would take more time than it gives back.
@@ -531,21 +529,6 @@
               </sources>
             </configuration>
           </execution>
-          <!-- The format check comes before the compiler. Builds that only run, test or package Quiesce do not wait for it. -->
-          <execution>
-            <id>format-only-in-verify</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>regex-property</goal>
-            </goals>
-            <configuration>
-              <name>spotless.check.skip</name>
-              <value>goals ${session.goals} skip=${format.skip}</value>
-              <regex>^(.* skip=true|(?!.*(verify|install|spotless)).*)$</regex>
-              <replacement>true</replacement>
-              <failIfNoMatch>false</failIfNoMatch>
-            </configuration>
-          </execution>
           <!-- spring-boot:run would compile the tests, which it does not use -->
           <execution>
             <id>run-without-tests</id>
@@ -570,16 +553,15 @@
           <proc>none</proc>
         </configuration>
         <executions>
-          <!-- Static analysis is a compilation of its own, after the jar is made, so that only mvn verify pays for it.
-               The goal compile would replace the project's jar with its output; testCompile does not. -->
+          <!-- .ci/lint runs this static analysis, which is a compilation of its own.
+               The goal compile would replace the project's classes with its output; testCompile does not. -->
           <execution>
             <id>analysis</id>
-            <phase>pre-integration-test</phase>
+            <phase>none</phase>
             <goals>
               <goal>testCompile</goal>
             </goals>
             <configuration>
-              <skip>${analysis.skip}</skip>
               <compileSourceRoots>
                 <root>${project.basedir}/src/main/java</root>
                 <root>${project.basedir}/src/lab/java</root>
@@ -638,15 +620,6 @@
             </palantirJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -769,15 +742,13 @@
       </properties>
     </profile>
 
-    <!-- the tests that need more than a JVM; -Dpart=browser,ssh runs only these parts -->
+    <!-- the stories, and the tests that need more than a JVM; -Dpart=browser,ssh runs only these parts -->
     <profile>
       <id>system</id>
       <properties>
-        <part>lab,browser,package,postgresql,ssh,directories,programs,upgrade,crash</part>
+        <part>stories,lab,browser,package,postgresql,ssh,directories,programs,upgrade,crash</part>
         <included.tags>${part}</included.tags>
         <excluded.tags/>
-        <format.skip>true</format.skip>
-        <analysis.skip>true</analysis.skip>
       </properties>
       <build>
         <plugins>
@@ -794,8 +765,8 @@
                   <rules>
                     <requireProperty>
                       <property>part</property>
-                      <regex>((lab|browser|package|postgresql|ssh|directories|programs|upgrade|crash)(,|$))+</regex>
-                      <regexMessage>The part is '${part}', expected one or more of lab,browser,package,postgresql,ssh,directories,programs,upgrade,crash</regexMessage>
+                      <regex>((stories|lab|browser|package|postgresql|ssh|directories|programs|upgrade|crash)(,|$))+</regex>
+                      <regexMessage>The part is '${part}', expected one or more of stories,lab,browser,package,postgresql,ssh,directories,programs,upgrade,crash</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>
@@ -823,6 +794,31 @@
         </plugins>
       </build>
     </profile>
+    <!-- subclasses that run on PostgreSQL inherit the tag of the stories, and so do methods that need a program -->
+    <profile>
+      <id>only-stories</id>
+      <activation>
+        <property>
+          <name>part</name>
+          <value>stories</value>
+        </property>
+      </activation>
+      <properties>
+        <excluded.tags>browser,postgresql,programs</excluded.tags>
+      </properties>
+    </profile>
+    <!-- mvn test -Dtest=NAME runs that class, whichever part it belongs to -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excluded.tags/>
+      </properties>
+    </profile>
     <!-- the whole search; Maven passes options such as -Dsimulation.replay on to the tests -->
     <profile>
       <id>simulation</id>
@@ -836,8 +832,6 @@
         <argLine>"-Dsimulation.shared=target/simulation/${maven.build.timestamp}" ${test.jvm}</argLine>
         <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
         <notices.skip>true</notices.skip>
-        <format.skip>true</format.skip>
-        <analysis.skip>true</analysis.skip>
       </properties>
       <build>
         <plugins>

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 class PartsTest {
 
     private static final List<String> SYSTEM = List.of(
+            Part.STORIES,
             Part.LAB,
             Part.BROWSER,
             Part.PACKAGE,
@@ -38,6 +41,9 @@ class PartsTest {
             Part.PROGRAMS,
             Part.UPGRADE,
             Part.CRASH);
+
+    /** The tags that take a test out of the stories. */
+    private static final List<String> BEFORE_STORIES = List.of(Part.BROWSER, Part.POSTGRESQL, Part.PROGRAMS);
 
     /** What starts a browser, a database server or an engine, or skips a test. */
     private static final Pattern BEYOND_THE_JVM =
@@ -73,30 +79,57 @@ class PartsTest {
         assertThat(Files.readString(Path.of("pom.xml")))
                 .contains(
                         "<part>%s</part>".formatted(String.join(",", SYSTEM)),
+                        "<excluded.tags>%s</excluded.tags>".formatted(String.join(",", BEFORE_STORIES)),
                         "<regex>((%s)(".formatted(String.join("|", SYSTEM)),
                         "of %s</regexMessage>".formatted(String.join(",", SYSTEM)));
     }
 
+    /** Each further class costs a newcomer's time, and belongs to the stories. */
     @Test
-    void verifyHasOneScenarioInTheLab() {
-        assertThat(whollyInVerify())
-                .filteredOn(ScenarioIT.class::isAssignableFrom)
-                .containsOnly(OneShutdownIT.class);
+    void verifyStartsTheEngineOnlyForRightsTheMainProceduresAndOneRunInTheLab() {
+        assertThat(whollyIn(List.of()).map(Class::getName))
+                .filteredOn(name -> name.endsWith("IT"))
+                .contains(OneShutdownIT.class.getName())
+                .allMatch(name -> name.matches(
+                        "io.quiesce.(access|run.approval|story.process)[.].*|.*[.](OneShutdownIT|JarContentsIT)"));
+    }
+
+    @Test
+    void noStoryIsAScenarioInTheLab() {
+        assertThat(whollyIn(List.of(Part.STORIES))).isNotEmpty().noneMatch(ScenarioIT.class::isAssignableFrom);
+    }
+
+    /** Maven says nothing about a name that matches no test, as long as another one matches. */
+    @Test
+    void eachTestThatCiSelectsIsInItsPart() throws IOException {
+        List<String> known = TESTS.stream()
+                .flatMap(test -> test.tags().stream().flatMap(tag -> {
+                    String line = tag + " " + test.type().getSimpleName();
+                    return Stream.of(line, line + "#" + test.method());
+                }))
+                .toList();
+
+        assertThat(Files.readAllLines(Path.of(".ci/selection")))
+                .filteredOn(line -> !line.isBlank() && !line.startsWith("#"))
+                .isNotEmpty()
+                .filteredOn(line -> !known.contains(line))
+                .isEmpty();
     }
 
     /** The one exception skips its check of the third-party notices if Maven is offline, and cannot make them. */
     @Test
-    void verifyNeedsNoOtherProgramAndSkipsNothing() {
-        assertThat(whollyInVerify())
+    void verifyAndTheStoriesNeedNoOtherProgramAndSkipNothing() {
+        assertThat(Stream.concat(whollyIn(List.of()), whollyIn(List.of(Part.STORIES))))
                 .filteredOn(type -> BEYOND_THE_JVM.matcher(source(type)).find() && type != PartsTest.class)
                 .extracting(Class::getSimpleName)
                 .containsExactly("JarContentsIT");
     }
 
-    private static Stream<Class<?>> whollyInVerify() {
-        Map<Class<?>, Boolean> isUntagged = new HashMap<>();
-        TESTS.forEach(test -> isUntagged.merge(test.type(), test.tags().isEmpty(), Boolean::logicalAnd));
-        return isUntagged.keySet().stream().filter(isUntagged::get).filter(type -> type.getName()
+    /** Returns the classes whose tests all have exactly these tags. */
+    private static Stream<Class<?>> whollyIn(List<String> tags) {
+        Map<Class<?>, Boolean> hasThem = new HashMap<>();
+        TESTS.forEach(test -> hasThem.merge(test.type(), test.tags().equals(tags), Boolean::logicalAnd));
+        return hasThem.keySet().stream().filter(hasThem::get).filter(type -> type.getName()
                 .matches(TEST_NAME));
     }
 
@@ -124,7 +157,11 @@ class PartsTest {
         if (!(node.getSource().orElse(null) instanceof MethodSource method)) {
             return Stream.empty();
         }
-        List<String> tags = node.getTags().stream().map(TestTag::getName).toList();
+        List<String> tags =
+                new ArrayList<>(node.getTags().stream().map(TestTag::getName).toList());
+        if (!Collections.disjoint(tags, BEFORE_STORIES)) {
+            tags.remove(Part.STORIES);
+        }
         return Stream.of(new Found(method.getJavaClass().getNestHost(), method.getMethodName(), tags));
     }
 }

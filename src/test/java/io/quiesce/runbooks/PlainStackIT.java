@@ -10,6 +10,7 @@ import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -19,6 +20,7 @@ import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.builder.ProcessBuilder;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -28,6 +30,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
  * test-plain} has p1 and a gateway p2.
  */
 @InEngine
+@Tag(Part.STORIES)
 class PlainStackIT {
 
     private static final String FORM =

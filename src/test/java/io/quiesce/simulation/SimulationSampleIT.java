@@ -2,14 +2,17 @@ package io.quiesce.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.support.Part;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fixed sample of the search. {@link SimulationIT} is the whole of it. */
+@Tag(Part.STORIES)
 class SimulationSampleIT extends Simulation {
 
     private static final List<String> CASES = List.of(

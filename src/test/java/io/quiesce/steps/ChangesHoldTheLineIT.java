@@ -21,6 +21,7 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepServices;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.time.Instant;
 import java.util.List;
@@ -31,11 +32,13 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** However a step is reached, it changes no host unless the database holds the approval. */
 @InEngine
+@Tag(Part.STORIES)
 class ChangesHoldTheLineIT {
 
     /** Steps that also occur in runbooks without a plan. {@code src/test/resources/safety.md} lists them. */

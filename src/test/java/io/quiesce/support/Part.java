@@ -2,15 +2,21 @@ package io.quiesce.support;
 
 /**
  * The tags that take a test out of {@code mvn verify}. Each names a part of {@code mvn -Psystem verify}, except
- * {@link #SIMULATION}. A test has at most one.
+ * {@link #SIMULATION}. A test has at most one, not counting {@link #STORIES}.
  */
 public final class Part {
+
+    /**
+     * The stories, and the other tests that start the engine but need nothing beyond the JVM. A subclass or method that
+     * has another tag too belongs to that other part.
+     */
+    public static final String STORIES = "stories";
 
     /** The lab's own tests, and the scenarios that need its shells, connections or BMCs. */
     public static final String LAB = "lab";
 
     public static final String BROWSER = "browser";
-    /** A browser on the unpacked Debian package. CI never leaves it out. */
+    /** A browser on the unpacked Debian package. */
     public static final String PACKAGE = "package";
 
     public static final String POSTGRESQL = "postgresql";

@@ -7,6 +7,7 @@ import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +27,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** An administrator tries each way in which the engine deletes history, on a finished run with one phase. */
 @InEngine
+@Tag(Part.STORIES)
 class DeletedHistoryIT extends WithPages {
 
     /** So long that the engine leaves the version out of the definition's id. */

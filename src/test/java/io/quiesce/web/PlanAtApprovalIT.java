@@ -11,6 +11,7 @@ import io.quiesce.run.plan.PlanView.Guest;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredView;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -28,12 +29,14 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An approval shows the stored plan, whatever the task's form and the variable {@code planView} say. */
 @InEngine
+@Tag(Part.STORIES)
 class PlanAtApprovalIT extends WithPages {
 
     private static final String NO_FORM = "";

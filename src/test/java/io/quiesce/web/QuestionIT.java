@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +14,13 @@ import org.camunda.bpm.engine.TaskService;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The questions of a run, read and answered over HTTP. */
 @InEngine
+@Tag(Part.STORIES)
 class QuestionIT extends WithPages {
 
     private static final String FORCE = "{\"decision\": \"destroy\", \"comment\": \"it hangs\"}";

@@ -2,6 +2,7 @@ package io.quiesce.web;
 
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.TestDiagrams;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -28,6 +30,7 @@ import org.springframework.test.context.DynamicPropertySource;
             "camunda.bpm.job-execution.enabled=false"
         })
 @Import(TestDiagrams.class)
+@Tag(Part.STORIES)
 class RunsIT extends WithPages
         implements RunSearchCases,
                 LiveRunCases,

@@ -9,13 +9,16 @@ import io.quiesce.core.command.Target;
 import io.quiesce.remote.power.Power;
 import io.quiesce.remote.power.SwitchResult;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /** Tests the bean {@code wire}, the runner that sends all commands, as the application assembles it. */
 @InEngine
+@Tag(Part.STORIES)
 class WireIT {
 
     private static final Target NODE = new Target("test-ovs", "n1");

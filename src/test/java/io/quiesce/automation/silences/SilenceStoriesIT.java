@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
+@Tag(Part.STORIES)
 class SilenceStoriesIT extends StatusStory<ScriptedHosts> {
 
     private static final Duration LASTS = Duration.ofMinutes(5);

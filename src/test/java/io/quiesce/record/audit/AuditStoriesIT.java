@@ -16,6 +16,7 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,11 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** What people do through the real doors, and the events that it leaves. */
+@Tag(Part.STORIES)
 class AuditStoriesIT extends Story<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

@@ -10,17 +10,20 @@ import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.BugReports.BugReportSummary;
 import io.quiesce.record.transcript.SentCommands.Sent;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Each report is stored once with its run. The run's commands can be read back for a report. */
 @InEngine
+@Tag(Part.STORIES)
 class BugReportsIT {
 
     private static final Instant BEGUN = Instant.parse("2026-03-01T10:00:00.123Z");

@@ -25,6 +25,7 @@ import io.quiesce.remote.power.SimulatedIpmitool;
 import io.quiesce.remote.power.SwitchResult;
 import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.support.Part;
 import io.quiesce.support.SshLogins;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,10 +37,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reaches a node's BMC through the {@code ipmitool} of a management host, over a real SSH server. */
+@Tag(Part.STORIES)
 class IpmiOnManagementHostIT {
 
     private static final Target N1 = new Target("ovs", "n1");

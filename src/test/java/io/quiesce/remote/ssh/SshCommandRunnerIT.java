@@ -19,6 +19,7 @@ import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.remote.ssh.SshSettings.PhaseTimeouts;
+import io.quiesce.support.Part;
 import io.quiesce.support.SshLogins;
 import io.quiesce.support.wire.Wire.Trouble;
 import java.io.IOException;
@@ -45,11 +46,13 @@ import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Part.STORIES)
 final class SshCommandRunnerIT extends RealNodeContract {
 
     private static final Target NODE = SshServerFixture.target("n1");

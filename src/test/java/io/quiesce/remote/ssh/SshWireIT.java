@@ -9,6 +9,7 @@ import io.quiesce.core.command.WireContract;
 import io.quiesce.remote.ssh.SshServerFixture.Moment;
 import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.remote.ssh.SshSettings.PhaseTimeouts;
+import io.quiesce.support.Part;
 import io.quiesce.support.wire.Wire;
 import io.quiesce.support.wire.Wire.Trouble;
 import java.io.IOException;
@@ -19,12 +20,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The wire recognises the early phases itself. In the encrypted phases the server reports a command's progress and
  * waits until the fault is injected. Counting packets would depend on the SSH implementations.
  */
+@Tag(Part.STORIES)
 final class SshWireIT extends WireContract {
 
     private final Map<String, Wire> wires = new ConcurrentHashMap<>();

@@ -3,6 +3,7 @@ package io.quiesce.run.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.time.Duration;
 import org.camunda.bpm.engine.HistoryService;
@@ -11,11 +12,13 @@ import org.camunda.bpm.engine.history.HistoricJobLog;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
 import org.camunda.bpm.model.bpmn.Bpmn;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** A timer of an engine that has nothing else to do. */
 @InEngine
+@Tag(Part.STORIES)
 class IdleTimerIT {
 
     private static final Duration LATE = Duration.ofSeconds(2);

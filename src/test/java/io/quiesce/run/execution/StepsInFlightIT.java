@@ -13,6 +13,7 @@ import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,11 +37,13 @@ import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.builder.AbstractFlowNodeBuilder;
 import org.camunda.bpm.model.bpmn.builder.SubProcessBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessResourceFailureException;
 
 @InEngine
+@Tag(Part.STORIES)
 class StepsInFlightIT extends EngineWithToldSteps {
 
     @Autowired

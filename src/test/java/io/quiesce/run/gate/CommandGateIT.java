@@ -25,6 +25,7 @@ import io.quiesce.steps.Drawing;
 import io.quiesce.steps.drawn.RunCommand;
 import io.quiesce.steps.planning.DrawnRuns;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.Map;
 import org.camunda.bpm.engine.RuntimeService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +42,7 @@ import org.springframework.context.ApplicationContext;
 
 /** What the steps refuse by themselves, with the deployment rules out of the way. */
 @InEngine
+@Tag(Part.STORIES)
 class CommandGateIT {
 
     private static final String APPROVE = "Task_ApprovePlan";

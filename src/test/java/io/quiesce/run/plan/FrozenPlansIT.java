@@ -9,11 +9,13 @@ import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
 import io.quiesce.steps.children.SeriesPlan;
 import io.quiesce.steps.preflight.DiagramPreflightResult;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The plans that earlier releases really stored keep their fingerprints. */
+@Tag(Part.STORIES)
 class FrozenPlansIT {
 
     @ParameterizedTest

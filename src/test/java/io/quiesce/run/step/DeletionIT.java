@@ -21,6 +21,7 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLockedException;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -31,6 +32,7 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -38,6 +40,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** A run is deleted, as Cockpit does it, or overtaken by an event, while a step is in flight. */
 @InEngine
+@Tag(Part.STORIES)
 class DeletionIT extends EngineWithToldSteps {
 
     private static final Target NODE = new Target("test-ovs", "n3");

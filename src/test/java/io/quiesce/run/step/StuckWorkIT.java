@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.run.execution.Work;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.OutputCapture;
+import io.quiesce.support.Part;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,6 +18,7 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.runtime.Incident;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,6 +28,7 @@ import org.springframework.dao.TransientDataAccessResourceException;
 /** Any fault that keeps a step from ending is visible and can be fixed. No run is lost. */
 @InEngine
 @ExtendWith(OutputCapture.class)
+@Tag(Part.STORIES)
 class StuckWorkIT extends EngineWithToldSteps {
 
     @Autowired

@@ -29,6 +29,7 @@ import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,11 +42,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.model.bpmn.Bpmn;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The work of a dead engine is taken over. The tests edit rows to look as they do after a crash. */
 @InEngine
+@Tag(Part.STORIES)
 class TakeOverIT extends EngineWithToldSteps {
 
     private static final String LONG_AGO = "current_timestamp - interval '1' hour";

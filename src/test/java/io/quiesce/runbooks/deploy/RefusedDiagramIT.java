@@ -15,6 +15,7 @@ import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.OutputCapture;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,6 +32,7 @@ import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 /** Every way of deploying refuses a runbook that breaks a rule, and the deployed version stays unchanged. */
 @InEngine
 @ExtendWith(OutputCapture.class)
+@Tag(Part.STORIES)
 class RefusedDiagramIT {
 
     private static final String RUNBOOK = "vxvm-assess-recovery";

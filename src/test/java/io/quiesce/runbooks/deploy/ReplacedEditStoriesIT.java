@@ -18,6 +18,7 @@ import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.Story;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Clock;
@@ -31,11 +32,13 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.Deployment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** An editor alone cannot take a released step away from a cluster that needs a second person. */
+@Tag(Part.STORIES)
 class ReplacedEditStoriesIT extends Story<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

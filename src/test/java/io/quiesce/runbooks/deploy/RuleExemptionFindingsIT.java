@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.runbooks.Sketch;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.model.bpmn.Bpmn;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @InEngine
+@Tag(Part.STORIES)
 class RuleExemptionFindingsIT {
 
     @Autowired

@@ -12,6 +12,7 @@ import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.Story;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -26,11 +27,13 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.Deployment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** Deployments from Camunda Modeler, and what the page Runbooks says about them. */
+@Tag(Part.STORIES)
 class UploadStoriesIT extends Story<ScriptedHosts> {
 
     private static final String RUNBOOK = "hosts-shutdown";

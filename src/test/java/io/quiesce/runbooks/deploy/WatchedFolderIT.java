@@ -14,6 +14,7 @@ import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.OutputCapture;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @ExtendWith(OutputCapture.class)
 // no other class uses this application, which would go on polling
 @DirtiesContext
+@Tag(Part.STORIES)
 class WatchedFolderIT {
 
     private static final String ASSESS = "vxvm-assess-recovery";

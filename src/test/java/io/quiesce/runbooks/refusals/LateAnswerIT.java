@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
@@ -23,12 +24,14 @@ import org.camunda.bpm.engine.exception.NullValueException;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Tests an answer that races with a parallel branch of the run. */
 @InEngine
+@Tag(Part.STORIES)
 class LateAnswerIT {
 
     private static final Map<String, Object> ABANDON = Map.of("decision", "abandon");

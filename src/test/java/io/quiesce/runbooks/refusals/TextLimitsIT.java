@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.io.IOException;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +20,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** Text sent over REST may be longer than the engine's columns allow. */
 @InEngine
+@Tag(Part.STORIES)
 class TextLimitsIT {
 
     @Autowired

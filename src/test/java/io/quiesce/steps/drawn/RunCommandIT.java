@@ -22,6 +22,7 @@ import io.quiesce.run.step.ToldSteps;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ import org.camunda.bpm.model.bpmn.builder.ServiceTaskBuilder;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +44,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A command line in a diagram, in the real engine; the cluster {@code test-ovs} has a master n1, an extra n2, a backend n3. */
 @InEngine
+@Tag(Part.STORIES)
 class RunCommandIT {
 
     private static final String SCRIPT = "holds test-ovs";

@@ -10,12 +10,14 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.planning.DrawnRuns;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.evidence.ExportedInput;
 import java.util.List;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
@@ -23,6 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A script on its way from the deployment through the plan to the node and the record. */
 @InEngine
+@Tag(Part.STORIES)
 class ScriptsIT {
 
     private static final String LIBRARY = "say() { echo \"$1\"; }\n";

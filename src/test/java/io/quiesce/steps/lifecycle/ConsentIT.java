@@ -17,6 +17,7 @@ import io.quiesce.run.step.ToldSteps;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.camunda.spin.plugin.variable.value.JsonValue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +46,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** What an answer in the engine covers, and which question it is recorded as. */
 @InEngine
+@Tag(Part.STORIES)
 class ConsentIT {
 
     private static final String SCRIPT = "consent";

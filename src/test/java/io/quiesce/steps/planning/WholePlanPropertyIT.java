@@ -10,6 +10,7 @@ import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.RowStatus;
 import io.quiesce.steps.Drawing;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -29,6 +31,7 @@ import org.springframework.context.ApplicationContext;
  * alone, as an approver does. {@code -Dplan.seeds=500} tries more diagrams.
  */
 @InEngine
+@Tag(Part.STORIES)
 class WholePlanPropertyIT {
 
     private static final int START = -1;

@@ -17,6 +17,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,12 +33,14 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.builder.ServiceTaskBuilder;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The clusters {@code test-ovs} and {@code test-plain} name the same machines under other addresses. */
 @InEngine
+@Tag(Part.STORIES)
 class MachineLockIT {
 
     private static final String OVS = "test-ovs";

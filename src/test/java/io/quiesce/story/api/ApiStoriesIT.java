@@ -26,16 +26,19 @@ import io.quiesce.scenario.Desk;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** A program works whole runs by the described API alone. */
+@Tag(Part.STORIES)
 class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

@@ -39,6 +39,7 @@ import io.quiesce.scenario.Run;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -59,6 +60,7 @@ import org.camunda.bpm.engine.identity.User;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -70,6 +72,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** The settings demand a second person. The inventory exempts ceph, and for a while hosts. */
 @DirtiesContext
+@Tag(Part.STORIES)
 class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

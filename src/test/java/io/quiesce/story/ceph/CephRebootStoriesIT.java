@@ -12,12 +12,15 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Copies;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** One host of Ceph is rebooted, or a batch of them. */
+@Tag(Part.STORIES)
 class CephRebootStoriesIT extends Story<ScriptedCeph> {
 
     private static final String RUNBOOK = "ceph-reboot-host";

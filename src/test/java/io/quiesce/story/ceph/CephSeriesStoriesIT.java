@@ -9,10 +9,13 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rolling reboot of Ceph. The hosts ce-1 and ce-4 share a rack. */
+@Tag(Part.STORIES)
 class CephSeriesStoriesIT extends SeriesStory<ScriptedCeph> {
 
     private static final String RUNBOOK = "ceph-rolling-reboot";

@@ -12,14 +12,17 @@ import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The state of a Ceph cluster. */
+@Tag(Part.STORIES)
 class CephStatusStoriesIT extends StatusStory<ScriptedCeph> {
 
     private static final String NOOUT = "noout is set";

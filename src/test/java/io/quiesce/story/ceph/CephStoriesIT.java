@@ -11,13 +11,16 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a Ceph run cannot continue by itself, people decide, and the run does exactly as they decided. */
+@Tag(Part.STORIES)
 class CephStoriesIT extends Story<ScriptedCeph> {
 
     private static final String SHUTDOWN = "ceph-shutdown";

@@ -9,14 +9,17 @@ import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** What the pages say about Ceph, where a tired operator once read it wrong. */
+@Tag(Part.STORIES)
 class PlainWordsIT extends StatusStory<ScriptedCeph> {
 
     @LocalServerPort

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An editor adds checks to the runbooks of plain hosts. */
+@Tag(Part.STORIES)
 class CheckStoriesIT extends Story<ScriptedHosts> {
 
     private static final String APPROVAL = "Task_ApprovePlan";

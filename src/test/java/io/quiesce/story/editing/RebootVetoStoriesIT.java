@@ -7,12 +7,15 @@ import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An editor draws the shared reboot into a runbook of a stack that must release its node first. */
+@Tag(Part.STORIES)
 class RebootVetoStoriesIT extends Story<ScriptedVxvm> {
 
     RebootVetoStoriesIT() {

@@ -15,6 +15,7 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Clock;
@@ -22,9 +23,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A stack from scripts, whose drain only stops a node from taking more jobs. */
+@Tag(Part.STORIES)
 class ScriptStackStoriesIT extends Story<ScriptStackStoriesIT.Workers> {
 
     private static final String FOLDER = "scripts/hosts-queue/";

@@ -12,6 +12,7 @@ import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -23,11 +24,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The pre-flight checks that a stack lists, and checks that say whether waiting helps. */
+@Tag(Part.STORIES)
 class StackChecksStoriesIT extends SeriesStory<ScriptedCluster> {
 
     private static final String FOLDER = "scripts/hosts-db/";

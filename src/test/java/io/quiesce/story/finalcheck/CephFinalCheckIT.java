@@ -7,12 +7,15 @@ import io.quiesce.core.api.FinalCheck.Verdict;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The final check of a stack without Java, which has only the scripts of its status runbook. */
+@Tag(Part.STORIES)
 class CephFinalCheckIT extends SeriesStory<ScriptedCeph> {
 
     private static final String HEALTH_ERR =

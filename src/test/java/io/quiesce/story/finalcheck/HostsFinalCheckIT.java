@@ -10,14 +10,17 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.StoryWire;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The final check on plain hosts, and what it does alike in every stack. */
+@Tag(Part.STORIES)
 class HostsFinalCheckIT extends SeriesStory<ScriptedHosts> {
 
     private static final String BACK = "End_HostIsBack";

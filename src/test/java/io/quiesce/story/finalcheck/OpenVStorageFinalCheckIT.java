@@ -6,10 +6,13 @@ import io.quiesce.core.api.FinalCheck.Verdict;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Part.STORIES)
 class OpenVStorageFinalCheckIT extends Story<ScriptedOpenVStorage> {
 
     private static final String RESTART = "open-vstorage-restart";

@@ -6,11 +6,14 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryInventory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.time.Clock;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The final check of the shipped stacks of scripts, with the sentences and objects that their status scripts print. */
+@Tag(Part.STORIES)
 class ScriptStackFinalCheckIT extends Story<ScriptStackFinalCheckIT.Members> {
 
     private static final String BACK = "End_HostIsBack";

@@ -7,11 +7,14 @@ import io.quiesce.core.api.FinalCheck.Verdict;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Part.STORIES)
 class VeritasFinalCheckIT extends Story<ScriptedVcs> {
 
     private static final String LEAVE = "vxvm-clean-leave";

@@ -9,12 +9,15 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain hosts or their application misbehave, and a person decides. */
+@Tag(Part.STORIES)
 class HostsStoriesIT extends Story<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

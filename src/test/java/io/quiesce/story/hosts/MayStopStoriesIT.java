@@ -13,12 +13,15 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plain hosts change while a run works. Each disruption asks again whether the others can spare its host. */
+@Tag(Part.STORIES)
 class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
 
     private static final String REBOOT = "hosts-reboot-host";

@@ -11,12 +11,15 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Copies;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A run has stopped the only copy of ledger on db-1. No run starts it there while it runs on db-2. */
+@Tag(Part.STORIES)
 class MovedApplicationStoriesIT extends StatusStory<ScriptedHosts> {
 
     private static final String REBOOT = "Task_RebootHosts";

@@ -13,6 +13,7 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,11 +21,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The health line of each host counts the other members, so it notices each drain. */
+@Tag(Part.STORIES)
 class PeerHealthStoriesIT extends SeriesStory<PeerHealthStoriesIT.Grid> {
 
     private static final String REBOOT = "hosts-reboot-host";

@@ -7,13 +7,16 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A host was told to reboot, and its run ends before it has done so. */
+@Tag(Part.STORIES)
 class SentRebootStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String RESTART = "hosts-restart";

@@ -7,11 +7,14 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A host was told to shut down, and still answers when its run is abandoned. */
+@Tag(Part.STORIES)
 class SentShutdownStoriesIT extends Story<ScriptedHosts> {
 
     private static final String RESTART = "hosts-restart";

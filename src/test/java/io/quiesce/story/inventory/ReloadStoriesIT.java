@@ -18,12 +18,15 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryInventory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The inventory file changes under a running server. */
+@Tag(Part.STORIES)
 class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
 
     private static final String HOSTS = cluster("hosts", "hosts", "db-1:10101", "db-2:10102");

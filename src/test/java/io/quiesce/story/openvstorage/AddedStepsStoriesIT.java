@@ -6,13 +6,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Story;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** A plan lists the steps that an editor has added where they run. */
+@Tag(Part.STORIES)
 class AddedStepsStoriesIT extends Story<ScriptedOpenVStorage> {
 
     @Autowired

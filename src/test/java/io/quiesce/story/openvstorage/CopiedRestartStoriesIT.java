@@ -6,14 +6,17 @@ import io.quiesce.story.ReleasedDiagrams;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** A user's copies of the Open vStorage restart of release 1.3.0, and of its phase that starts guests, still work. */
+@Tag(Part.STORIES)
 class CopiedRestartStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String RESTART = "open-vstorage-restart";

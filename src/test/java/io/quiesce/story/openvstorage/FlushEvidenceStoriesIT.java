@@ -9,11 +9,14 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** What an auditor finds of a flush. */
+@Tag(Part.STORIES)
 class FlushEvidenceStoriesIT extends Story<ScriptedOpenVStorage> {
 
     @LocalServerPort

@@ -6,10 +6,13 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The health check waits for what may pass, and asks about what stays wrong. */
+@Tag(Part.STORIES)
 class HealthCheckStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String CHECK = "open-vstorage-health-check";

@@ -11,12 +11,15 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts of Open vStorage are not as the inventory or the plan says. */
+@Tag(Part.STORIES)
 class OddHostsStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String SHUTDOWN = "open-vstorage-shutdown";

@@ -7,9 +7,12 @@ import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The state of an Open vStorage environment. */
+@Tag(Part.STORIES)
 class OpenVStorageStatusStoriesIT extends StatusStory<ScriptedOpenVStorage> {
 
     OpenVStorageStatusStoriesIT() {

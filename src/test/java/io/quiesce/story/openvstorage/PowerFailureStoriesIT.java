@@ -13,6 +13,7 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.Ups;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,12 +23,14 @@ import java.util.List;
 import org.camunda.bpm.engine.IdentityService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
 
 /** The power fails, and nobody is there to answer. Quiesce answers only what two people approved in advance. */
+@Tag(Part.STORIES)
 class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String REPORT = "/power-failure?cluster=ovs";

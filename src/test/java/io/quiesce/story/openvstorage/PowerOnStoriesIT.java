@@ -10,13 +10,16 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
 import org.camunda.bpm.engine.RuntimeService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** An extra node lost its power, nobody shut the environment down, and the node does not come up as it should. */
+@Tag(Part.STORIES)
 class PowerOnStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String RESTART = "open-vstorage-restart";

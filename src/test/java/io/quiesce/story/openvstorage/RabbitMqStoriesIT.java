@@ -8,13 +8,16 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.scripted.ScriptedServices;
+import io.quiesce.support.Part;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restart brings RabbitMQ up on every master, or asks. A forced boot needs two people. */
+@Tag(Part.STORIES)
 class RabbitMqStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String DECIDE = "Task_DecideRabbitMq";

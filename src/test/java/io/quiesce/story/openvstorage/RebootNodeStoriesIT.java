@@ -16,13 +16,16 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node of Open vStorage is rebooted. The guest web01 runs on ovs-e1, and db01 on ovs-m1. */
+@Tag(Part.STORIES)
 class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String RUNBOOK = "open-vstorage-reboot-node";

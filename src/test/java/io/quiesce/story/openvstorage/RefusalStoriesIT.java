@@ -7,15 +7,18 @@ import io.quiesce.scenario.Run;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** Tests refusals while a run waits for approval: their messages, and that no other run is created. */
+@Tag(Part.STORIES)
 class RefusalStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String RUNBOOK = "open-vstorage-shutdown";

@@ -9,12 +9,15 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A restart of Open vStorage restores the state from before the shutdown, and shows any differences to a person. */
+@Tag(Part.STORIES)
 class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String SHUTDOWN = "open-vstorage-shutdown";

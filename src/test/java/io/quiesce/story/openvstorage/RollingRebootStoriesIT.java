@@ -9,12 +9,15 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rolling reboot of Open vStorage. */
+@Tag(Part.STORIES)
 class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
 
     private static final String RUNBOOK = "open-vstorage-rolling-reboot";

@@ -8,12 +8,15 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.story.scripted.ScriptedOpenVStorage.Definition;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody needs web01 while its node ovs-e1 is off, and starts it on ovs-m2. */
+@Tag(Part.STORIES)
 class SecondCopyStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String RESTART = "open-vstorage-restart";

@@ -12,15 +12,18 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Something holds up the shutdown of Open vStorage. People decide, and the run does exactly as they decided. */
+@Tag(Part.STORIES)
 class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String SHUTDOWN = "open-vstorage-shutdown";

@@ -7,12 +7,15 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server of Open vStorage is stopped only if the hosts show that the cluster keeps its quorum. */
+@Tag(Part.STORIES)
 class StopServerStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String STOP = "open-vstorage-stop-server";

@@ -15,6 +15,7 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
@@ -23,11 +24,13 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.User;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** One person has tokens of their own and of a service account, and is still one person. */
+@Tag(Part.STORIES)
 class TokenStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String BY_HAND = "Task_SwitchOnByHand";

@@ -10,14 +10,17 @@ import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Data that a shutdown of Open vStorage left on a node is followed until it is in the backend. */
+@Tag(Part.STORIES)
 class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
 
     UnflushedDataStoriesIT() {

@@ -10,12 +10,15 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A patch of db-1 fails. Plans warn of that until a patch succeeds, or a person has accepted it. */
+@Tag(Part.STORIES)
 class FailedPatchStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String RUNBOOK = "hosts-reboot-host";

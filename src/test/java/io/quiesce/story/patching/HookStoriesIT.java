@@ -12,12 +12,15 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The inventory takes each host out of its load balancer, around its whole turn. */
+@Tag(Part.STORIES)
 class HookStoriesIT extends SeriesStory<ScriptedCluster> {
 
     private static final Map<String, Object> WEB_1 = Map.of("node", "web-1");

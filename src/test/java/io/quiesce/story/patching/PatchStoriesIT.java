@@ -9,11 +9,14 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A patch leaves the packages of the stack alone. The node ce-3 has {@code patch: auto}, and ce-4 a line of its own. */
+@Tag(Part.STORIES)
 class PatchStoriesIT extends Story<ScriptedCeph> {
 
     PatchStoriesIT() {

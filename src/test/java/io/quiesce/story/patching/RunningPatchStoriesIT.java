@@ -11,15 +11,18 @@ import io.quiesce.steps.openchanges.OpenChangeCode;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A patch outlasts its timeout. Only two people can have it killed, and nothing is started beside it. */
+@Tag(Part.STORIES)
 class RunningPatchStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String RUNBOOK = "hosts-reboot-host";

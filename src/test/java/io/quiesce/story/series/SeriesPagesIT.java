@@ -34,6 +34,7 @@ import org.openqa.selenium.Keys;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** What the pages and routes show of a rolling reboot of two plain hosts. */
+@Tag(Part.STORIES)
 class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String RUNBOOK = "hosts-rolling-reboot";

@@ -17,14 +17,17 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** A run leaves db-1 with an open change. No later run or series may overlook that. */
+@Tag(Part.STORIES)
 class UnfinishedNodeStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String RUNBOOK = "hosts-rolling-reboot";

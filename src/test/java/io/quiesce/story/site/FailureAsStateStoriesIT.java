@@ -8,15 +8,18 @@ import io.quiesce.core.command.Output;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts change during a power failure, and nobody reports that. */
+@Tag(Part.STORIES)
 class FailureAsStateStoriesIT extends BatteryStory {
 
     private static final String FAILURE = "Task_ResolveFailure";

@@ -8,15 +8,18 @@ import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Open vStorage over several runs, while ovs-e1 with its guest web01 is stopped or has crashed. */
+@Tag(Part.STORIES)
 class NodeAwayStoriesIT extends BatteryStory {
 
     private static final String NODE = "ovs-e1";

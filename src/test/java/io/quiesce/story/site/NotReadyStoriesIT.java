@@ -13,17 +13,20 @@ import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The power fails, and the plan of the shutdown is not clean. */
+@Tag(Part.STORIES)
 class NotReadyStoriesIT extends BatteryStory {
 
     private static final String CLIENT = "Not in the inventory\nobject: vms/ledger on elsewhere";

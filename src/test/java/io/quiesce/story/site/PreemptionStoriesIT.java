@@ -10,14 +10,21 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The power fails while other runs hold the locks. */
+@Tag(Part.STORIES)
 class PreemptionStoriesIT extends BatteryStory {
 
     private static final String SERIES = "hosts-rolling-reboot";
@@ -199,6 +206,25 @@ class PreemptionStoriesIT extends BatteryStory {
         untilUnlocked(site);
         own.endsAt("End_HostsAreOff");
         site.endsAt(OFF);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, true", "shutdown, false", "'', false"})
+    void aCopyOfTheShutdownYieldsOnlyIfItDeclaresAnotherPurpose(String purpose, boolean yields) throws IOException {
+        String copy = "hosts-shutdown-as" + purpose;
+        String diagram = Files.readString(Path.of("processes/hosts-shutdown.bpmn"))
+                .replace("\"hosts-shutdown\"", '"' + copy + '"')
+                .replace("\"runPurpose\" value=\"shutdown", "\"runPurpose\" value=\"" + purpose);
+        engine().deploy(copy, Map.of(copy + ".bpmn", diagram));
+        ups.approveInAdvance("cluster=hosts");
+        hosts.apps.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
+        StoryRun run = startOn("hosts", copy, Map.of()).approve();
+        run.asks("Task_ResolveFailure");
+
+        ups.report("hosts");
+        passUnattended(1);
+
+        assertThat(holderOf("hosts").id().equals(run.id())).isNotEqualTo(yields);
     }
 
     @Test

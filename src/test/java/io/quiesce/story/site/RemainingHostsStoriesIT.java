@@ -9,14 +9,17 @@ import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Which runs ask about the hosts that remain, and which of those count as in service, in each stack. */
+@Tag(Part.STORIES)
 class RemainingHostsStoriesIT extends BatteryStory {
 
     private static final String CEPH_SERVERS = "mon, osd, optional.mgr, optional.mds, optional.rgw";

@@ -7,8 +7,11 @@ import io.quiesce.core.api.SupportBundle.BundledRun;
 import io.quiesce.core.basics.Json;
 import io.quiesce.stacks.Replay;
 import io.quiesce.story.StoryRun;
+import io.quiesce.support.Part;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Part.STORIES)
 class SiteBundleIT extends SiteStory {
 
     @Test

@@ -11,15 +11,18 @@ import io.quiesce.scenario.Run;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The power fails for a site, or for a cluster of a stack without Java. */
+@Tag(Part.STORIES)
 class SitePowerFailureStoriesIT extends BatteryStory {
 
     @Autowired

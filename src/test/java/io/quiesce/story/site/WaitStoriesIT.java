@@ -7,13 +7,16 @@ import io.quiesce.core.command.Output;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The steps that all stacks share show what they wait for, and stop showing it once they ask a person. */
+@Tag(Part.STORIES)
 class WaitStoriesIT extends BatteryStory {
 
     private static void showsUntilItAsks(StoryRun run, String reason) {

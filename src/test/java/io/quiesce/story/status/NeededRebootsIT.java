@@ -9,13 +9,16 @@ import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.support.Part;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** The state of a cluster says which of its hosts need a reboot. */
+@Tag(Part.STORIES)
 class NeededRebootsIT extends StatusStory<ScriptedCluster> {
 
     @LocalServerPort

@@ -34,6 +34,7 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.search.ClusterHistory;
@@ -54,6 +55,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
 import org.camunda.bpm.engine.repository.Resource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -62,6 +64,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 import org.w3c.dom.Element;
 
 /** Plan-only runs, status runs, the schedule and timer starts. */
+@Tag(Part.STORIES)
 class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

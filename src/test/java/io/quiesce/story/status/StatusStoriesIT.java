@@ -31,6 +31,7 @@ import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedHosts;
+import io.quiesce.support.Part;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RuntimeService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -47,6 +49,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** When the state of a cluster is taken, and what it says of plain hosts. */
+@Tag(Part.STORIES)
 class StatusStoriesIT extends StatusStory<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

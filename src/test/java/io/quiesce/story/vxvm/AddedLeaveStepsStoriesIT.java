@@ -6,14 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Story;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.Map;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The plan of a leave lists added steps where they run, and names its point of no return. */
+@Tag(Part.STORIES)
 class AddedLeaveStepsStoriesIT extends Story<ScriptedVxvm> {
 
     @Autowired

@@ -10,12 +10,14 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** A user's copies of the Veritas diagrams of earlier releases work with today's steps and forms. */
+@Tag(Part.STORIES)
 class CopiedDiagramStoriesIT extends Story<ScriptedVcs> {
 
     private static final List<String> RELEASES = List.of("1.2.0", "1.3.0");

@@ -9,11 +9,14 @@ import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Dependency;
 import io.quiesce.story.scripted.ScriptedGroup;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A group with programs and mounts leaves its node: the programs stop, the mounts are drained, and VCS unmounts last. */
+@Tag(Part.STORIES)
 class DatabaseGroupStoriesIT extends DatabaseGroupStory {
 
     @Test

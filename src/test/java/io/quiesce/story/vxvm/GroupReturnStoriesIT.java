@@ -7,12 +7,15 @@ import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Dependency;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A group with mounts stops on vb-1, which stays in the cluster, or is left where it runs. */
+@Tag(Part.STORIES)
 class GroupReturnStoriesIT extends DatabaseGroupStory {
 
     private static final String BATCH =

@@ -6,10 +6,13 @@ import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the mount table and lsof tell a leave about the cluster file system /data. */
+@Tag(Part.STORIES)
 class HolderStoriesIT extends Story<ScriptedVcs> {
 
     private static final String CLEAN = "End_NodeHasLeftCleanly";

@@ -17,10 +17,12 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A leave does no harm where no monitor controls CVM. There {@code vxclustadm stopnode} waits in the kernel, without limit
  * and with no way back, until the last shared volume is closed.
  */
+@Tag(Part.STORIES)
 class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
     private static final String LEAVE = "vxvm-clean-leave";

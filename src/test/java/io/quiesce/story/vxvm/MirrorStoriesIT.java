@@ -8,12 +8,15 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each volume is mirrored over disks that the two nodes export (Flexible Storage Sharing). */
+@Tag(Part.STORIES)
 class MirrorStoriesIT extends SeriesStory<ScriptedVxvm> {
 
     private static final Map<String, Object> NODE = Map.of("node", "vb-2");

@@ -13,14 +13,17 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Copies;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** What a run has taken from a node is listed until somebody puts it back, and a later run finishes the node. */
+@Tag(Part.STORIES)
 class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
 
     private static final Map<String, Object> NODE = Map.of("node", "vb-2");

@@ -8,10 +8,13 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a crash of vb-2, a run watches the resynchronisation until the cluster is whole or a person ends the watch. */
+@Tag(Part.STORIES)
 class RecoveryStoriesIT extends Story<ScriptedVcs> {
 
     private static final String ASSESS = "vxvm-assess-recovery";

@@ -11,12 +11,15 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Dependency;
 import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** vb-2 leaves and returns with service groups that are slow, fail to start, or depend on each other. */
+@Tag(Part.STORIES)
 class ServiceGroupStoriesIT extends Story<ScriptedVcs> {
 
     private static final String SLOW_GROUP = "Task_DecideLongMove";

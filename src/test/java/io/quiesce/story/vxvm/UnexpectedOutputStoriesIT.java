@@ -7,16 +7,19 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Hosts that print what Quiesce does not expect, or are in a state that an administrator has left behind. */
+@Tag(Part.STORIES)
 class UnexpectedOutputStoriesIT extends Story<ScriptedVcs> {
 
     private static final String LEAVE = "vxvm-clean-leave";

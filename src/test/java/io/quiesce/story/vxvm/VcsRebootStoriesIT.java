@@ -14,12 +14,15 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Nodes under VCS are rebooted, alone and in a series. The master vb-1 comes first in the inventory. */
+@Tag(Part.STORIES)
 class VcsRebootStoriesIT extends SeriesStory<ScriptedVcs> {
 
     private static final String RUNBOOK = "vxvm-reboot-node";

@@ -14,14 +14,17 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node leaves and rejoins under VCS, which unmounts busy file systems by force and alone may take the node out. */
+@Tag(Part.STORIES)
 class VcsStoriesIT extends Story<ScriptedVcs> {
 
     private static final String LONG_DRAIN = "Task_DecideLongDrain";

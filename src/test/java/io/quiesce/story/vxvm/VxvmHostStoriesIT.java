@@ -10,16 +10,19 @@ import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The checks and phases that all stacks share work in a leave too. */
+@Tag(Part.STORIES)
 class VxvmHostStoriesIT extends Story<ScriptedVxvm> {
 
     private static final String SHUT_DOWN_AFTER_LEAVE =

@@ -6,10 +6,13 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes without a cluster monitor are rebooted. */
+@Tag(Part.STORIES)
 class VxvmRebootStoriesIT extends SeriesStory<ScriptedVxvm> {
 
     VxvmRebootStoriesIT() {

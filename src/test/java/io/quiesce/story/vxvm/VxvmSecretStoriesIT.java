@@ -10,12 +10,15 @@ import io.quiesce.steps.machines.HostCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The stack's own steps send the inventory's lines for applications, and quote what hosts print. */
+@Tag(Part.STORIES)
 class VxvmSecretStoriesIT extends Story<ScriptedVxvm> {
 
     private static final String LEAVE = "vxvm-clean-leave";

@@ -14,11 +14,14 @@ import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVxvm;
+import io.quiesce.support.Part;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The state of a CVM cluster, and the warning about GAB ports. */
+@Tag(Part.STORIES)
 class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
 
     VxvmStatusStoriesIT() {

@@ -15,6 +15,7 @@ import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.web.TidyUpRuns;
 import io.quiesce.web.WithPages;
 import java.io.IOException;
@@ -30,12 +31,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
 
 /** Tests the clean-up of runs that ended long ago. */
 @InEngine
+@Tag(Part.STORIES)
 class OldRunsIT extends WithPages implements TidyUpRuns {
 
     private static final Instant NOW = Instant.now();

@@ -11,6 +11,7 @@ import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import io.quiesce.web.WithPages;
 import java.net.http.HttpResponse;
@@ -26,11 +27,13 @@ import org.camunda.bpm.engine.authorization.Resources;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The run page shows any fault during a run or after its deletion, and lets a person act on it. */
 @InEngine
+@Tag(Part.STORIES)
 class RunRetryIT extends WithPages {
 
     @Autowired

@@ -10,13 +10,16 @@ import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The number of concurrent steps is limited. The page of a waiting run says why it waits. */
 @InEngine
+@Tag(Part.STORIES)
 class WaitingTurnIT {
 
     private static final String WAITS = "A step is queued";

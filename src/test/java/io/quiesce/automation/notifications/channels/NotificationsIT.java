@@ -18,6 +18,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.OutputCapture;
+import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
 import java.io.IOException;
 import java.net.URI;
@@ -45,6 +46,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -78,6 +80,7 @@ import org.springframework.test.context.TestPropertySource;
 @ExtendWith(OutputCapture.class)
 // no other class uses this application, which would go on polling
 @DirtiesContext
+@Tag(Part.STORIES)
 class NotificationsIT {
 
     private static final String SECRET = "T0PS3CRET";
