@@ -10,6 +10,7 @@ import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.record.transcript.decisions.Question;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -106,22 +107,45 @@ class HostIndexTest {
     }
 
     @Test
-    void aForceAffectsTheHostsOfAllItsObjectsAndNoOthers() {
-        change("run", "e1", "e10", "e2");
+    void theApprovalOfASiteAffectsTheHostsThatTheTurnsOfItsSeriesChange() {
+        log.record(event(AuditKind.PLAN_APPROVED));
+        start("series", "run");
+        start("turn", "series");
+        change("turn", "e2");
+
+        assertAffects("e2");
+    }
+
+    @Test
+    void eachOfTwoForcesAffectsTheHostsOfItsOwnRequest() {
+        requestForce(Clock.systemUTC(), "e1");
+        requestForce(Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1)), "e2");
+
+        assertAffects("e1", "e10", "e2");
+    }
+
+    /** Of 300 volumes, only the last is on this node, so the event itself does not name it. The others are on e10. */
+    private void requestForce(Clock clock, String node) {
         List<Map<String, String>> what = IntStream.range(0, 300)
-                .mapToObj(n -> Map.of("what", "vp/" + n, "node", n < 299 ? "e10" : "e2"))
+                .mapToObj(n -> Map.of("what", "vp/" + n, "node", n < 299 ? "e10" : node))
                 .toList();
         Set<String> volumes = what.stream().map(row -> row.get("what")).collect(Collectors.toSet());
-
-        new Decisions(jdbc, Clock.systemUTC(), log)
+        new Decisions(jdbc, clock, AuditInMemory.log(database, clock))
                 .record(new Answer(
-                        new AnsweredTask("run", "run", "t", "Task_Any", Question.LONG_WAIT),
+                        new AnsweredTask("run", "run", "t-" + node, "Task_Any", Question.LONG_WAIT),
                         "olga",
                         "proceed",
                         "",
                         "{}",
                         new DecisionScope("sampleFlush", volumes),
                         Optional.of(Json.write(Map.of("what", what)))));
+    }
+
+    @Test
+    void aForceAffectsTheHostsOfAllItsObjectsAndNoOthers() {
+        change("run", "e1", "e10", "e2");
+
+        requestForce(Clock.systemUTC(), "e2");
 
         assertAffects("e10", "e2");
     }

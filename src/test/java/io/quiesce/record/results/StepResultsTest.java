@@ -75,6 +75,18 @@ class StepResultsTest {
     }
 
     @Test
+    void closingOneKindOfResultLeavesTheOtherOpen() {
+        save(1, 1, "a.raw");
+        results.save(ORIGIN, new ResultTable("leave", "Leave", "summary", List.of(), List.of()));
+
+        results.close(ORIGIN, "leave");
+
+        assertThat(results.findSummaries("run"))
+                .extracting(ResultSummary::kind, ResultSummary::closed)
+                .containsExactly(tuple("flush", false), tuple("leave", true));
+    }
+
+    @Test
     void aResultHoldsNoSecretAndBelongsToItsRun() {
         SecretMask.KNOWN.add("zqresultsecret");
         save(1, 1, "zqresultsecret\0.raw");

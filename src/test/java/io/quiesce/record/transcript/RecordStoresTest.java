@@ -108,6 +108,22 @@ class RecordStoresTest extends StoreFixture {
     }
 
     @Test
+    void aNodeThatIsSeenOnLosesOnlyItsOwnFlushedVolumes() {
+        SeenNodes seen = new SeenNodes(jdbc, clock);
+        FlushedVolumes volumes = new FlushedVolumes(jdbc, transcript);
+        Target other = new Target("cluster", "other");
+        for (Target node : List.of(NODE, other)) {
+            seen.saw(node, NodePresence.DOWN);
+            seen.wasShutDown(node);
+            volumes.remember(node, List.of("of-" + node.node()));
+        }
+
+        seen.saw(other, NodePresence.UP);
+
+        assertThat(volumes.findOwners("cluster")).isEqualTo(Map.of("of-node", "node"));
+    }
+
+    @Test
     void storesARefusedTimer() {
         RefusedAttempts attempts = new RefusedAttempts(jdbc, transcript, transactions, clock, audit);
         attempts.save(Optional.empty(), Starter.TIMER, "locked");

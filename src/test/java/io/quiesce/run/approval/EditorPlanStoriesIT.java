@@ -187,6 +187,27 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
     }
 
     @Test
+    void anAbbreviatedIdIsRefusedIfItAlsoMatchesTheRunOfAnother() {
+        Desk editor = desk("editor", "abbreviator");
+        String own = planned(editor, SHUTDOWN, "hosts").id();
+        String shortId = own.substring(0, 8);
+        String foreign = shortId + "-other";
+        String copy =
+                """
+                insert into run (id, person, is_turn, definition_id, runbook, cluster, node, kind, routine, reason, state, started_at)
+                select ?, 'olga', is_turn, definition_id, runbook, cluster, node, kind, routine, reason, state, started_at
+                from run where id = ?""";
+        jdbc.sql(copy).params(foreign, own).update();
+
+        try {
+            assertThat(editor.get(Routes.RUNS + "/" + shortId).status()).isEqualTo(403);
+            assertThat(editor.get(Routes.RUNS + "/" + own).status()).isEqualTo(200);
+        } finally {
+            jdbc.sql("delete from run where id = ?").param(foreign).update();
+        }
+    }
+
+    @Test
     void listsAndSearchesOnlyTheirOwnPlanOnlyRuns() {
         // while still an operator, this person starts a real series, which has plan-only children
         String login = member("editor", "operator", "start", "lister");

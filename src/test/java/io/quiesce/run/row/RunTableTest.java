@@ -2,6 +2,7 @@ package io.quiesce.run.row;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.record.transcript.TestRows;
 import io.quiesce.support.StoreFixture;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -68,5 +69,18 @@ class RunTableTest extends StoreFixture {
 
         assertThat(new OwnPlanRuns(jdbc).contains("olga", "id")).isTrue();
         assertThat(new OwnPlanRuns(jdbc).contains("bob", "id")).isFalse();
+    }
+
+    @Test
+    void aPlanOnlyRunBelowARealSiteRunIsNobodysOwn() {
+        for (String site : List.of("PLAN_ONLY", "MAINTENANCE")) {
+            insert("run", "id, kind, person", site, site, "olga");
+            insert("run", "id, parent_id, kind, person", site + "/series", site, "PLAN_ONLY", "olga");
+            insert("run", "id, parent_id, kind, person", site + "/node", site + "/series", "PLAN_ONLY", "olga");
+        }
+
+        assertThat(TestRows.texts(jdbc, "select id from run"))
+                .filteredOn(id -> new OwnPlanRuns(jdbc).contains("olga", id))
+                .containsExactlyInAnyOrder("PLAN_ONLY", "PLAN_ONLY/series", "PLAN_ONLY/node");
     }
 }

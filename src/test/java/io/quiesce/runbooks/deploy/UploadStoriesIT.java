@@ -230,6 +230,19 @@ class UploadStoriesIT extends Story<ScriptedHosts> {
     }
 
     @Test
+    void theSameFilesAreDeployedAgainIfOneOfTheirRunbooksWasReplaced() {
+        String restart = "hosts-restart.bpmn";
+        Map<String, String> both = Map.of(DIAGRAM, edited(DIAGRAM), restart, edited(restart));
+        accept(both);
+        new Modeler(port, "editor", "lab").deploy("another", Map.of(DIAGRAM, withCommand("sync")));
+        int replacement = current().number();
+
+        accept(both);
+
+        assertThat(current().number()).isEqualTo(replacement + 1);
+    }
+
+    @Test
     void noNameLeadsOutOfTheDownloadedFolder() throws IOException {
         accept(Map.of("../../up.bpmn", shipped(DIAGRAM) + "<!-- scripts/../../up.sh -->", "up.sh", "true"));
 

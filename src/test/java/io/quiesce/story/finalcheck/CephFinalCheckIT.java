@@ -112,4 +112,16 @@ class CephFinalCheckIT extends SeriesStory<ScriptedCeph> {
         question.answer("resume");
         run.endsWithWarningAt(DONE, "ce-1", "HEALTH_ERR");
     }
+
+    @Test
+    void aSeriesPausesForALossInALaterTurn() {
+        StoryRun run = start("ceph-rolling-reboot").approve();
+        run.until("the second reboot", () -> hosts.changes("reboot").size() == 2);
+
+        hosts.answer("check-health", 1, HEALTH_ERR);
+
+        run.asks("Task_ResumeSeries");
+        assertThat(hosts.changes("reboot")).hasSize(2);
+        assertThat(run.page("questions").toString()).contains("HEALTH_ERR");
+    }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.automation.notifications.message.RunWordings;
 import io.quiesce.core.api.FinalCheck.Verdict;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.story.SeriesStory;
@@ -12,6 +14,7 @@ import io.quiesce.story.StoryWire;
 import io.quiesce.story.scripted.ScriptedHosts;
 import io.quiesce.support.Part;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,6 +69,33 @@ class HostsFinalCheckIT extends SeriesStory<ScriptedHosts> {
         assertThat(run.page("record.json").at("/run/finalCheck/rows/0/name").asText())
                 .isEqualTo("ledger");
         assertThat(run.decisions()).containsExactly("operator approve");
+    }
+
+    @Test
+    void theLossOfOneOfTwoApplicationsIsNotIntended() {
+        hosts.application("shop", "db-1");
+        saveInventory(inventory()
+                .replaceFirst(
+                        "(?m)^( *)- \\{ name: ledger,",
+                        "$1- { name: shop, running: shop status, halt: shop stop, start: shop start }\n$0"));
+        StoryRun run = rebooting("db-2");
+
+        hosts.stopWorkload("shop");
+
+        run.endsAt(BACK);
+        assertThat(run.compared(Verdict.lost)).containsExactly("application shop db-1");
+    }
+
+    @Test
+    void aRunOfOneHostAnswersOnlyForTheOpenChangesOfThatHost(@Autowired OpenChanges changes) {
+        StoryRun run = rebooting("db-2");
+
+        for (String node : List.of("", "db-1", "db-2")) {
+            changes.open(run.id(), "hosts", OpenChange.of(node, OpenChange.DRAWN, "muted", "alerts are muted"));
+        }
+
+        run.endsAt(BACK);
+        assertThat(run.compared(Verdict.lost)).containsExactly("change muted db-2");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.stacks.openvstorage.restart.RestartCode;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
@@ -76,6 +77,34 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
         assertThat(hosts.writes.isUnflushed("ovs-e1")).isFalse();
         assertThat(run.loggedResults())
                 .endsWith("Second flush: 4 of 5 volumes flushed", "Second flush: 5 of 5 volumes flushed");
+    }
+
+    @Test
+    void aSnapshotThatTheSecondFlushCouldNotDeleteProvesNoLaterWrite() {
+        hosts.fault("ovs-e1", Fault.HALTED_VOLUME);
+        StoryRun run =
+                start("open-vstorage-shutdown", Map.of("drainLimit", "PT1M")).approve();
+        StoryRun.Question failure = run.failsAt("Task_BeginFlush", "vpool1/ovs-e1");
+        hosts.fix("ovs-e1", Fault.HALTED_VOLUME);
+        hosts.startWorkload("web01");
+        failure.answer("retry");
+        failure = run.failsAt("Task_PowerOffNodes");
+
+        hosts.setKeepsSnapshots("ovs-e2", true);
+        failure.answer("retry");
+
+        failure = run.failsAt("Task_PowerOffNodes").because(OpenVStorageFailureReason.SNAPSHOTS_LEFT);
+        assertThat(hosts.snapshotsLeft()).contains("ovs-e2");
+        assertThat(hosts.off()).isEmpty();
+        assertThat(run.loggedResults()).noneMatch(result -> result.startsWith("Second flush"));
+
+        hosts.setKeepsSnapshots("ovs-e2", false);
+        hosts.writes.write("ovs-e2");
+        failure.answer("retry");
+
+        run.endsAt("End_EnvironmentIsOff");
+        assertThat(hosts.writes.isUnflushed("ovs-e2")).isFalse();
+        assertThat(hosts.snapshotsLeft()).isEmpty();
     }
 
     @Test

@@ -68,6 +68,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final Map<String, String> metadataMasters = new HashMap<>();
     private final Map<String, String> failedOver = new HashMap<>();
     private final Set<String> withoutLog = new HashSet<>();
+    private final Set<String> keepingSnapshots = new HashSet<>();
     private final Set<String> holdersOfDisks = new HashSet<>();
 
     private final Map<String, Map<String, String>> rewrites = new HashMap<>();
@@ -239,6 +240,15 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     /** Mounts a disk of the backend on the node. */
     public synchronized void addDisk(String node) {
         holdersOfDisks.add(node);
+    }
+
+    /** Makes each deletion of a snapshot fail on the node's volume, or lets it work again. */
+    public synchronized void setKeepsSnapshots(String owner, boolean keeps) {
+        if (keeps) {
+            keepingSnapshots.add(owner);
+        } else {
+            keepingSnapshots.remove(owner);
+        }
     }
 
     /** The nodes whose volume has a snapshot of Quiesce. */
@@ -601,6 +611,9 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     }
 
     private Map<String, Object> deleteSnapshot(String node, String snapshot) {
+        if (keepingSnapshots.contains(node)) {
+            return Map.of("state", "left");
+        }
         writes.delete(node, snapshot);
         return Map.of("state", "cleaned");
     }

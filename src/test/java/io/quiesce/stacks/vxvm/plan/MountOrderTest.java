@@ -68,6 +68,13 @@ class MountOrderTest {
     }
 
     @Test
+    void aMountOnOneOfSeveralFileSystemsOfAGroupWaitsForIt() {
+        vcs.database("db").mount("db_logs", "/logs").parallel().on("a");
+
+        assertThat(returning(mounted("dg/old", "/logs/old"))).containsExactly("hagrp -online db -sys a", "/logs/old");
+    }
+
+    @Test
     void aMountOnAGroupThatIsBackPrecedesTheNextPrograms() {
         vcs.database("db").parallel().on("a");
         vcs.mounts("files", "/files").parallel().on("a");

@@ -7,6 +7,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.record.results.ResultRow;
 import io.quiesce.record.results.ResultTable;
 import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
+import io.quiesce.stacks.openvstorage.volumes.PoolFault;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
@@ -96,6 +97,29 @@ class FlushTableTest {
 
         assertThat(poll(FlushPoll.ofRestart("snap", left, sample(VolumeState.FLUSHED, VolumeState.FLUSHED))))
                 .isEqualTo("0 of 1 volume flushed");
+    }
+
+    @Test
+    void afterARestartTheDataOfEachNodeNeedsItsOwnProof() {
+        List<UnflushedWrites> left = UnflushedWrites.byNode(Map.of("vp/a", "e1", "vp/b", "e2"), DISKS);
+
+        poll(FlushPoll.ofRestart("snap", left, sample(VolumeState.FLUSHED, VolumeState.FLUSHED)));
+
+        assertThat(rows)
+                .extracting(ResultRow::key, ResultRow::ok)
+                .containsExactlyInAnyOrder(tuple("vp/a", true), tuple("vp/b", false));
+    }
+
+    @Test
+    void onlyTheVolumesOfASilentNodeOrOfItsFaultyVPoolAreUnlisted() {
+        Map<String, String> owners = Map.of("vp/a", "e1", "vp2/b", "e1", "vp3/c", "e1", "vp/d", "e2", "vp/e", "e3");
+        List<PoolFault> faults = List.of(
+                new PoolFault("vp", VolumeState.VOLUMEDRIVER_DOWN, ""),
+                new PoolFault("vp3", VolumeState.VOLUMEDRIVER_DOWN, ""));
+        VolumeSample sample = new VolumeSample(
+                List.of(), Map.of(), Map.of(NODE, faults), Set.of(), Map.of(new Target("ovs", "e3"), "no answer"));
+
+        assertThat(FlushPoll.findUnlisted(owners, sample)).containsExactlyInAnyOrder("vp/a", "vp3/c", "vp/e");
     }
 
     @Test
