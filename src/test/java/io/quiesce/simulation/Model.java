@@ -69,6 +69,11 @@ interface Model {
         return allOutages();
     }
 
+    /** The outages that would arise if the guests stopped that somebody has defined since the case began. */
+    default Set<Outage> definedByOthers() {
+        return Set.of();
+    }
+
     /** Whether something slow is under way, such as a start or a backup, and will be done without anybody's help. */
     default boolean isInTransition() {
         return false;

@@ -39,6 +39,7 @@ final class OpenVStorageModel implements Model {
     private final Set<String> guests = new TreeSet<>(Set.of("db01", "web01"));
 
     private final Set<String> downInShutdown = new HashSet<>();
+    private final Set<Outage> copies = new HashSet<>();
 
     private boolean isWholeShutdown;
     private int changesOfEndedRuns;
@@ -413,8 +414,14 @@ final class OpenVStorageModel implements Model {
 
     private String startCopy(Definition definition) {
         String copy = hosts.define(HOME_OF_COPY, definition);
+        copies.add(Outage.stopped(HOME_OF_COPY, definition.name()));
         start(copy);
         return copy;
+    }
+
+    @Override
+    public Set<Outage> definedByOthers() {
+        return Set.copyOf(copies);
     }
 
     private void undefine(String guest) {

@@ -27,6 +27,7 @@ final class ServiceJudge {
     private static final class Run {
         Set<Outage> atPlan = Set.of();
         Set<Outage> atLastRound = Set.of();
+        Set<Outage> definedAtPlan = Set.of();
         boolean isSeries;
         final Set<Outage> lostByChildren = new HashSet<>();
         final Set<String> announced = new HashSet<>();
@@ -54,6 +55,7 @@ final class ServiceJudge {
         run.atLastRound = world.outOfService();
         if (round.step().startsWith("Task_Survey")) {
             run.atPlan = run.atLastRound;
+            run.definedAtPlan = world.model.definedByOthers();
         }
     }
 
@@ -124,7 +126,13 @@ final class ServiceJudge {
         return TAKEN_OUT.matcher(ending.end()).matches()
                 && (isWholeCluster(ending.nodes())
                         || ending.nodes().contains(outage.node())
-                        || run.announced.contains(outage.name()));
+                        || run.announced.contains(outage.name())
+                        || isNewCopy(run, outage));
+    }
+
+    /** A copy that was defined after the plan was not in service then, and its original is meant to be off. */
+    private boolean isNewCopy(Run run, Outage outage) {
+        return world.model.definedByOthers().contains(outage) && !run.definedAtPlan.contains(outage);
     }
 
     private boolean isWholeCluster(List<String> nodes) {
