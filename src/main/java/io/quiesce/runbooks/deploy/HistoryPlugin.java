@@ -3,10 +3,13 @@ package io.quiesce.runbooks.deploy;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.run.row.RunRows;
+import io.quiesce.runbooks.files.FileText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.camunda.bpm.engine.history.UserOperationLogEntry;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -85,7 +88,10 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
     private void recordDeployment(DeploymentEntity deployment) {
         if (deployment.isNew()) {
             String person = Context.getCommandContext().getAuthenticatedUserId();
-            List<Replacement> replacements = new NewDeployment(deployment, person).protect(released.getObject());
+            Map<String, FileText> files = new TreeMap<>();
+            deployment.getResources().forEach((name, file) -> files.put(name, FileText.of(file.getBytes())));
+            List<Replacement> replacements =
+                    new NewDeployment(deployment, new RunbookContent(files), person).protect(released.getObject());
             audit.getObject().record(EngineOperations.deployed(deployment, person, replacements));
         }
     }

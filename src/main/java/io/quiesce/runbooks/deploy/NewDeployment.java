@@ -1,12 +1,9 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.runbooks.deploy.ReleasedEdits.Origin;
-import io.quiesce.runbooks.files.FileText;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
+import org.camunda.bpm.engine.repository.DeploymentWithDefinitions;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param person null if Quiesce deploys from a folder
  */
-record NewDeployment(DeploymentEntity deployment, @Nullable String person) {
+record NewDeployment(DeploymentWithDefinitions deployment, RunbookContent content, @Nullable String person) {
 
     /** Returns those of its versions that now wait for a release, because they replace a released edit. */
     List<Replacement> protect(ReleasedEdits released) {
-        Map<String, FileText> files = new TreeMap<>();
-        deployment.getResources().forEach((name, file) -> files.put(name, FileText.of(file.getBytes())));
-        RunbookContent content = new RunbookContent(files);
         return Objects.requireNonNullElse(deployment.getDeployedProcessDefinitions(), List.<ProcessDefinition>of())
                 .stream()
                 .flatMap(version -> released.protect(version, content, origin(version)).stream())
