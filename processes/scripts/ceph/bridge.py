@@ -5,10 +5,13 @@ import os
 import shutil
 import sys
 import threading
+from concurrent import futures
 from typing import Any, Callable
 
 CONNECT_SECONDS = 5
 READY = "ready"
+MAX_AT_ONCE = 32
+TIMED_OUT = 124
 
 
 def has_plain_cli() -> bool:
@@ -23,7 +26,7 @@ def has_plain_cli() -> bool:
 
 
 def within(seconds: int, call: Callable[[], Any]) -> Any:
-    """The library waits for a monitor or a manager without end, and cannot be interrupted."""
+    """The library waits for a monitor without end, and cannot be interrupted."""
     watchdog = threading.Timer(seconds, os._exit, [1])
     watchdog.start()
     try:
@@ -39,19 +42,27 @@ def send(connection: Any, daemon: str, request: str) -> Any:
 
 
 def serve() -> None:
-    """Answers each line of the input with one line, until the input ends."""
+    """Answers each line of the input with one line, until the input ends. The requests of one line go side by side."""
     import rados  # type: ignore[import]
     connection = rados.Rados(conffile="")
     connection.conf_parse_env()
     within(CONNECT_SECONDS, connection.connect)
     print(READY, flush=True)
-    for line in sys.stdin:
-        daemon, request, seconds = json.loads(line)
+
+    def answer(daemon: str, request: Any) -> Any:
         try:
-            code, out, message = within(seconds, lambda: send(connection, daemon, json.dumps(request)))
+            code, out, message = send(connection, daemon, json.dumps(request))
+            return abs(code), out, message
         except rados.Error as error:
-            code, out, message = 1, "", str(error)
-        print(json.dumps([abs(code), out, message], default=lambda raw: raw.decode("utf-8", "replace")), flush=True)
+            return 1, "", str(error)
+
+    workers = futures.ThreadPoolExecutor(MAX_AT_ONCE)
+    for line in sys.stdin:
+        requests, seconds = json.loads(line)
+        asked = [workers.submit(answer, *request) for request in requests]
+        done = futures.wait(asked, seconds).done
+        answers = [each.result() if each in done else (TIMED_OUT, "", "") for each in asked]
+        print(json.dumps(answers, default=lambda raw: raw.decode("utf-8", "replace")), flush=True)
 
 
 if __name__ == "__main__":

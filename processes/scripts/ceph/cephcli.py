@@ -9,12 +9,12 @@ import time
 from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Tuple
 
 from plugin import OK, TIMED_OUT, Answer, Failure, NotHere, Result, last_line, run
-from session import Session, request
+from session import Request, Session, request
 
 TIMEOUT_SECONDS = 40
 CONTAINER_START_SECONDS = 60
 MAX_AT_ONCE = 6
-MIN_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.25, 2.0
+MIN_PAUSE_SECONDS = 0.25
 # A wait shows its progress after each call of its check.
 CHECK_POLLS_SECONDS = 15
 # Prints a command's output, exit code and error output. In a pipeline they run together, and `cat` keeps their order.
@@ -63,9 +63,13 @@ def send(*queries: Command, after: Sequence[Command] = ()) -> List[Answer]:
     return answers
 
 
-def send_if_connected(*commands: Command) -> Optional[List[Answer]]:
-    """Sends nothing if that would start a `ceph` for each command."""
-    return _by_session(_way[0], commands) if _way else None
+def send_if_connected(*queries: Command) -> Optional[List[Answer]]:
+    """Sends any number of queries side by side, within the longest of their timeouts.
+
+    Sends nothing, and returns None, if that would start a `ceph` for each.
+    """
+    session, known = _session_for(_way[0], queries) if _way else (None, [])
+    return session.ask_together([each for each, _ in known], max([seconds for _, seconds in known], default=0)) if session else None
 
 
 def _find_way(stages: Sequence[List[Command]]) -> List[Answer]:
@@ -92,14 +96,20 @@ def _send(way: Command, stages: Sequence[List[Command]]) -> List[Answer]:
 
 def _by_session(way: Command, commands: Sequence[Command]) -> Optional[List[Answer]]:
     """Returns None if it has sent nothing."""
+    session, known = _session_for(way, commands)
+    return [session.ask(each, seconds) for each, seconds in known] if session else None
+
+
+def _session_for(way: Command, commands: Sequence[Command]) -> Tuple[Optional[Session], List[Tuple[Request, int]]]:
+    """Returns the session if it is open and can send all commands, with their requests and timeouts."""
     requests = [(request(command[5:-2]) if command[2] == "ceph" else None, int(command[1])) for command in commands]
     known = [(each, seconds) for each, seconds in requests if each]
     if len(known) < len(commands):
-        return None
+        return None, []
     if tuple(way) not in _sessions:
         _sessions[tuple(way)] = Session(way)
     session = _sessions[tuple(way)]
-    return [session.ask(each, seconds) for each, seconds in known] if session.is_open() else None
+    return session if session.is_open() else None, known
 
 
 def _by_shell(way: Command, stages: Sequence[List[Command]]) -> List[Answer]:
@@ -130,10 +140,10 @@ def polls(seconds: int) -> Iterator[None]:
     pause = MIN_PAUSE_SECONDS
     yield
     while time.monotonic() < deadline:
-        time.sleep(pause)
+        time.sleep(max(0.0, min(pause, deadline - time.monotonic())))
         begun = time.monotonic()
         yield
-        pause = min(max(time.monotonic() - begun, MIN_PAUSE_SECONDS), MAX_PAUSE_SECONDS)
+        pause = max(time.monotonic() - begun, MIN_PAUSE_SECONDS)
 
 
 def until(probe: Callable[[], str], timeout_seconds: int) -> None:

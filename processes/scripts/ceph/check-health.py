@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # Checks Ceph's health, apart from what the other checks report.
-# uses: cluster.py maintenance.py plugin.py
+# uses: cluster.py kinds.py maintenance.py plugin.py
+import kinds
 import maintenance
 from cluster import STATUS, Cluster, read
 from plugin import OK, WARNING, Result, check
@@ -10,10 +11,11 @@ REPORTED_ELSEWHERE = {"MON_DOWN", "MGR_DOWN", "OSD_DOWN", "OSD_HOST_DOWN", "OSD_
 
 
 def decide(cluster: Cluster) -> Result:
-    """HEALTH_ERR is a warning too: such a cluster may well serve data, and may have to be shut down."""
-    found = sorted((each["severity"], code, each["summary"]["message"])
-                   for code, each in cluster[STATUS]["health"]["checks"].items()
-                   if code not in REPORTED_ELSEWHERE and not each["muted"])
+    """HEALTH_ERR is a warning too: such a cluster may well serve data, and may have to be shut down. No list can name it."""
+    found = sorted(((each["severity"], f"{code} (HEALTH_ERR)" if each["severity"] == "HEALTH_ERR" else code, each["summary"]["message"])
+                    for code, each in cluster[STATUS]["health"]["checks"].items()
+                    if code not in REPORTED_ELSEWHERE and not each["muted"]),
+                   key=lambda problem: (problem[1] in kinds.tolerated(), problem))
     if not found:
         return Result(OK, "Ceph reports no other health problem.")
     severity, _, message = found[0]

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # Checks that no RBD, gateway or CephFS client is left.
 # uses: clients.py cluster.py plugin.py record.py
+# timeout: 540
 from typing import List, Sequence
 
 import clients

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 # Checks that all PGs are active+clean, and none is inconsistent.
-# uses: causes.py cluster.py plugin.py record.py
+# uses: causes.py cluster.py kinds.py plugin.py record.py
 import os
 
 import causes
+import kinds
 import record
 from cluster import OSDS, RECORD, STATUS, Cluster, is_active, read
-from plugin import CRITICAL, OK, Result, check, verb
+from plugin import CRITICAL, OK, WARNING, Result, check, verb
 
 
 def decide(cluster: Cluster, goes_on: bool = False) -> Result:
@@ -21,6 +22,8 @@ def decide(cluster: Cluster, goes_on: bool = False) -> Result:
     if not left:
         return Result(OK, f"All {total} PGs are {'active' if goes_on else 'active+clean'}.")
     count = sum(count for _, count in left)
+    if all(kinds.is_misplaced(state) for state, _ in left):
+        return Result(WARNING, f"{count} of {total} PGs {verb(count)} misplaced, but no copy is missing.", [(kinds.MISPLACED, f"{count} PGs")])
     return Result(CRITICAL, f"{count} of {total} PGs {verb(count)} not clean.",
                   [("+".join(sorted(state)), f"{count} PGs") for state, count in left])
 

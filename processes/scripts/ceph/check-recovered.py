@@ -8,7 +8,7 @@ from typing import List
 import causes
 import services
 from cephcli import in_turn
-from cluster import HOSTS, STATUS, read
+from cluster import HOSTS, OSDS, RECORD, STATUS, hasten_reports, read
 from plugin import Failure, Result, check
 
 pgs = import_module("check-pgs-back")
@@ -18,7 +18,16 @@ def main(arguments: List[str]) -> Result:
     if len(arguments) < 2:
         raise Failure("Expected what prepare-reboot.py printed, and at least one host.")
     before, *hosts = arguments
-    return causes.explained(in_turn(lambda: pgs.main([]), lambda: services.compare(read(STATUS, HOSTS), hosts, before)))
+
+    def by_summary() -> Result:
+        """Spares a large cluster the list of all PGs, as long as there is something else to wait for."""
+        cluster = read(STATUS, OSDS, HOSTS, RECORD)
+        waiting = pgs.relapsed(cluster) or pgs.by_summary(cluster)
+        if waiting:
+            hasten_reports(cluster)
+        return waiting or services.compare(cluster, hosts, before)
+
+    return causes.explained(in_turn(by_summary, lambda: pgs.main([]), lambda: services.compare(read(STATUS, HOSTS), hosts, before)))
 
 
 if __name__ == "__main__":

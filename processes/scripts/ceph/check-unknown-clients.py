@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # Checks for clients that no application of the inventory accounts for.
 # uses: clients.py cluster.py inventory.py osd_flags.py plugin.py record.py
+# timeout: 300
 import os
 from typing import List, Sequence
 

@@ -3,15 +3,18 @@
 import json
 import re
 import time
+from concurrent import futures
 from typing import Any, Dict, Iterable, List, NamedTuple, Sequence, Set, Tuple
 
-from cephcli import ceph, parsed, send
+from cephcli import ceph, parsed, send, send_if_connected
 from cluster import OSDS, PING_SECONDS, STATUS, Cluster
 from inventory import Inventory
-from plugin import Failure, run
+from plugin import Failure, listed, run, verb
 
 SECOND_LOOK_SECONDS = 3
+# `ceph` asks one OSD after another, which takes about 40 ms each.
 WATCHERS = ceph("tell", "osd.*", "dump_watchers", timeout_seconds=240)
+MAX_LOOKUPS_AT_ONCE = 32
 ENXIO = 6
 
 # By namespace and image id.
@@ -43,6 +46,20 @@ def parse_watchers(text: str, up: Sequence[str]) -> List[Any]:
         if osd not in answers:
             raise Failure(f"{osd} did not list its clients.")
     return [watcher for answer in answers.values() for watcher in answer]
+
+
+def ask_watchers(cluster: Cluster) -> List[Any]:
+    """Also asks the OSDs that were down a moment ago, since one of them may have become a primary."""
+    osds = cluster.osds()
+    up = [name for name, osd in osds.items() if osd["up"]]
+    commands = [ceph("tell", name, "dump_watchers") for name in osds]
+    answers = send_if_connected(*commands)
+    if answers is None:
+        return parse_watchers(send(WATCHERS)[0].text("ceph tell osd.* dump_watchers", (0, ENXIO)), up)
+    mute = [name for name, answer in zip(osds, answers) if answer.code != 0 and (osds[name]["up"] or answer.code != ENXIO)]
+    if mute:
+        raise Failure(f"{listed(mute)} did not list {verb(len(mute), 'its', 'their')} clients.")
+    return [watcher for command, answer in zip(commands, answers) if answer.code == 0 for watcher in parsed(command, answer)]
 
 
 def of_watchers(watchers: Iterable[Any], images: Images) -> List[Client]:
@@ -98,15 +115,16 @@ def look(cluster: Cluster) -> List[Client]:
         if state not in ("up:active", "up:stopping"):
             raise Failure(f"{mds} of CephFS {name} is {state}, and cannot list its clients.")
     commands = [ceph("tell", mds, "session", "ls") for _, mds, _ in ranks]
-    watched, *answers = send(WATCHERS, *commands)
-    watchers = parse_watchers(watched.text("ceph tell osd.* dump_watchers", (0, ENXIO)),
-                              [name for name, osd in cluster.osds().items() if osd["up"]])
+    answers = send(*commands)
+    watchers = ask_watchers(cluster)
     found = of_watchers(watchers, image_names(cluster, watchers))
     sessions = [parsed(command, answer) for command, answer in zip(commands, answers)]
     managers = manager_gids(cluster) if any(sessions) else set()
     for (name, _, _), own in zip(ranks, sessions):
         found += of_sessions(name, own, managers)
-    hosts = {address: host_name(address, cluster.inventory) for address in {client.host for client in found}}
+    addresses = list({client.host for client in found})
+    with futures.ThreadPoolExecutor(MAX_LOOKUPS_AT_ONCE) as workers:
+        hosts = dict(zip(addresses, workers.map(lambda address: host_name(address, cluster.inventory), addresses)))
     return sorted({client._replace(host=hosts[client.host]) for client in found})
 
 

@@ -1,11 +1,12 @@
 # Counts the copies that each PG keeps without some OSDs. `osd ok-to-stop` is not enough: it says nothing of OSDs that
 # are down already, it does not know the sites of a stretched pool, and in 20.2.4 it looks only at a PG's last OSD.
-# uses: cluster.py
+# uses: cluster.py kinds.py
 from typing import Any, Dict, Iterable, List, NamedTuple, Set
 
-from cluster import OSDS, PGS, TREE, Cluster, osds_under
+import kinds
+from cluster import OSDS, TREE, Cluster, osds_under
 
-BRIEF_PGS = "pg dump pgs_brief"
+BRIEF_PGS, DEGRADED_PGS = "pg dump pgs_brief", "pg ls degraded"
 ERASURE_CODED = 3
 NO_ITEM = 2147483647
 PEERING = {"peering", "activating"}
@@ -24,10 +25,15 @@ def is_stretched(pool: Any) -> bool:
 
 
 def with_pgs(cluster: Cluster) -> Cluster:
-    """Adds what count() needs. The full list of PGs loads the manager, and only a degraded PG requires it."""
+    """Adds what count() needs. All details of all PGs would load the manager, and only a degraded PG requires them."""
     if any("degraded" in pg["state"] for pg in cluster.load(BRIEF_PGS).get("pg_stats", [])):
-        cluster.load(PGS)
+        cluster.load(DEGRADED_PGS)
     return cluster
+
+
+def reports(cluster: Cluster) -> List[Any]:
+    """Returns the latest report on each PG."""
+    return list({pg["pgid"]: pg for query in (BRIEF_PGS, DEGRADED_PGS) for pg in cluster.answers.get(query, {}).get("pg_stats", [])}.values())
 
 
 def pools_of(cluster: Cluster, pgids: Iterable[str]) -> Dict[str, Any]:
@@ -73,12 +79,14 @@ def count(cluster: Cluster, going: Set[int]) -> Shortage:
     site_of = {barrier: sites(cluster.load(TREE), barrier) for barrier in barriers}
     # OSDs that have just stopped make their PGs peer for a moment.
     working = {"active"} | (PEERING if going - up else set())
-    pgs = cluster[PGS if PGS in cluster.answers else BRIEF_PGS].get("pg_stats", [])
+    pgs = reports(cluster)
+    detailed = {pg["pgid"] for pg in cluster.answers.get(DEGRADED_PGS, cluster[BRIEF_PGS]).get("pg_stats", [])}
     found = Shortage([], [], [], [])
     for pg in pgs:
         state, pool = set(pg["state"].split("+")), pools.get(pg["pgid"].partition(".")[0])
-        left = (holders(pg) & up) - going
-        if pool is None or "unknown" in state or (state & PEERING and not state & working):
+        # A PG that is missing from the later list of degraded ones has recovered in between.
+        left = ((holders(pg) if pg["pgid"] in detailed else set(pg["acting"])) & up) - going
+        if pool is None or "unknown" in state or (kinds.is_in_transition(state) and not state & working):
             found.unknown.append(pg["pgid"])
         elif len(left) < pool["min_size"]:
             found.copies.append(pg["pgid"])

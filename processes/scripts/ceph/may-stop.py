@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Checks that the cluster can spare the host, and warns of other daemons that are down, of health problems and of flags.
 # uses: cephcli.py check-data.py check-flags.py check-health.py check-pgs-back.py cluster.py copies.py going.py
-# uses: maintenance.py plugin.py record.py services.py spare.py
+# uses: kinds.py maintenance.py plugin.py record.py services.py spare.py
 # Arguments: NODE... They may still run, or be drained or down already: the check is about the hosts that remain.
 import copy
 import re
@@ -11,6 +11,7 @@ from typing import List, Optional, Sequence
 
 import copies
 import going
+import kinds
 import maintenance
 import record
 import services
@@ -23,6 +24,7 @@ data, flags, health, pgs = (import_module("check-" + name) for name in ("data", 
 
 SETTLING_SECONDS = 75
 NEW_MANAGER_SECONDS = 15
+PEERING_SECONDS = 25
 # Each type of CRUSH bucket has its own health check, such as OSD_CHASSIS_DOWN. others_down() names the OSDs.
 BUCKET_DOWN = re.compile(r"OSD_\w+_DOWN")
 
@@ -68,7 +70,9 @@ def unrecovered(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
     found = pgs.by_summary(cluster)
     if not found or (has_left(cluster, hosts) and not any(state & pgs.RECOVERING for state, _ in cluster.pg_states())):
         return None
-    return found._replace(objects=[("PGs not recovered", "")])
+    missing = bool(cluster.osds_missing())
+    is_brief = all(kinds.is_in_transition(state) or pgs.has_recovered(state, missing) for state, _ in cluster.pg_states())
+    return found._replace(objects=[(kinds.PEERING if is_brief and cluster[STATUS]["mgrmap"]["available"] else kinds.UNRECOVERED, "")])
 
 
 def without_mds(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
@@ -98,8 +102,9 @@ def unprotected(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
 def warnings(cluster: Cluster, hosts: Sequence[str]) -> Result:
     """Each warning has objects, so that accepting one does not accept another."""
     view = discounted(cluster, hosts)
-    found = [each for each in (unprotected(cluster, hosts), others_down(cluster, hosts), health.decide(view), flags.decide(view),
-                               unrecovered(cluster, hosts), without_mds(cluster, hosts)) if each and each.objects]
+    lost, down, behind = (each and kinds.never_tolerated(each)
+                          for each in (unprotected(cluster, hosts), others_down(cluster, hosts), unrecovered(cluster, hosts)))
+    found = [each for each in (lost, down, health.decide(view), flags.decide(view), behind, without_mds(cluster, hosts)) if each and each.objects]
     if not found:
         return Result(OK, f"The cluster can spare {listed(hosts)}.")
     advised = next((each for each in found if each.remedy), found[0])
@@ -126,13 +131,22 @@ def settled(hosts: Sequence[str]) -> Cluster:
     return cluster
 
 
+def ask(nodes: List[str]) -> Result:
+    cluster = settled(nodes)
+    hosts = [node for node in nodes if not going.is_client(cluster, node)]
+    return decide(cluster, hosts) if hosts else Result(OK, f"No Ceph daemon runs on {listed(nodes)}.")
+
+
 def main(nodes: List[str]) -> Result:
+    """While the autoscaler merges PGs, one or two are inactive every few seconds. So it looks again."""
     if not nodes:
         raise Failure("Name at least one host.")
     try:
-        cluster = settled(nodes)
-        hosts = [node for node in nodes if not going.is_client(cluster, node)]
-        return decide(cluster, hosts) if hosts else Result(OK, f"No Ceph daemon runs on {listed(nodes)}.")
+        for _ in polls(PEERING_SECONDS):
+            result = ask(nodes)
+            if kinds.PEERING not in dict(result.objects):
+                break
+        return result
     except NoQuorum:
         return Result(CRITICAL, "The monitors have no quorum.", [("quorum", "")], advice="Start the monitors that are down.")
 

@@ -29,6 +29,8 @@ class Result(NamedTuple):
     advice: str = ""
     # This warning does not hold up a shutdown on battery.
     is_note_on_battery: bool = False
+    # Waiting may help. A warning needs no such mark if stack.yml lists its objects as passing.
+    may_pass: bool = False
 
     def lines(self) -> List[str]:
         """Clients choose their own names, so no text may begin a line of its own."""
@@ -37,6 +39,7 @@ class Result(NamedTuple):
             lines += [f"{field}: {name}: {detail}" if detail else f"{field}: {name}" for name, detail in items]
         lines += [f"{field}: {text}" for field, text in (("remedy", self.remedy), ("advice", self.advice)) if text]
         lines += ["battery: note"] if self.is_note_on_battery else []
+        lines += ["wait: yes"] if self.may_pass else []
         return [" ".join(line.split()) for line in lines]
 
 

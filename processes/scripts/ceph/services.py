@@ -1,25 +1,22 @@
 # What a reboot disturbs for a while, besides monitors, OSDs and PGs. Only what was there before is waited for.
-# uses: cluster.py plugin.py
+# uses: cluster.py kinds.py plugin.py
 import json
 from collections import Counter
 from typing import Dict, List, Sequence
 
+import kinds
 from cluster import STATUS, Cluster
 from plugin import CRITICAL, OK, Result, listed
 
-# Health checks that a reboot raises, and that clear by themselves.
-PASSING = {"MON_CLOCK_SKEW", "SLOW_OPS", "OSD_SLOW_PING_TIME_BACK", "OSD_SLOW_PING_TIME_FRONT",
-           "FS_DEGRADED", "FS_WITH_FAILED_MDS", "MDS_ALL_DOWN", "MDS_UP_LESS_THAN_MAX", "MDS_INSUFFICIENT_STANDBY",
-           "MDS_SLOW_METADATA_IO", "MDS_SLOW_REQUEST",
-           "CEPHADM_HOST_CHECK_FAILED", "CEPHADM_REFRESH_FAILED", "CEPHADM_FAILED_DAEMON"}
+PASSING = kinds.passing()
 KINDS = {"mgr": "manager", "mds": "MDS"}
 
 
 def running(cluster: Cluster, hosts: Sequence[str]) -> Dict[str, int]:
     """Counts the managers, MDS and gateways on these hosts."""
     spellings = {host for name in hosts for host in cluster.spellings(name)}
-    kinds = [KINDS.get(daemon.partition(".")[0]) for daemon in cluster.daemons_on(hosts)]
-    return Counter(filter(None, kinds + [kind for kind, host in cluster.gateways() if host in spellings]))
+    own = [KINDS.get(daemon.partition(".")[0]) for daemon in cluster.daemons_on(hosts)]
+    return Counter(filter(None, own + [kind for kind, host in cluster.gateways() if host in spellings]))
 
 
 def passing(cluster: Cluster) -> List[str]:

@@ -5,7 +5,7 @@ import contextlib
 import json
 import select
 import subprocess
-from typing import Any, Dict, Optional, Sequence, Tuple
+from typing import Any, Dict, List, Optional, Sequence, Tuple
 
 import bridge
 from plugin import TIMED_OUT, Answer
@@ -18,14 +18,14 @@ COMMANDS = {"status": "mon", "node ls": "mon", "osd dump": "mon", "mgr dump": "m
             "config-key dump": "mon key", "config-key set": "mon key val", "config-key rm": "mon key",
             "osd set-group": "mon flags *who", "osd unset-group": "mon flags *who",
             "mgr fail": "mon who", "mds ok-to-stop": "mon *ids",
-            "osd ok-to-stop": "mgr *ids", "pg dump": "mgr *dumpcontents"}
+            "osd ok-to-stop": "mgr *ids", "pg dump": "mgr *dumpcontents", "pg ls": "mgr *states"}
 
 Request = Tuple[str, Dict[str, Any]]
 
 
 def request(words: Sequence[str]) -> Optional[Request]:
     """Translates the words that follow `ceph`. Returns None for a command that only `ceph` itself can send."""
-    if words[0] == "tell" and list(words[2:]) == ["flush_pg_stats"]:
+    if words[0] == "tell" and list(words[2:]) in (["flush_pg_stats"], ["dump_watchers"]):
         return words[1], {"prefix": words[2], "format": "json"}
     prefix = " ".join(words[:2])
     if prefix not in COMMANDS:
@@ -60,13 +60,18 @@ class Session:
         return self._process is not None
 
     def ask(self, question: Request, timeout_seconds: int) -> Answer:
-        """Without an answer in time the session closes, and sends nothing more."""
+        return self.ask_together([question], timeout_seconds)[0]
+
+    def ask_together(self, questions: Sequence[Request], timeout_seconds: int) -> List[Answer]:
+        """The timeout is for all of them. If an answer does not come in time, the session closes, and sends nothing more."""
+        answers = [Answer(TIMED_OUT, "", "")] * len(questions)
         if self.is_open():
             with contextlib.suppress(OSError, ValueError):
-                print(json.dumps([*question, timeout_seconds]), file=self._process.stdin, flush=True)
-                return Answer(*json.loads(self._line(timeout_seconds + GRACE_SECONDS)))
-        self.close()
-        return Answer(TIMED_OUT, "", "")
+                print(json.dumps([questions, timeout_seconds]), file=self._process.stdin, flush=True)
+                answers = [Answer(*each) for each in json.loads(self._line(timeout_seconds + GRACE_SECONDS))]
+        if any(answer.code == TIMED_OUT for answer in answers):
+            self.close()
+        return answers
 
     def _line(self, seconds: int) -> str:
         return self._process.stdout.readline() if select.select([self._process.stdout], [], [], seconds)[0] else ""

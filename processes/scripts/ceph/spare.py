@@ -1,9 +1,10 @@
 # Whether the hosts that remain keep the quorum, the PGs and the services. No consent excuses a refusal.
-# uses: cephcli.py cluster.py copies.py filesystems.py osd_flags.py plugin.py record.py
+# uses: cephcli.py cluster.py copies.py filesystems.py kinds.py osd_flags.py plugin.py record.py
 from typing import Any, List, Optional, Sequence, Set
 
 import copies
 import filesystems
+import kinds
 import osd_flags
 import record
 from cephcli import ceph, parsed, send
@@ -67,17 +68,30 @@ def way_out(cluster: Cluster, hosts: Sequence[str], pgids: Sequence[str]) -> str
 
 
 def inactive(cluster: Cluster, hosts: Sequence[str], pgids: Sequence[str], otherwise: str = "") -> Result:
-    names = [f"osd.{each}" for each in ids(cluster.daemons_on(hosts), "osd")]
-    return refusal(f"Without {listed(names)}, {len(pgids)} of {cluster[STATUS]['pgmap']['num_pgs']} PGs would be inactive, "
-                   f"in {listed(copies.pools_of(cluster, pgids))}.", names,
-                   record.remedy(cluster, cluster.osds_missing(), hosts), otherwise or way_out(cluster, hosts, pgids))
+    """Names the hosts' OSDs that hold these PGs. A PG no longer lists one that has stopped."""
+    affected = set(pgids)
+    pgs = [pg for pg in cluster.load(copies.BRIEF_PGS).get("pg_stats", []) if pg["pgid"] in affected]
+    holding, down = {f"osd.{osd}" for pg in pgs for osd in pg["acting"]}, set(cluster.osds_missing())
+    names = [name for name in (f"osd.{each}" for each in ids(cluster.daemons_on(hosts), "osd")) if name in holding or name in down]
+    pools = copies.pools_of(cluster, pgids)
+    count = f"{len(pgids)} of {cluster[STATUS]['pgmap']['num_pgs']} PGs"
+    sentence = f"Without {listed(names)}, {count} would be inactive" if names else f"{count} {verb(len(pgids))} inactive"
+    found = refusal(f"{sentence}, in {listed(pools)}.", names or list(pools),
+                    record.remedy(cluster, cluster.osds_missing(), hosts), otherwise or way_out(cluster, hosts, pgids))
+    states = [set(pg["state"].split("+")) for pg in pgs]
+    return found._replace(may_pass=bool(states) and all(kinds.is_repairing(state) or kinds.is_in_transition(state) for state in states))
+
+
+def in_transition(cluster: Cluster, pgids: Sequence[str]) -> Result:
+    return Result(CRITICAL, f"{len(pgids)} {verb(len(pgids), 'PG is', 'PGs are')} peering or merging, in {listed(copies.pools_of(cluster, pgids))}.",
+                  [(kinds.PEERING, "")], advice="Try again in a minute. If it stays so, read ceph pg dump_stuck inactive.", may_pass=True)
 
 
 def unreported(cluster: Cluster, pgids: Sequence[str]) -> Result:
     pools = copies.pools_of(cluster, pgids)
     return Result(UNKNOWN, f"The manager does not know the state of some PGs in {listed(pools) or 'the cluster'}.",
                   [(title, "") for title in pools],
-                  advice="Try again in a minute. If it stays so, check that the pool's CRUSH rule matches OSDs that are up.")
+                  advice="Try again in a minute. If it stays so, check that the pool's CRUSH rule matches OSDs that are up.", may_pass=True)
 
 
 def nodown(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
@@ -103,7 +117,8 @@ def counted(cluster: Cluster, hosts: Sequence[str]) -> Result:
         return inactive(cluster, hosts, short.sites,
                         "A stretched pool needs a copy in each site. Stop fewer hosts of this site at a time.")
     if short.unknown:
-        return unreported(cluster, short.unknown)
+        reported = {pg["pgid"] for pg in copies.reports(cluster) if "unknown" not in pg["state"]}
+        return (in_transition if reported.issuperset(short.unknown) else unreported)(cluster, short.unknown)
     return Result(OK, f"All PGs stay active without {listed('osd.' + each for each in own)}.")
 
 
@@ -112,7 +127,14 @@ def osds(cluster: Cluster, hosts: Sequence[str], report: Any) -> Optional[Result
     if report["ok_to_stop"] is True:
         return None
     bad = sorted({*report.get("bad_already_inactive", ()), *report.get("bad_become_inactive", ())})
-    return inactive(cluster, hosts, bad) if bad else unreported(cluster, report.get("unknown_pgs", ()))
+    if not bad:
+        return unreported(cluster, report.get("unknown_pgs", ()))
+    # This list is newer than the report, so a PG that was merging may be active again, or gone.
+    states = {pg["pgid"]: set(pg["state"].split("+")) for pg in cluster.load(copies.BRIEF_PGS).get("pg_stats", [])}
+    brief = {pgid for pgid in report.get("bad_already_inactive", ())
+             if pgid not in states or "active" in states[pgid] or kinds.is_in_transition(states[pgid])}
+    lasting = [pgid for pgid in bad if pgid not in brief]
+    return inactive(cluster, hosts, lasting) if lasting else in_transition(cluster, bad)
 
 
 def standbys(cluster: Cluster, hosts: Sequence[str], mds_refusal: str) -> Result:

@@ -17,3 +17,8 @@ preflight:
   - name: Cold boot
     script: cold-boot.py
     ask: every
+# A run waits for this, and asks after its timeout. It also waits while no other copy can be promoted yet, which is a refusal.
+passing:
+  - Pacemaker is still starting or moving resources  # a transition ends within its operations' timeouts
+# Nothing is tolerated. Anything else needs an approver's consent: an offline node costs a vote, a stopped resource is an outage,
+# and a failed operation may keep a resource from the node that should take it over.

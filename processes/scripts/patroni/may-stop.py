@@ -50,5 +50,5 @@ if stall:
     finish(WARNING, f"Writes {verb} stop for the whole reboot of {going}: no commit returns, because {stall[1]}.",
            *problems.objects({"commits stop": "", **found}), "advice: Add a standby, change that setting for the reboot, or plan for the outage.")
 if found:
-    finish(WARNING, f"The cluster can go on without {going}, but {', and '.join(found)}.", *problems.objects(found), *(["wait: yes"] if behind else []))
+    finish(WARNING, f"The cluster can go on without {going}, but {', and '.join(found)}.", *problems.objects(found))
 finish(OK, f"{' and '.join(member.name for member in staying)} stay in service.")

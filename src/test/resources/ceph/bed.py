@@ -5,7 +5,9 @@ five ranks. clay has vms/ledger open and docs mounted. Long fields that no scrip
 """
 import importlib
 import json
+import os
 import pathlib
+import re
 import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -18,6 +20,15 @@ granite 10.79.0.12 mon,osd
 slate 10.79.0.13 mon,osd
 gravel 10.79.0.14 osd
 clay 10.79.0.15:2222 client"""
+
+
+def listed_in_stack_file(key):
+    block = re.search(rf"^{key}:\n((?:  - .*\n)+)", (SCRIPTS / "stack.yml").read_text(), re.MULTILINE).group(1)
+    return "\n".join(line[len("  - "):].partition("#")[0].strip() for line in block.splitlines())
+
+
+KINDS = {"QUIESCE_TOLERATED": listed_in_stack_file("tolerated"), "QUIESCE_PASSING": listed_in_stack_file("passing")}
+os.environ.update(KINDS)
 
 
 def script(name):

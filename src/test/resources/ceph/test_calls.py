@@ -7,7 +7,7 @@ import sys
 import tempfile
 import unittest
 
-from bed import HERE, SCRIPTS
+from bed import HERE, KINDS, SCRIPTS
 
 NO_KEY = "echo '[errno 13] RADOS permission denied (error connecting to the cluster)' >&2; exit 13"
 # Answers queries, keeps the record, and accepts each other change without any effect.
@@ -35,7 +35,7 @@ class Host(unittest.TestCase):
     def call(self, name, *arguments):
         done = subprocess.run([sys.executable, "-BS", str(SCRIPTS / name), *arguments], stdout=subprocess.PIPE,
                               stderr=subprocess.DEVNULL,
-                              env={"PATH": str(self.bin), "ANSWERS": str(HERE / "answers")}, universal_newlines=True)
+                              env={"PATH": str(self.bin), "ANSWERS": str(HERE / "answers"), **KINDS}, universal_newlines=True)
         return done.returncode, done.stdout
 
 

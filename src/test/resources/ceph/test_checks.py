@@ -92,7 +92,7 @@ class State(unittest.TestCase):
             return [name for name, _ in script("check-data").decide(Bed().pgs(state), {}).objects]
 
         self.assertEqual(objects("active+remapped+backfilling"), ["misplaced PGs"])
-        self.assertEqual(objects("active+undersized+degraded+remapped+backfilling"), [])
+        self.assertEqual(objects("active+undersized+degraded+remapped+backfilling"), ["PGs not recovered"])
 
     def test_stale_pgs_serve_no_data_and_unreported_ones_are_unknown(self):
         self.assertEqual(self.data(Bed().pgs("stale+active+clean"))[0], CRITICAL)
@@ -132,7 +132,7 @@ class State(unittest.TestCase):
 
         result = script("check-health").decide(bed)
 
-        self.assertEqual((result.status, names(result)), (WARNING, ["PG_DAMAGED"]))
+        self.assertEqual((result.status, names(result)), (WARNING, ["PG_DAMAGED (HEALTH_ERR)"]))
 
     def test_hosts_that_a_shutdown_would_miss_are_named(self):
         bed = Bed(NODES.replace("0.14 osd", "0.14 mon")).with_gateways("clay", "pebble")

@@ -140,7 +140,7 @@ class OwnCount(unittest.TestCase):
             self.assertEqual([self.status(bed, "basalt"), self.status(bed, "granite")], [CRITICAL, OK])
 
     def test_peering_is_excused_only_after_the_hosts_osds_have_stopped(self) -> None:
-        self.assertEqual(self.status(only_pg(Bed(), "peering", [0, 1, 2]), "basalt"), UNKNOWN)
+        self.assertEqual(self.status(only_pg(Bed(), "peering", [0, 1, 2]), "basalt"), CRITICAL)
         self.assertEqual(self.status(only_pg(Bed(), "peering", [1, 2]).osd(0, up=0), "basalt"), OK)
         self.assertEqual(self.status(only_pg(Bed(), "stale+active+clean", [0, 1, 2]).osd(0, up=0), "basalt"), OK)
 

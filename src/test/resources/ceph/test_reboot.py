@@ -177,7 +177,7 @@ class OneConnection(Host):
         (self.bin / "old-reports").touch()
 
         self.assertEqual(self.call("check-recovered.py", '{"health": [], "running": {}}', "basalt")[0], OK)
-        self.assertEqual([line.split()[0] for line in self.requests() if "flush_pg_stats" in line],
+        self.assertEqual(sorted(line.split()[0] for line in self.requests() if "flush_pg_stats" in line),
                          ["osd.0", "osd.1", "osd.2", "osd.3", "osd.4"])
 
     def test_a_command_with_other_arguments_is_left_to_ceph(self):

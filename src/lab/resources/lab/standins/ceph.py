@@ -437,7 +437,7 @@ def pg_stat(now, words):
     return said, '{"pg_ready":%s,"pg_summary":%s\n}' % (compact(ready), compact(summary))
 
 
-def pg_dump(now, words):
+def pg_dump(now, words, says_dumped=True):
     if words not in (["pgs"], ["pgs_brief"]):
         raise Refused(22, "invalid command")
     stats = []
@@ -446,9 +446,17 @@ def pg_dump(now, words):
         epoch = 0 if state == "unknown" else now.saved["epoch"] if is_fresh else max(map(now.up_from, has), default=1) - 1
         brief = {"pgid": name, "state": state, "up": has, "acting": has}
         stats.append(brief if words == ["pgs_brief"] else {**brief, "reported_epoch": epoch, "avail_no_missing": [str(number) for number in has if "undersized" in state]})
-    sys.stderr.write("dumped %s\n" % words[0])
+    if says_dumped:
+        sys.stderr.write("dumped %s\n" % words[0])
     found = {"pg_ready": all(each["state"] != "unknown" for each in stats), "pg_stats": stats}
     return "\n".join("%(pgid)s %(state)s" % each for each in stats), found
+
+
+def pg_ls(now, words):
+    """Lists the PGs that have one of these states. Without any, Ceph leaves out the list."""
+    _, found = pg_dump(now, ["pgs"], says_dumped=False)
+    stats = [each for each in found.pop("pg_stats") if not words or set(words) & set(each["state"].split("+"))]
+    return "\n".join("%(pgid)s %(state)s" % each for each in stats), {**found, "pg_stats": stats} if stats else found
 
 
 def osd_ok_to_stop(now, words):
@@ -509,7 +517,7 @@ CHANGES = {
     "osd set": flag(True), "osd unset": flag(False), "osd set-group": group_flag(True), "osd unset-group": group_flag(False), "osd in": mark(True), "osd out": mark(False),
     "mgr fail": mgr_fail, "fs set": ceph_fs.fs_set, "fs fail": ceph_fs.fs_fail, "config-key set": key_set, "config-key rm": key_rm,
 }
-OF_THE_MANAGER = {"pg stat": pg_stat, "pg dump": pg_dump, "osd ok-to-stop": osd_ok_to_stop, "osd safe-to-destroy": osd_safe_to_destroy, "orch": orch}
+OF_THE_MANAGER = {"pg stat": pg_stat, "pg dump": pg_dump, "pg ls": pg_ls, "osd ok-to-stop": osd_ok_to_stop, "osd safe-to-destroy": osd_safe_to_destroy, "orch": orch}
 WITH_ARGUMENTS = {"pg map", "osd ls-tree", "osd ok-to-stop", "osd safe-to-destroy", "mon ok-to-stop", "mds ok-to-stop", "config-key get", *CHANGES} - {"mgr fail"}
 
 

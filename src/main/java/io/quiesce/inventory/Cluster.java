@@ -23,7 +23,8 @@ public record Cluster(
         Map<String, List<String>> facts,
         Schedule schedule,
         Optional<Duration> battery,
-        Map<String, SecretSource> secrets) {
+        Map<String, SecretSource> secrets,
+        Tolerance tolerance) {
 
     public Cluster {
         Names.require("cluster", name);
@@ -34,7 +35,7 @@ public record Cluster(
         secrets = Map.copyOf(secrets);
     }
 
-    /** A cluster without secrets. */
+    /** A cluster without secrets, which tolerates what its stack does. */
     public Cluster(
             String name,
             Stack stack,
@@ -44,7 +45,7 @@ public record Cluster(
             Map<String, List<String>> facts,
             Schedule schedule,
             Optional<Duration> battery) {
-        this(name, stack, nodes, vpools, applications, facts, schedule, battery, Map.of());
+        this(name, stack, nodes, vpools, applications, facts, schedule, battery, Map.of(), Tolerance.AS_SHIPPED);
     }
 
     /** A cluster without a schedule and a battery time. */

@@ -14,8 +14,8 @@ class ParticipantsRulesTest {
             delimiter = '|',
             textBlock =
                     """
-    # these ask about service groups, and about accepted findings after a boot
-    Decisions.skipped      | NodeRounds UnexpectedChanges
+    # these ask about service groups, and about accepted findings after a patch or a boot
+    Decisions.skipped      | NodeRounds UnexpectedChanges NodeReturn
     RunValues.lost         | Participants
     BatteryCode.STAYS_ON   | Participants BatteryPlans
     LeftOutRows.findByRun  | LeftOutHosts

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -286,14 +287,18 @@ class ProcessModelTest {
     }
 
     @Test
-    void theOnlyErrorIsTheOneThatStepsRaise() {
+    void theOnlyErrorsAreThoseThatStepsRaise() {
         assertThat(all(Error.class)).allSatisfy(error -> {
-            assertThat(error.getErrorCode()).isEqualTo(STEP_FAILED);
-            assertThat(error.getId()).isEqualTo("Error_" + STEP_FAILED);
+            assertThat(error.getErrorCode()).isIn(STEP_FAILED, Failure.NOT_SPARED);
+            assertThat(error.getId()).isEqualTo("Error_" + error.getErrorCode());
         });
         assertThat(boundaries(ErrorEventDefinition.class)).allSatisfy(boundary -> {
             assertThat(boundary.cancelActivity()).isTrue();
             FlowNode target = boundary.getSucceedingNodes().singleResult();
+            if (boundary.getId().startsWith("Boundary_NotSpared")) {
+                assertThat(target.getId()).as("where the return begins").endsWith("DrainedJoin");
+                return;
+            }
             // a request for force that is refused returns to the question
             FlowNode next = target.getId().equals("Gateway_AskJoin")
                     ? target.getSucceedingNodes().singleResult()

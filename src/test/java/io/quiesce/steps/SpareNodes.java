@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.MayStop;
@@ -30,5 +31,10 @@ public final class SpareNodes implements MayStop {
     @Override
     public List<Finding> preflight(StepContext context, List<Finding> found, Collection<String> ofStack) {
         return List.of();
+    }
+
+    @Override
+    public boolean hasPassed(StepContext context, List<String> going, StoredPlan approved) {
+        return true;
     }
 }

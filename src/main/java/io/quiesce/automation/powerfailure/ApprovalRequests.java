@@ -3,6 +3,7 @@ package io.quiesce.automation.powerfailure;
 import io.quiesce.automation.notifications.GroupNotifier;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
@@ -26,13 +27,19 @@ public final class ApprovalRequests {
     private final GroupNotifier groupNotifier;
     private final TransactionTemplate transaction;
     private final AuditLog audit;
+    private final Inventory inventory;
 
     ApprovalRequests(
-            Approvals approvals, GroupNotifier groupNotifier, TransactionTemplate transaction, AuditLog audit) {
+            Approvals approvals,
+            GroupNotifier groupNotifier,
+            TransactionTemplate transaction,
+            AuditLog audit,
+            Inventory inventory) {
         this.approvals = approvals;
         this.groupNotifier = groupNotifier;
         this.transaction = transaction;
         this.audit = audit;
+        this.inventory = inventory;
     }
 
     /** Whether the approvers have an address for notifications. If not, the requester has to tell them. */
@@ -70,8 +77,13 @@ public final class ApprovalRequests {
 
     /** Returns false if the request has changed since the person read it. */
     public boolean approve(long no, String person) {
-        return Boolean.TRUE.equals(
-                transaction.execute(status -> closeIf(approvals.approve(no, person), no, person, "Approved")));
+        return Boolean.TRUE.equals(transaction.execute(status -> {
+            boolean isApproved = approvals.approve(no, person);
+            if (isApproved) {
+                inventory.clusters().forEach(cluster -> approvals.saveTolerated(no, cluster));
+            }
+            return closeIf(isApproved, no, person, "Approved");
+        }));
     }
 
     /** Returns false if the approval was already withdrawn. */

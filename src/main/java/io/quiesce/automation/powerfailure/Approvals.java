@@ -2,12 +2,14 @@ package io.quiesce.automation.powerfailure;
 
 import io.quiesce.core.database.RecordMapper;
 import io.quiesce.core.database.SqlClient;
+import io.quiesce.inventory.Cluster;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -63,6 +65,17 @@ public final class Approvals {
                 update approval_in_advance set approved_by = ?, approved_at = ?
                 where no = ? and approved_by is null and withdrawn_by is null and asked_by <> ?""";
         return database.update(sql, person, Instant.now(clock), no, person) == 1;
+    }
+
+    /** Stores the warnings that the inventory adds to those that a cluster's stack tolerates. */
+    void saveTolerated(long no, Cluster cluster) {
+        String sql = "insert into tolerated_in_advance (approval, cluster, name) values (?, ?, ?)";
+        cluster.tolerance().added().forEach(name -> database.update(sql, no, cluster.name(), name));
+    }
+
+    Set<String> findTolerated(long no, String cluster) {
+        String sql = "select name from tolerated_in_advance where approval = ? and cluster = ?";
+        return Set.copyOf(database.sql(sql, no, cluster).list(String.class));
     }
 
     /** Returns false if the approval was already withdrawn. */

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -142,5 +143,15 @@ final class BatteryState implements Battery {
     @Override
     public boolean wasBatteryShutdown(String runId) {
         return runs.findLink(runId).isPresent();
+    }
+
+    @Override
+    public Optional<Set<String>> findToleratedInAdvance(String runId, String cluster) {
+        return findOngoingFailure(runId).stream()
+                .flatMap(failure -> approvals.findCovering(failure.cluster(), failure.failedAt()).stream())
+                .map(Approval::no)
+                .findFirst()
+                .or(() -> outlooks.findApproval(runId))
+                .map(no -> approvals.findTolerated(no, cluster));
     }
 }

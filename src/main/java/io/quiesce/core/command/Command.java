@@ -139,7 +139,7 @@ public record Command(
         return new Command(id, headed, input, kind, deadline, hostLocale, script, byUser, secrets, purpose);
     }
 
-    Command withDeadline(Duration other) {
+    public Command withDeadline(Duration other) {
         return new Command(id, line, input, kind, other, hostLocale, script, byUser, secrets, purpose);
     }
 

@@ -68,6 +68,11 @@ public record CheckResult(
                 name, subject, other, sentence, objects, nodes, remedy, advice, output, objectsCut, hints);
     }
 
+    CheckResult withObjects(List<Item> others) {
+        return new CheckResult(
+                name, subject, status, sentence, others, nodes, remedy, advice, output, objectsCut, hints);
+    }
+
     public CheckResult with(CheckHint hint) {
         List<CheckHint> more =
                 Stream.concat(hints.stream(), Stream.of(hint)).distinct().toList();

@@ -26,12 +26,20 @@ public record RecordedCheck(
                         ? result
                         : result.with(CheckStatus.WARNING))
                 .toList();
-        return new RecordedCheck(id, name, order, line, checkedAt, capped);
+        return withResults(capped);
+    }
+
+    public RecordedCheck withResults(List<CheckResult> others) {
+        return new RecordedCheck(id, name, order, line, checkedAt, others);
     }
 
     /** @param scripts file names */
     public boolean runsAnyOf(List<String> scripts) {
-        return Stream.of(order.command().split("[\\s/]")).anyMatch(scripts::contains);
+        return runsAnyOf(order.command(), scripts);
+    }
+
+    static boolean runsAnyOf(String command, List<String> scripts) {
+        return Stream.of(command.split("[\\s/]")).anyMatch(scripts::contains);
     }
 
     /** Returns a finding for each result that is not OK. */
@@ -50,7 +58,11 @@ public record RecordedCheck(
      * @param approved the checks of the approved plan
      */
     public List<CheckResult> obstacles(List<RecordedCheck> approved) {
-        return obstaclesDespite(approved.stream().filter(this::isSameCheck).toList());
+        return obstaclesDespite(sameAmong(approved));
+    }
+
+    public List<RecordedCheck> sameAmong(List<RecordedCheck> others) {
+        return others.stream().filter(this::isSameCheck).toList();
     }
 
     /** Like {@link #obstacles}, where the caller knows which approved checks are equivalent to this one. */

@@ -52,7 +52,9 @@ final class InventoryReader {
         "battery",
         "secrets",
         "approval",
-        "silence"
+        "silence",
+        "tolerated",
+        "not-tolerated"
     };
     private static final String[] NODE_KEYS = {
         "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo", "facts", "reboot", "silence"
@@ -124,7 +126,8 @@ final class InventoryReader {
                 facts,
                 schedule,
                 SiteReader.battery(fields),
-                SecretReader.readClusterSecrets(fields, grammar));
+                SecretReader.readClusterSecrets(fields, grammar),
+                WarningNames.ofCluster(fields));
     }
 
     /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */

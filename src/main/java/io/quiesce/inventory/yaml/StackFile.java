@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.springframework.util.PatternMatchUtils;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
@@ -19,6 +20,9 @@ import org.yaml.snakeyaml.nodes.Node;
  * @param dataChecks the file names of the checks whose warnings are about clients, guests or unflushed data
  * @param preflight the checks for each plan that takes hosts out of service
  * @param transients the objects of status checks that maintenance causes for a while; the final check only notes them
+ * @param tolerated see {@link io.quiesce.core.facts.WarningKinds}
+ * @param passing likewise; empty if the file lacks the key
+ * @param units patterns for the systemd units that the runbooks start and wait for after a boot
  */
 public record StackFile(
         Optional<String> title,
@@ -26,7 +30,10 @@ public record StackFile(
         Map<String, String> groups,
         List<String> dataChecks,
         List<Preflight> preflight,
-        List<String> transients) {
+        List<String> transients,
+        List<String> tolerated,
+        Optional<List<String>> passing,
+        List<String> units) {
 
     /**
      * @param script a file name in the stack's folder
@@ -34,6 +41,17 @@ public record StackFile(
      *     cluster
      */
     public record Preflight(String name, String script, boolean asksEvery) {}
+
+    public static final StackFile EMPTY = new StackFile(
+            Optional.empty(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of());
 
     private static final int MAX_PREFLIGHT = 10;
     private static final String EXPECTED_SCRIPT = "the file name of a script, without its folder";
@@ -45,6 +63,10 @@ public record StackFile(
     private static final Pattern PACKAGE = Pattern.compile("[\\w*?][\\w*?.+-]{0,99}");
     private static final String EXPECTED_PACKAGE = "the name of a package, which may contain * and ?";
 
+    private static final Pattern UNIT = Pattern.compile("\\w[\\w*@.-]{0,99}");
+    private static final String EXPECTED_UNIT =
+            "the name of a systemd unit, which may contain * after its first letter";
+
     /** @throws IllegalArgumentException if the text has faults; the message names each with its line */
     public static StackFile read(String text) {
         List<InventoryFault> faults = new ArrayList<>();
@@ -52,7 +74,7 @@ public record StackFile(
                 ? Optional.empty()
                 : InventoryFile.tree(text, faults);
         StackFile file = tree.map(node -> of(new YamlValue(YamlValue.ROOT, node, faults)))
-                .orElse(new StackFile(Optional.empty(), List.of(), Map.of(), List.of(), List.of(), List.of()));
+                .orElse(EMPTY);
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(
                     faults.stream().limit(10).map(InventoryFault::toString).collect(Collectors.joining(". ")));
@@ -60,8 +82,21 @@ public record StackFile(
         return file;
     }
 
+    public boolean startsUnit(String unit) {
+        return units.stream().anyMatch(pattern -> PatternMatchUtils.simpleMatch(pattern, unit));
+    }
+
     private static StackFile of(YamlValue root) {
-        Fields fields = root.fields("title", "packages", "groups", "data-checks", "preflight", "transient");
+        Fields fields = root.fields(
+                "title",
+                "packages",
+                "groups",
+                "data-checks",
+                "preflight",
+                "transient",
+                "tolerated",
+                "passing",
+                "units");
         Optional<String> title = fields.get("title").flatMap(at -> at.text(EXPECTED_TITLE, TITLE.asMatchPredicate()));
         Map<String, String> roles = new LinkedHashMap<>();
         fields.get("groups").ifPresent(groups -> groups.entries("a map of Ansible groups to roles")
@@ -83,6 +118,12 @@ public record StackFile(
                 fields.get("transient").stream()
                         .flatMap(list -> list.items("a list of objects").stream())
                         .flatMap(item -> item.text("the name of an object of a check").stream())
+                        .toList(),
+                fields.get("tolerated").map(WarningNames::read).orElse(List.of()),
+                fields.get("passing").map(WarningNames::readPatterns),
+                fields.get("units").stream()
+                        .flatMap(list -> list.items("a list of units").stream())
+                        .flatMap(item -> item.text(EXPECTED_UNIT, UNIT.asMatchPredicate()).stream())
                         .toList());
     }
 

@@ -75,7 +75,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
             leave(execution);
         } else {
             execution.setVariable("failure", spin(FailureWords.addTo(failure, label(execution))));
-            throw new BpmnError(Failure.CODE, failure.text());
+            throw new BpmnError(failure.leadsToReturn() ? Failure.NOT_SPARED : Failure.CODE, failure.text());
         }
     }
 

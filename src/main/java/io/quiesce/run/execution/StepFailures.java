@@ -56,11 +56,21 @@ public final class StepFailures {
 
     /** Returns the run's latest failure, unless its step has run again since. */
     public Optional<FailedStep> findLatest(String runId) {
-        return database.sql(UNRESOLVED, runId).list(FailedWork.class).stream()
-                .flatMap(work -> Stream.ofNullable(
-                                StoredOutcome.read(work.outcome()).failure())
-                        .map(failure -> new FailedStep(runId, work.createdAt(), work.endedAt(), failure)))
+        return unresolved(runId).findFirst();
+    }
+
+    /** Returns the failure after which the run has returned its nodes to service. */
+    public Optional<Failure> findReturn(String runId) {
+        return unresolved(runId)
+                .map(FailedStep::failure)
+                .filter(Failure::leadsToReturn)
                 .findFirst();
+    }
+
+    private Stream<FailedStep> unresolved(String runId) {
+        return database.sql(UNRESOLVED, runId).list(FailedWork.class).stream().flatMap(work -> Stream.ofNullable(
+                        StoredOutcome.read(work.outcome()).failure())
+                .map(failure -> new FailedStep(runId, work.createdAt(), work.endedAt(), failure)));
     }
 
     /** Compares field by field, because the variable of an earlier release lacks the newer fields. */

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param before the snapshot taken with the plan; null if an earlier release made the plan
  * @param reviewed the differences that a step has already shown to a person
  * @param result null until the final check is over
+ * @param known the differences from an earlier run's snapshot that this run's plan has found. A series collects those of its
+ *     turns here, with what their final checks have reported
+ * @param hasNoOrigin whether the snapshot of the run that this one would undo had expired when the plan was made
  */
 public record FinalCheckRecord(
         String runId,
@@ -24,19 +27,45 @@ public record FinalCheckRecord(
         List<String> nodes,
         @Nullable Snapshot before,
         List<Compared> reviewed,
-        @Nullable FinalCheck result) {
+        @Nullable FinalCheck result,
+        List<Compared> known,
+        boolean hasNoOrigin) {
 
     public FinalCheckRecord {
         nodes = List.copyOf(nodes);
         reviewed = List.copyOf(reviewed);
+        // records of earlier releases lack this field
+        known = known == null ? List.of() : List.copyOf(known);
+    }
+
+    public FinalCheckRecord(
+            String runId,
+            RunPurpose purpose,
+            List<String> nodes,
+            @Nullable Snapshot before,
+            List<Compared> reviewed,
+            @Nullable FinalCheck result) {
+        this(runId, purpose, nodes, before, reviewed, result, List.of(), false);
+    }
+
+    public List<String> problems() {
+        return result == null ? List.of() : result.problems();
+    }
+
+    public FinalCheckRecord withKnown(List<Compared> rows) {
+        return new FinalCheckRecord(runId, purpose, nodes, before, reviewed, result, rows, hasNoOrigin);
+    }
+
+    public FinalCheckRecord withoutOrigin() {
+        return new FinalCheckRecord(runId, purpose, nodes, before, reviewed, result, known, true);
     }
 
     public FinalCheckRecord withReviewed(List<Compared> rows) {
-        return new FinalCheckRecord(runId, purpose, nodes, before, rows, result);
+        return new FinalCheckRecord(runId, purpose, nodes, before, rows, result, known, hasNoOrigin);
     }
 
     public FinalCheckRecord withResult(FinalCheck found) {
-        return new FinalCheckRecord(runId, purpose, nodes, before, reviewed, found);
+        return new FinalCheckRecord(runId, purpose, nodes, before, reviewed, found, known, hasNoOrigin);
     }
 
     /**

@@ -60,6 +60,9 @@ public final class FinalChecks {
 
     /** Returns the run that a restart, a start or a rejoin undoes. */
     public Optional<FinalCheckRecord> findUndoneBy(FinalCheckRecord run, String cluster) {
+        if (run.hasNoOrigin()) {
+            return Optional.empty();
+        }
         List<RunMemos.DatedMemo> latest = memos.findLatest(MemoKind.FINAL_CHECK, cluster, MAX_EARLIER_RUNS);
         Set<String> approved = plans.findApprovers(
                         latest.stream().map(RunMemos.DatedMemo::runId).toList())
@@ -67,6 +70,7 @@ public final class FinalChecks {
         return run.undoneAmong(latest.stream()
                 .filter(memo -> approved.contains(memo.runId()) && !memo.runId().equals(run.runId()))
                 .map(memo -> read(memo.body()))
+                .filter(earlier -> earlier.purpose() != RunPurpose.SERIES)
                 .toList());
     }
 

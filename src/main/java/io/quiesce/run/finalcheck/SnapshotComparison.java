@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * @param scope the nodes that are compared
  * @param notPutBack the open changes that the run was meant to put back
- * @param transients the objects of checks that the stack expects for a while after maintenance
+ * @param transients the objects of checks that are only noted
  */
 public record SnapshotComparison(
         Snapshot before,
@@ -35,7 +35,7 @@ public record SnapshotComparison(
         Intent intent,
         Set<String> transients) {
 
-    private static final String CHECK = "check";
+    static final String CHECK = "check";
     private static final String CHANGE = "change";
     private static final String IN_SERVICE = "in service";
     private static final int MAX_NAMED = 3;

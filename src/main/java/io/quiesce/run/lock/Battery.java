@@ -5,6 +5,7 @@ import io.quiesce.core.command.Target;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tells steps how reported power failures affect a run. Thread-safe; works in the caller's transaction.
@@ -50,4 +51,10 @@ public interface Battery {
 
     /** Whether a power failure was ever reported for this shutdown or its site. */
     boolean wasBatteryShutdown(String runId);
+
+    /**
+     * Returns the warnings that the inventory added for this cluster when the run's approval in advance was given.
+     * Empty unless the run is a shutdown under such an approval, or previews one.
+     */
+    Optional<Set<String>> findToleratedInAdvance(String runId, String cluster);
 }

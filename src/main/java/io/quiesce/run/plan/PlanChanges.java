@@ -24,7 +24,7 @@ public final class PlanChanges {
 
     /** Returns the changes that need a new approval, findings first; empty if the approval still holds. */
     public static List<PlanChange> between(WholePlan agreed, WholePlan now) {
-        List<PlanChange> changes = new ArrayList<>(newFindings(agreed, now));
+        List<PlanChange> changes = new ArrayList<>(newFindings(agreed.findings(), now.findings()));
         if (!agreed.hash().equals(now.inTermsOf(agreed).hash())) {
             changes.addAll(actionChanges(agreed, now));
         }
@@ -45,7 +45,7 @@ public final class PlanChanges {
                         .inTermsOf(agreed)
                         .hash()
                         .equals(agreed.hash());
-        return isCovered ? newFindings(agreed, now) : between(agreed, now);
+        return isCovered ? newFindings(agreed.findings(), now.findings()) : between(agreed, now);
     }
 
     /** Returns the findings that still block or need consent, although the approver saw them only as notes. */
@@ -72,11 +72,12 @@ public final class PlanChanges {
                 && Objects.equals(one.values().get("check"), other.values().get("check"));
     }
 
-    private static List<PlanChange> newFindings(PreflightResult agreed, PreflightResult now) {
-        return now.findings().stream()
+    /** Returns the findings that need a new approval, apart from the results of checks. */
+    public static List<PlanChange> newFindings(List<Finding> agreed, List<Finding> now) {
+        return now.stream()
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
                 .filter(finding -> !CheckCode.includes(finding.code()))
-                .filter(finding -> agreed.findings().stream().noneMatch(before -> before.covers(finding)))
+                .filter(finding -> agreed.stream().noneMatch(before -> before.covers(finding)))
                 .map(PlanChanges::changeOf)
                 .toList();
     }

@@ -61,7 +61,8 @@ final class NodeLogins {
                 cluster.facts(),
                 cluster.schedule(),
                 cluster.battery(),
-                cluster.secrets());
+                cluster.secrets(),
+                cluster.tolerance());
     }
 
     private static Node restored(Node node, Login login) {

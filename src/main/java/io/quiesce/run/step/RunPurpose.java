@@ -10,6 +10,8 @@ public enum RunPurpose {
     REBOOT,
     /** Undoes an earlier run, as a restart, a start or a rejoin does. */
     BRING_BACK,
-    /** Neither takes a node out of service nor brings one back. A series leaves that to its children. */
+    /** Starts a run for each node of a cluster in turn, and should leave in service what its plan found. */
+    SERIES,
+    /** Neither takes a node out of service nor brings one back. A site's run leaves that to its children. */
     OTHER
 }

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.files;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,13 +11,15 @@ import java.util.stream.Stream;
 public record ScriptText(String text) {
 
     private static final int MAX_SENTENCE = 200;
+    private static final int MAX_TIMEOUT_SECONDS = 3600;
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(?:#++|//++|\"{3}|'{3})(.*?)(?:\"{3}|'{3})?\\s*");
     private static final Pattern USES = Pattern.compile("(?m)^(?:#|//)\\h*uses:(.*)");
+    private static final Pattern TIMEOUT = Pattern.compile("(?m)^(?:#|//)\\h*timeout:\\h*(\\d{1,9})\\h*$");
 
     /** Comments that are meant for programs, or that have no words. */
     private static final Pattern NO_SENTENCE = Pattern.compile(
-            "(?i)(uses:|shellcheck |flake8:|mypy:|pylint:|vim?:|spdx-|copyright |-\\*-|(en)?coding[:=]).*|\\P{L}*");
+            "(?i)(uses:|timeout:\\h*\\d|shellcheck |flake8:|mypy:|pylint:|vim?:|spdx-|copyright |-\\*-|(en)?coding[:=]).*|\\P{L}*");
 
     /** Stripped from the interpreter's path, because distributions differ on what is in /bin and what in /usr/bin. */
     private static final Pattern SYSTEM_FOLDER = Pattern.compile("^(/usr)?/bin/(?=[^/]+$)");
@@ -47,6 +50,15 @@ public record ScriptText(String text) {
                 .results()
                 .flatMap(line -> words(line.group(1).replace(',', ' ')))
                 .toList();
+    }
+
+    /** Returns what the line {@code # timeout: 300} asks for, in seconds and up to an hour; zero without such a line. */
+    public Duration timeout() {
+        return TIMEOUT.matcher(text)
+                .results()
+                .map(line -> Duration.ofSeconds(Math.min(Long.parseLong(line.group(1)), MAX_TIMEOUT_SECONDS)))
+                .findFirst()
+                .orElse(Duration.ZERO);
     }
 
     /** Returns the program of the {@code #!} line and its options; none if that line names no program. */

@@ -2,10 +2,12 @@ package io.quiesce.runbooks.files;
 
 import io.quiesce.core.command.Script;
 import io.quiesce.core.command.ScriptNames;
+import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.inventory.yaml.StackFile.Preflight;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,8 +30,7 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     /**
      * Cached, because it is read for each diagram of a deployment, and each stack that the diagram's id could match.
      */
-    private static final ConcurrentLruCache<String, List<Preflight>> PREFLIGHT =
-            new ConcurrentLruCache<>(8, StackFiles::listedIn);
+    private static final ConcurrentLruCache<String, StackFile> PARSED = new ConcurrentLruCache<>(8, StackFiles::parse);
 
     /**
      * Returns the script that says whether a cluster of this stack can spare nodes.
@@ -52,15 +53,35 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     }
 
     private static List<Preflight> preflightIn(ScriptFiles files, String stack) {
-        return files.textOf(folderOf(stack) + DESCRIPTION).map(PREFLIGHT::get).orElse(List.of());
+        return fileIn(files, stack).preflight();
     }
 
-    /** Returns none if the description is invalid, which the rules of deployment report. */
-    private static List<Preflight> listedIn(String description) {
+    /** Returns what the deployed {@code stack.yml} says, or else the shipped one. */
+    public StackFile file(String stack) {
+        return description(stack).map(PARSED::get).orElse(StackFile.EMPTY);
+    }
+
+    public WarningKinds warningKinds(String stack) {
+        StackFile own = file(stack);
+        return new WarningKinds(
+                Set.copyOf(own.tolerated()), Set.copyOf(own.passing().orElse(List.of())), own.dataChecks());
+    }
+
+    /** The shipped scripts need their list also beside a copy of an earlier {@code stack.yml}, which has none. */
+    public List<String> passingForScripts(String stack) {
+        return file(stack).passing().or(() -> fileIn(shipped, stack).passing()).orElse(List.of());
+    }
+
+    private static StackFile fileIn(ScriptFiles files, String stack) {
+        return files.textOf(folderOf(stack) + DESCRIPTION).map(PARSED::get).orElse(StackFile.EMPTY);
+    }
+
+    /** An invalid description says nothing. The rules of deployment report it. */
+    private static StackFile parse(String description) {
         try {
-            return StackFile.read(description).preflight();
+            return StackFile.read(description);
         } catch (IllegalArgumentException invalid) {
-            return List.of();
+            return StackFile.EMPTY;
         }
     }
 

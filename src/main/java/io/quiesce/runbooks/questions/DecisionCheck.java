@@ -23,6 +23,7 @@ import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepVariables;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.execution.Work;
+import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.VariableRole;
@@ -46,6 +47,7 @@ import org.springframework.stereotype.Component;
 public final class DecisionCheck {
 
     private static final String RETRY_ONCE_FIXED = "retryOnceMended";
+    private static final String RETRY_ONCE_PASSED = "retryOncePassed";
 
     private final Transcript transcript;
     private final Decisions decisions;
@@ -60,6 +62,7 @@ public final class DecisionCheck {
     private final StepVariables variables;
     private final SecondApprover secondApprover;
     private final SamePerson same;
+    private final ChildRuns children;
 
     DecisionCheck(
             Transcript transcript,
@@ -74,7 +77,8 @@ public final class DecisionCheck {
             Work work,
             StepCatalogue steps,
             SecondApprover secondApprover,
-            SamePerson same) {
+            SamePerson same,
+            ChildRuns children) {
         this.transcript = transcript;
         this.decisions = decisions;
         this.scopes = scopes;
@@ -88,6 +92,7 @@ public final class DecisionCheck {
         this.variables = steps.variables();
         this.secondApprover = secondApprover;
         this.same = same;
+        this.children = children;
     }
 
     public void answered(TaskEntity task, Choices choices) {
@@ -194,10 +199,15 @@ public final class DecisionCheck {
         // the variable may still hold a failure that is fixed, while the task asks about something else
         if (question(task) == RESOLVE_FAILURE && DecisionScopes.showsFailure(task)) {
             JsonNode failure = ShownValues.variable(task, "failure");
+            Map<String, String> inputs = Map.of("task", task.getId(), "failure", failure.toString());
             if (!failure.path("silent").isEmpty() || !failure.path("notDown").isEmpty()) {
-                Map<String, String> inputs = Map.of("task", task.getId(), "failure", failure.toString());
                 work.beginBeside(task.getExecution(), RETRY_ONCE_FIXED, inputs);
+            } else if (!failure.path("passing").isEmpty()) {
+                work.beginBeside(task.getExecution(), RETRY_ONCE_PASSED, inputs);
             }
+        }
+        if (question(task) == APPROVE_PLAN && children.find(TaskRun.runId(task)).isPresent()) {
+            work.beginBeside(task.getExecution(), RETRY_ONCE_PASSED, Map.of("task", task.getId()));
         }
         if (question(task) == CONFIRM_FORCE) {
             toConfirm.assign(TaskRun.runId(task), task.getProcessInstanceId(), task.getId());
@@ -213,6 +223,7 @@ public final class DecisionCheck {
     public void withdrawn(TaskEntity task) {
         String runId = TaskRun.runId(task);
         work.endBeside(task.getExecution(), RETRY_ONCE_FIXED);
+        work.endBeside(task.getExecution(), RETRY_ONCE_PASSED);
         if (question(task) == CONFIRM_FORCE) {
             toConfirm.close(runId, task.getId(), Optional.empty());
         }

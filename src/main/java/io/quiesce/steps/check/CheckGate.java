@@ -41,8 +41,12 @@ final class CheckGate {
             return Outcome.done();
         }
         return waited.compareTo(now.order().within()) < 0
-                ? Outcome.again(Pauses.after(waited, MIN_PAUSE, MAX_PAUSE))
+                ? again(waited)
                 : Outcome.failed(failure(reason, now, obstacles).withSkipMeaning(skipping));
+    }
+
+    static Outcome again(Duration waited) {
+        return Outcome.again(Pauses.after(waited, MIN_PAUSE, MAX_PAUSE));
     }
 
     private static Failure failure(FailureReason reason, RecordedCheck check, List<CheckResult> obstacles) {

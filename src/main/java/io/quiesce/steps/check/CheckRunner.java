@@ -18,6 +18,7 @@ import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunParticipants;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.RunWarnings;
 import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.Collections;
@@ -40,11 +41,13 @@ final class CheckRunner {
     private final RunValues values;
     private final DeployedScripts deployedScripts;
     private final Participants participants;
+    private final RunWarnings warnings;
 
-    CheckRunner(RunValues values, DeployedScripts deployedScripts, Participants participants) {
+    CheckRunner(RunValues values, DeployedScripts deployedScripts, Participants participants, RunWarnings warnings) {
         this.values = values;
         this.deployedScripts = deployedScripts;
         this.participants = participants;
+        this.warnings = warnings;
     }
 
     /**
@@ -56,10 +59,11 @@ final class CheckRunner {
     RecordedCheck run(StepContext context, String id, String name, CheckDefinition order) {
         RunScope scope = RunScope.of(context);
         List<Target> chosen = targets(scope, order, participants.forRun(context.runId()));
-        return run(context, id, name, order, chosen, deployedScripts.forStep(context));
+        RecordedCheck check = run(context, id, name, order, chosen, deployedScripts.forStep(context));
+        return warnings.find(context).tolerate(check);
     }
 
-    /** Runs a check on the given nodes, with the given scripts. */
+    /** Runs a check on the given nodes, with the given scripts. It tolerates nothing. */
     RecordedCheck run(
             StepContext context,
             String id,

@@ -7,7 +7,6 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.CheckResults;
@@ -24,6 +23,8 @@ import io.quiesce.steps.drawn.DrawnChanges;
 import io.quiesce.steps.planning.RepeatedChecks;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.PassingWait;
+import io.quiesce.steps.support.RunWarnings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -46,6 +47,8 @@ final class DrawnCheck implements RepeatedChecks {
     private final DrawnChanges changes;
     private final Battery battery;
     private final Participants participants;
+    private final PassingWait passingWait;
+    private final RunWarnings warnings;
 
     DrawnCheck(
             CheckRunner runner,
@@ -56,7 +59,9 @@ final class DrawnCheck implements RepeatedChecks {
             ReadOnlyRuns readOnly,
             DrawnChanges changes,
             Battery battery,
-            Participants participants) {
+            Participants participants,
+            PassingWait passingWait,
+            RunWarnings warnings) {
         this.changes = changes;
         this.runner = runner;
         this.results = results;
@@ -66,6 +71,8 @@ final class DrawnCheck implements RepeatedChecks {
         this.readOnly = readOnly;
         this.battery = battery;
         this.participants = participants;
+        this.passingWait = passingWait;
+        this.warnings = warnings;
     }
 
     Outcome run(StepContext context) {
@@ -93,12 +100,16 @@ final class DrawnCheck implements RepeatedChecks {
         boolean precedesApproval =
                 action.filter(one -> one.stage() != DrawnAction.Stage.LATER).isPresent();
         if (approved.isEmpty() && runbook.hasPreflight() && precedesApproval) {
-            results.save(runId, orUnknown(context, id, name, check));
-            return Outcome.done();
+            RecordedCheck made = orUnknown(context, id, name, check);
+            results.save(runId, made);
+            return passingWait.await(context, List.of(made)).orElseGet(Outcome::done);
         }
         try {
             RecordedCheck now = withoutNotesOnBattery(context, check.get());
-            return CheckGate.judge(now, accepted(context, now, approved.orElse(List.of())), context.waited());
+            List<RecordedCheck> accepted = accepted(context, now, approved.orElse(List.of()));
+            return warnings.find(context).mayPass(now, now.sameAmong(accepted)) && passingWait.mayWait(context)
+                    ? CheckGate.again(context.waited())
+                    : CheckGate.judge(now, accepted, context.waited());
         } catch (CheckNotSentException refused) {
             return Outcome.failed(
                     Failure.of(INVALID_INPUT, name, refused.sentence()).withSkipMeaning(CheckGate.SKIPPING));
@@ -111,7 +122,7 @@ final class DrawnCheck implements RepeatedChecks {
                         check.finding(result).map(Finding::countsOnBattery).orElse(true))
                 .toList();
         return counting.size() < check.results().size() && battery.isBatteryShutdown(context.runId())
-                ? new RecordedCheck(check.id(), check.name(), check.order(), check.line(), check.checkedAt(), counting)
+                ? check.withResults(counting)
                 : check;
     }
 
@@ -126,21 +137,12 @@ final class DrawnCheck implements RepeatedChecks {
                 || !battery.hasGoOnPolicy(context.runId())
                 || approved.stream().noneMatch(now::isSameCheck)
                 || !now.obstacles(List.of(now)).isEmpty()
-                || isAboutData(context, now)) {
+                || now.runsAnyOf(warnings.find(context).dataChecks())) {
             return approved;
         }
         context.note(Finding.abridged("Accepted, as was approved in advance: "
                 + Finding.sentences(now.findings(), now.findings().size())));
         return List.of(now);
-    }
-
-    private boolean isAboutData(StepContext context, RecordedCheck check) {
-        return diagrams.readForRun(context.runId())
-                .runbook()
-                .stackFiles()
-                .description(context.cluster().stack().id())
-                .filter(text -> check.runsAnyOf(StackFile.read(text).dataChecks()))
-                .isPresent();
     }
 
     @Override

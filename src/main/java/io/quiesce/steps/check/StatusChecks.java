@@ -4,8 +4,8 @@ import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.run.changes.ChangeProperties;
 import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.plan.SharedSteps;
@@ -16,6 +16,7 @@ import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.DeployedScripts;
 import io.quiesce.steps.drawn.DrawnChanges;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunWarnings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -35,18 +36,21 @@ public final class StatusChecks {
     private final DeployedScripts scripts;
     private final DrawnChanges changes;
     private final CheckResults results;
+    private final RunWarnings warnings;
 
     StatusChecks(
             RunbookVersions versions,
             CheckRunner runner,
             DeployedScripts scripts,
             DrawnChanges changes,
-            CheckResults results) {
+            CheckResults results,
+            RunWarnings warnings) {
         this.versions = versions;
         this.runner = runner;
         this.scripts = scripts;
         this.changes = changes;
         this.results = results;
+        this.warnings = warnings;
     }
 
     /**
@@ -100,13 +104,23 @@ public final class StatusChecks {
                 .toList();
     }
 
-    /** Returns the objects that the stack lists under {@code transient}. */
-    public Set<String> transients(Cluster cluster) {
-        return runbookOf(cluster)
-                .flatMap(runbook ->
-                        runbook.stackFiles().description(cluster.stack().id()))
-                .map(text -> Set.copyOf(StackFile.read(text).transients()))
-                .orElse(Set.of());
+    /**
+     * Returns the objects that a comparison only notes: the tolerated ones, and those under {@code transient}.
+     *
+     * @param unawaited results whose passing objects are only noted too
+     */
+    public Set<String> onlyNoted(StepContext context, List<CheckResult> unawaited) {
+        Cluster cluster = context.cluster();
+        WarningKinds kinds = warnings.find(context);
+        Set<String> names = new HashSet<>(kinds.tolerated());
+        unawaited.stream()
+                .flatMap(result -> result.objectNames().stream())
+                .filter(kinds::isPassing)
+                .forEach(names::add);
+        runbookOf(cluster)
+                .ifPresent(runbook -> names.addAll(
+                        runbook.stackFiles().file(cluster.stack().id()).transients()));
+        return names;
     }
 
     public List<DrawnAction> checksOf(Cluster cluster) {

@@ -4,17 +4,20 @@ import io.quiesce.core.facts.CheckDefinition;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.steps.planning.CompositePreflight;
 import io.quiesce.steps.support.ApplicationFindings;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Merges the findings and checks of a series' child plans. Entries that differ only in their subject are shown once,
@@ -23,6 +26,7 @@ import java.util.Set;
 final class MergedFindings {
 
     private static final String ANY = "any";
+    private static final String NODES = "nodes";
     private static final int NAMED = 3;
 
     private final String cluster;
@@ -66,8 +70,18 @@ final class MergedFindings {
 
     List<Finding> findings() {
         Map<Finding, Places<Finding>> same = new LinkedHashMap<>();
+        Map<String, Set<String>> nodesByCode = new HashMap<>();
+        children.stream()
+                .flatMap(child -> child.findings().stream())
+                .filter(MergedFindings::onlyListsNodes)
+                .forEach(finding -> nodesByCode
+                        .computeIfAbsent(String.valueOf(finding.code()), any -> new TreeSet<>())
+                        .addAll(nodesOf(finding)));
         for (ChildPlan child : children) {
-            for (Finding finding : child.findings()) {
+            for (Finding own : child.findings()) {
+                Finding finding = onlyListsNodes(own)
+                        ? withNodes(own, nodesByCode.getOrDefault(String.valueOf(own.code()), Set.of()))
+                        : own;
                 same.computeIfAbsent(withSubject(ANY, finding), key -> new Places<>(finding))
                         .add(finding.subject(), child);
             }
@@ -75,6 +89,30 @@ final class MergedFindings {
         return ApplicationFindings.joined(same.values().stream()
                 .map(places -> withSubject(places.subject(), places.first))
                 .toList());
+    }
+
+    /** Each turn lists other nodes in such a warning, because it leaves out its own. */
+    private static boolean onlyListsNodes(Finding finding) {
+        return finding.severity() == FindingSeverity.NEEDS_CONSENT
+                && finding.values().keySet().equals(Set.of(NODES))
+                && !nodesOf(finding).isEmpty()
+                && finding.text().contains(String.join(", ", nodesOf(finding)));
+    }
+
+    private static List<String> nodesOf(Finding finding) {
+        return finding.values().getOrDefault(NODES, List.of());
+    }
+
+    private static Finding withNodes(Finding finding, Set<String> nodes) {
+        return new Finding(
+                finding.severity(),
+                finding.subject(),
+                finding.text().replace(String.join(", ", nodesOf(finding)), String.join(", ", nodes)),
+                finding.kind(),
+                finding.code(),
+                Map.of(NODES, List.copyOf(nodes)),
+                finding.noteOnBattery(),
+                finding.notChecked());
     }
 
     /** The merged checks have no command, so the series never repeats them itself. */

@@ -16,6 +16,7 @@ import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
@@ -112,6 +113,11 @@ final class PlanSeries implements CompositePreflight {
     @Override
     public Class<SeriesPlan> planType() {
         return SeriesPlan.class;
+    }
+
+    @Override
+    public RunPurpose purpose(String runId) {
+        return store.find(runId).filter(Series::coversSite).isPresent() ? RunPurpose.OTHER : RunPurpose.SERIES;
     }
 
     @Override

@@ -2,17 +2,12 @@ package io.quiesce.steps.children;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
-import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.PlannedChild;
-import io.quiesce.run.row.RunRow;
-import io.quiesce.run.row.RunRows;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
@@ -25,7 +20,6 @@ import io.quiesce.steps.lifecycle.ChildRunControl;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Each round decides from the stored series alone, so the step may be repeated at any point. */
@@ -50,34 +44,28 @@ final class RunSeries implements Step {
     private final ChildRunControl childRunControl;
     private final ChildRuns childRuns;
     private final Inventory inventory;
-    private final OpenChanges changes;
     private final SiteRound site;
     private final PlanRuns planRuns;
-    private final RunRows rows;
-    private final Transcript transcript;
     private final TurnLosses losses;
+    private final FailedTurns failedTurns;
 
     RunSeries(
             SeriesStore store,
             ChildRunControl childRunControl,
             ChildRuns childRuns,
             Inventory inventory,
-            OpenChanges changes,
             SiteRound site,
             PlanRuns planRuns,
-            RunRows rows,
-            Transcript transcript,
-            TurnLosses losses) {
-        this.rows = rows;
-        this.transcript = transcript;
+            TurnLosses losses,
+            FailedTurns failedTurns) {
         this.store = store;
         this.childRunControl = childRunControl;
         this.childRuns = childRuns;
         this.inventory = inventory;
-        this.changes = changes;
         this.site = site;
         this.planRuns = planRuns;
         this.losses = losses;
+        this.failedTurns = failedTurns;
     }
 
     @Override
@@ -116,7 +104,7 @@ final class RunSeries implements Step {
         boolean goesOn = next == SeriesMove.BEGIN || next == SeriesMove.REST;
         return switch (goesOn && losses.needsPause(series) ? SeriesMove.PAUSE : next) {
             case FOLLOW -> follow(context, series);
-            case ASK -> site.awaitsDeadline(context, series) ? Outcome.again(POLL) : ask(series);
+            case ASK -> site.awaitsDeadline(context, series) ? Outcome.again(POLL) : failedTurns.next(name(), series);
             case END -> end(context, series, "");
             case END_LATE -> end(context, series, "It is too late to start another node. ");
             case PAUSE -> {
@@ -130,19 +118,6 @@ final class RunSeries implements Step {
                 yield move(context, series(context));
             }
         };
-    }
-
-    private Outcome ask(Series series) {
-        TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
-        List<OpenChange> open =
-                changes.findOnNodes(series.cluster(), failed.turn().nodes());
-        String howItEnded = Optional.ofNullable(failed.child())
-                .map(child -> SeriesSentences.howItEnded(
-                        Optional.ofNullable(rows.findByIds(List.of(child.id())).get(child.id()))
-                                .map(RunRow::ending),
-                        transcript.lastDecisions(child.id(), 1)))
-                .orElse("");
-        return Outcome.failed(SeriesSentences.failure(name(), failed, howItEnded, open));
     }
 
     private Outcome follow(StepContext context, Series series) {

@@ -7,6 +7,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.Application;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.remote.hosts.CheckOutput;
@@ -48,5 +49,9 @@ record HostState(String node, Optional<String> silence, Set<String> running, Opt
                         Command.readOnly("check", line, MayStopChecks.TIMEOUT).fromUser()))
                 .map(result -> new CheckOutput(RemainingHosts.HEALTH, scope.cluster()).read(node, node, result));
         return new HostState(node, Optional.empty(), running, health);
+    }
+
+    HostState tolerating(WarningKinds kinds) {
+        return new HostState(node, silence, running, health.map(result -> kinds.tolerate("", result)));
     }
 }

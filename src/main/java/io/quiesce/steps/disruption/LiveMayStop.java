@@ -13,6 +13,7 @@ import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.ReturnReason;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.release.RunbookVersions;
@@ -65,6 +66,7 @@ final class LiveMayStop implements MayStop {
     private final RunValues values;
     private final DrainSettings settings;
     private final StackPreflight preflight;
+    private final NodeReturn nodeReturn;
 
     LiveMayStop(
             List<StackSupport> stacks,
@@ -79,7 +81,8 @@ final class LiveMayStop implements MayStop {
             SentCommands commands,
             RunValues values,
             DrainSettings settings,
-            StackPreflight preflight) {
+            StackPreflight preflight,
+            NodeReturn nodeReturn) {
         this.stacks = stacks;
         this.checks = checks;
         this.refused = refused;
@@ -93,6 +96,7 @@ final class LiveMayStop implements MayStop {
         this.values = values;
         this.settings = settings;
         this.preflight = preflight;
+        this.nodeReturn = nodeReturn;
     }
 
     @Override
@@ -131,8 +135,8 @@ final class LiveMayStop implements MayStop {
                     refusalOnBattery(context, step, nodes, "This run ends, so that the shutdown can begin."));
         }
         if (going.stream().anyMatch(target -> isKeptInService(context, target))) {
-            return Optional.of(refusal(
-                    context, CANNOT_SPARE, step, nodes, "This was skipped at an earlier step. Skip it here too."));
+            return Optional.of(Outcome.failed(refusal(
+                    context, CANNOT_SPARE, step, nodes, "This was skipped at an earlier step. Skip it here too.")));
         }
         if (isHeldByBattery(context, nodes)) {
             return Optional.of(pollOr(
@@ -168,14 +172,28 @@ final class LiveMayStop implements MayStop {
         if (!unreadable.isEmpty() && context.round() >= Waits.RETRIES_IF_UNREADABLE) {
             String text =
                     "%s Quiesce cannot read the output of %s.".formatted(why, Naming.firstFew(unreadable, MAX_NAMED));
-            return refusal(context, reason, step, nodes, text);
+            return Outcome.failed(refusal(context, reason, step, nodes, text));
         }
         List<String> awaited = obstacles.findings().stream()
                 .map(finding -> finding.subject() + ": " + finding.text().replaceFirst("\\.$", ""))
                 .toList();
-        Duration patience =
-                obstacles.isTransient() ? Collections.max(List.of(PATIENCE, Waits.limit(context))) : PATIENCE;
-        return pollOr(context, patience, awaited, () -> refusal(context, reason, step, nodes, why));
+        Duration patience = obstacles.isTransient()
+                        && battery.onBatterySince(context.lock().cluster()).isEmpty()
+                ? Collections.max(List.of(PATIENCE, Waits.limit(context)))
+                : PATIENCE;
+        return pollOr(context, patience, awaited, () -> {
+            Failure failure = nodeReturn.isDue(context, nodes)
+                    ? startReturn(context, step, nodes, why)
+                    : refusal(context, reason, step, nodes, why);
+            return Outcome.failed(failure.withPassing(obstacles.isTransient() ? nodes : List.of()));
+        });
+    }
+
+    private Failure startReturn(StepContext context, String step, List<String> nodes, String why) {
+        waits.end(context, WAIT);
+        context.note(Finding.abridged(cannotSpare(nodes, why) + " The run undoes the drain, without a reboot."));
+        return Failure.of(ReturnReason.NOT_SPARED, step, cannotSpare(nodes, why))
+                .onNodes(nodes);
     }
 
     /** Polls until the timeout, then refuses. Pauses grow to half the time waited, as a poll may probe every node. */
@@ -199,7 +217,16 @@ final class LiveMayStop implements MayStop {
 
     private Outcome refusalOnBattery(StepContext context, String step, List<String> nodes, String advice) {
         refused.saveBatteryRefusal(context, nodes);
-        return refusal(context, StepFailureReason.ON_BATTERY, step, nodes, "It runs on battery. " + advice);
+        return Outcome.failed(
+                refusal(context, StepFailureReason.ON_BATTERY, step, nodes, "It runs on battery. " + advice));
+    }
+
+    @Override
+    public boolean hasPassed(StepContext context, List<String> going, StoredPlan approved) {
+        return checks.obstacles(
+                        context, going, Optional.of(approved), commands.hasChanged(context.runId(), going), false)
+                .findings()
+                .isEmpty();
     }
 
     @Override
@@ -242,7 +269,8 @@ final class LiveMayStop implements MayStop {
                         context, group, approved, isDrainBegun(context, outages, group), takesBaseline));
         List<Finding> findings = new ArrayList<>(ofStack.findings());
         findings.addAll(checks.openChanges(context, group, approved));
-        return new StopObstacles(findings, ofStack.unreadable(), ofStack.isTransient());
+        return new StopObstacles(
+                findings, ofStack.unreadable(), ofStack.isTransient() && findings.equals(ofStack.findings()));
     }
 
     /** Any change on these nodes counts as the start of the drain, because a user's diagram need not mark its drain. */
@@ -269,14 +297,17 @@ final class LiveMayStop implements MayStop {
                 .findFirst();
     }
 
-    private Outcome refusal(StepContext context, FailureReason reason, String step, List<String> nodes, String why) {
+    private Failure refusal(StepContext context, FailureReason reason, String step, List<String> nodes, String why) {
         waits.end(context, WAIT);
         refused.save(context, nodes);
-        String names = Naming.firstFew(nodes, MAX_NAMED);
-        return Outcome.failed(Failure.of(reason, step, "The cluster cannot spare %s now. %s".formatted(names, why))
+        return Failure.of(reason, step, cannotSpare(nodes, why))
                 .onNodes(nodes)
                 .withSkipMeaning(
                         "%s is not taken down. A reboot runbook then starts again what it has stopped there; a stop runbook leaves that stopped."
-                                .formatted(names)));
+                                .formatted(Naming.firstFew(nodes, MAX_NAMED)));
+    }
+
+    private static String cannotSpare(List<String> nodes, String why) {
+        return "The cluster cannot spare %s now. %s".formatted(Naming.firstFew(nodes, MAX_NAMED), why);
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.steps.disruption;
 
 import io.quiesce.core.facts.CheckDefinition;
-import io.quiesce.core.facts.CheckHint;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
@@ -13,6 +12,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunWarnings;
 import io.quiesce.steps.support.StopObstacles;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +44,7 @@ final class MayStopChecks {
     private final Plans plans;
     private final ChildRuns children;
     private final HealthBaselines baselines;
+    private final RunWarnings warnings;
 
     MayStopChecks(
             MayStopScript script,
@@ -51,13 +52,15 @@ final class MayStopChecks {
             CheckResults results,
             Plans plans,
             ChildRuns children,
-            HealthBaselines baselines) {
+            HealthBaselines baselines,
+            RunWarnings warnings) {
         this.script = script;
         this.probe = probe;
         this.results = results;
         this.plans = plans;
         this.children = children;
         this.baselines = baselines;
+        this.warnings = warnings;
     }
 
     /**
@@ -140,11 +143,7 @@ final class MayStopChecks {
             boolean takesBaseline) {
         Optional<RecordedCheck> ofScript = runScriptCheck(context, ID, going);
         if (ofScript.isPresent()) {
-            List<Finding> obstacles = unaccepted(ofScript.get(), approved);
-            return new StopObstacles(
-                    obstacles,
-                    Map.of(),
-                    !obstacles.isEmpty() && ofScript.get().results().get(0).has(CheckHint.TRANSIENT));
+            return obstaclesIn(context, ofScript.get(), approved);
         }
         RemainingHosts hosts = probe.neighbours(
                 context, going, approved.map(StoredPlan::findings).orElse(List.of()));
@@ -154,11 +153,20 @@ final class MayStopChecks {
         if (approved.filter(plan -> !checksOf(plan).isEmpty()).isPresent()) {
             problems.addAll(hosts.onlyCopies(going));
         }
-        List<Finding> obstacles = unaccepted(hostsCheck(context, ID, problems), approved);
-        if (takesBaseline && obstacles.isEmpty()) {
+        StopObstacles obstacles = obstaclesIn(context, hostsCheck(context, ID, problems), approved);
+        if (takesBaseline && obstacles.findings().isEmpty()) {
             baselines.save(context, going, hosts.health());
         }
-        return new StopObstacles(obstacles);
+        return obstacles;
+    }
+
+    private StopObstacles obstaclesIn(StepContext context, RecordedCheck now, Optional<StoredPlan> approved) {
+        List<Finding> obstacles = unaccepted(now, approved);
+        List<RecordedCheck> accepted = approved.map(MayStopChecks::checksOf).orElse(List.of());
+        return new StopObstacles(
+                obstacles,
+                Map.of(),
+                !obstacles.isEmpty() && warnings.find(context).mayPass(now, accepted));
     }
 
     private static List<Finding> unaccepted(RecordedCheck now, Optional<StoredPlan> approved) {
@@ -188,7 +196,8 @@ final class MayStopChecks {
                         CheckDefinition.WITHOUT_COMMAND,
                         answer.line(),
                         context.now(),
-                        List.of(answer.result())));
+                        List.of(answer.result())))
+                .map(check -> warnings.find(context).tolerate(check));
     }
 
     private static RecordedCheck hostsCheck(StepContext context, String id, List<CheckResult> results) {

@@ -5,6 +5,7 @@ import static java.util.function.Predicate.not;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.lock.ChildRun;
@@ -19,6 +20,7 @@ import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.ApplicationFindings;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.RunWarnings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -42,6 +44,7 @@ final class RemainingHostsProbe {
     private final RunValues values;
     private final OpenChanges changes;
     private final OpenChangeProbe changeProbe;
+    private final RunWarnings warnings;
 
     RemainingHostsProbe(
             ChildRuns children,
@@ -49,13 +52,15 @@ final class RemainingHostsProbe {
             Plans plans,
             RunValues values,
             OpenChanges changes,
-            OpenChangeProbe changeProbe) {
+            OpenChangeProbe changeProbe,
+            RunWarnings warnings) {
         this.children = children;
         this.seriesStore = seriesStore;
         this.plans = plans;
         this.values = values;
         this.changes = changes;
         this.changeProbe = changeProbe;
+        this.warnings = warnings;
     }
 
     /** @param found the findings of the run's own plan */
@@ -114,10 +119,12 @@ final class RemainingHostsProbe {
         Optional<ChildRun> child = children.find(context.runId());
         Neighbours neighbours = neighbours(scope, going, child.flatMap(one -> seriesStore.find(one.parentId())));
         List<Target> asked = scope.targets(isDefault ? neighbours.around(going) : neighbours.doneBefore(going));
+        WarningKinds kinds = warnings.find(context);
         List<HostState> hosts = asked.isEmpty()
                 ? List.of()
                 : List.copyOf(context.fanOut()
-                        .runOnEach(asked, target -> HostState.read(target, scope, isDefault, context.runner()))
+                        .runOnEach(asked, target -> HostState.read(target, scope, isDefault, context.runner())
+                                .tolerating(kinds))
                         .values());
 
         List<Finding> earlier = new ArrayList<>(found);

@@ -9,6 +9,7 @@ import io.quiesce.core.facts.CheckHint;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.yaml.StackFile.Preflight;
 import io.quiesce.remote.hosts.CheckOutput;
 import io.quiesce.run.lock.Battery;
@@ -19,6 +20,7 @@ import io.quiesce.runbooks.files.StackFiles;
 import io.quiesce.steps.drawn.DeployedScripts;
 import io.quiesce.steps.drawn.RunScripts;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunWarnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,12 +40,19 @@ final class StackPreflight {
     private final DeployedScripts scripts;
     private final CheckResults results;
     private final Battery battery;
+    private final RunWarnings warnings;
 
-    StackPreflight(DeployedDiagram diagrams, DeployedScripts scripts, CheckResults results, Battery battery) {
+    StackPreflight(
+            DeployedDiagram diagrams,
+            DeployedScripts scripts,
+            CheckResults results,
+            Battery battery,
+            RunWarnings warnings) {
         this.diagrams = diagrams;
         this.scripts = scripts;
         this.results = results;
         this.battery = battery;
+        this.warnings = warnings;
     }
 
     /**
@@ -68,12 +77,13 @@ final class StackPreflight {
         if (!off.isEmpty() && outages.isWholeShutdown(off)) {
             occasions.add(new Occasion("shutdown", off, FindingSeverity.NEEDS_CONSENT));
         }
+        WarningKinds kinds = warnings.find(context);
         List<RecordedCheck> checks = new ArrayList<>();
         for (Occasion occasion : occasions) {
             for (Preflight check : listed) {
                 // the plan of a series merges the checks of its turns by id
                 String id = ID + occasions.indexOf(occasion) + "/" + check.name();
-                checks.add(run(context, outages, id, check, occasion));
+                checks.add(kinds.tolerate(run(context, outages, id, check, occasion)));
             }
         }
         results.replace(context.runId(), ID, checks);

@@ -8,8 +8,11 @@ import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.RunWarnings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /** Gives a step the scripts that were deployed with the runbook of its run. Thread-safe. */
@@ -20,12 +23,19 @@ public final class DeployedScripts {
     private final RunValues values;
     private final Battery battery;
     private final Participants participants;
+    private final RunWarnings warnings;
 
-    DeployedScripts(DeployedDiagram diagrams, RunValues values, Battery battery, Participants participants) {
+    DeployedScripts(
+            DeployedDiagram diagrams,
+            RunValues values,
+            Battery battery,
+            Participants participants,
+            RunWarnings warnings) {
         this.diagrams = diagrams;
         this.values = values;
         this.battery = battery;
         this.participants = participants;
+        this.warnings = warnings;
     }
 
     public RunScripts forStep(StepContext context) {
@@ -54,6 +64,14 @@ public final class DeployedScripts {
                 context.cluster(),
                 context.runId(),
                 participants.forRun(context.runId()).exemptFrom(RunPart.COMMANDS));
+        Set<String> tolerated = warnings.find(context).tolerated();
+        List<String> passing = new ArrayList<>(diagrams.readForRun(context.runId())
+                .runbook()
+                .stackFiles()
+                .passingForScripts(context.cluster().stack().id()));
+        passing.removeAll(tolerated);
+        variables.put(ScriptEnvironment.TOLERATED, String.join("\n", tolerated));
+        variables.put(ScriptEnvironment.PASSING, String.join("\n", passing));
         if (battery.isBatteryShutdown(context.runId())) {
             variables.put(ScriptEnvironment.ON_BATTERY, "yes");
         }

@@ -12,7 +12,9 @@ import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.files.ScriptText;
 import io.quiesce.steps.support.RunValues;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +30,8 @@ public final class RunScripts {
 
     /** With this exit code a script says "not here, and I changed nothing". It is EX_UNAVAILABLE of sysexits.h. */
     static final int NOT_HERE = 69;
+
+    private static final int MAX_TIMEOUTS = 2;
 
     private final StepContext context;
     private final ScriptFiles scripts;
@@ -61,7 +65,7 @@ public final class RunScripts {
      * this run. Its exit code 69 is no answer.
      *
      * @param line the command as it is drawn
-     * @return the result of the node that answered, alone; else the results of all, in the order of asking
+     * @return the result of the node that answered, alone; else the results of all that were asked, in the order of asking
      */
     public Map<Target, CommandResult> firstAnswer(
             String line, List<Target> nodes, Function<Target, CommandResult> ask, Predicate<CommandResult> isAnswer) {
@@ -80,6 +84,13 @@ public final class RunScripts {
                 return Map.of(node, result);
             }
             results.put(node, result);
+            // one host may hang, but after a second timeout it is the command that needs more time
+            if (results.values().stream()
+                            .filter(CommandResult.TimedOut.class::isInstance)
+                            .count()
+                    == MAX_TIMEOUTS) {
+                break;
+            }
         }
         return results;
     }
@@ -108,10 +119,20 @@ public final class RunScripts {
 
     private CommandResult runWithScript(Target target, Command command) {
         Command whole = scripts.calledBy(command.line())
-                .map(script -> command.withScript(call(script, target)))
+                .map(script -> withTimeoutOf(script, command.withScript(call(script, target))))
                 .orElse(command);
         boolean isUndescribed =
                 whole.kind().isChange() && whole.purpose().text().isEmpty();
         return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
+    }
+
+    /** A read-only command gets as long as its script asks for, if that is longer. A change has its own timeout. */
+    private Command withTimeoutOf(Script script, Command command) {
+        Duration asked = context.runner()
+                .probeTimeouts()
+                .scale(new ScriptText(script.files().getOrDefault(script.name(), "")).timeout());
+        return !command.kind().isChange() && asked.compareTo(command.deadline()) > 0
+                ? command.withDeadline(asked)
+                : command;
     }
 }

@@ -35,6 +35,7 @@ import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.RunWarnings;
 import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,6 +145,7 @@ final class SampleCommand implements Step {
     private final DrawnChanges changes;
     private final FailedDrains failedDrains;
     private final Participants participants;
+    private final RunWarnings warnings;
 
     SampleCommand(
             ChosenNodes nodes,
@@ -152,7 +154,8 @@ final class SampleCommand implements Step {
             DeployedScripts deployed,
             DrawnChanges changes,
             FailedDrains failedDrains,
-            Participants participants) {
+            Participants participants,
+            RunWarnings warnings) {
         this.changes = changes;
         this.nodes = nodes;
         this.values = values;
@@ -160,6 +163,7 @@ final class SampleCommand implements Step {
         this.deployed = deployed;
         this.failedDrains = failedDrains;
         this.participants = participants;
+        this.warnings = warnings;
     }
 
     @Override
@@ -196,7 +200,7 @@ final class SampleCommand implements Step {
         Map<String, List<String>> placeholders = values.placeholders(scope);
         RunScripts scripts = deployed.forStep(context);
         Function<Target, CommandResult> ask =
-                target -> scripts.runner().run(target, command(line, target, placeholders));
+                target -> scripts.runner().runProbe(target, command(line, target, placeholders));
         CommandInputs.valueFault(line, scope, placeholders).ifPresent(fault -> {
             throw refusal(line, fault);
         });
@@ -295,7 +299,7 @@ final class SampleCommand implements Step {
             if (check.status() == CheckStatus.UNKNOWN) {
                 silent.put(target, check.sentence().replaceFirst("\\.$", ""));
             } else {
-                checked.put(target, check);
+                checked.put(target, warnings.find(context).tolerate(line(), check));
             }
         }
 

@@ -16,6 +16,8 @@ final class ScriptEnvironment {
     static final String NODE = "QUIESCE_NODE";
     static final String GO_ON = "QUIESCE_GO_ON";
     static final String ON_BATTERY = "QUIESCE_ON_BATTERY";
+    static final String TOLERATED = "QUIESCE_TOLERATED";
+    static final String PASSING = "QUIESCE_PASSING";
 
     private ScriptEnvironment() {}
 

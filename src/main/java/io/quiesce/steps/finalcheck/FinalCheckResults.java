@@ -7,6 +7,7 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.run.finalcheck.EarlierDifferences;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.finalcheck.Snapshot;
 import java.time.Instant;
@@ -60,6 +61,14 @@ final class FinalCheckResults {
                     .collect(Collectors.joining(" "));
             return "The final check has no record of the cluster before its outage. "
                     + (faults.isEmpty() ? "It found no problem." : "These problems may be old or new: " + faults);
+        }
+        List<String> off = rows.stream()
+                .filter(row -> row.after().equals(EarlierDifferences.NOT_BY_QUIESCE))
+                .map(row -> row.kind() + " " + row.name())
+                .distinct()
+                .toList();
+        if (!off.isEmpty()) {
+            return "The run has lost nothing. Off, not by Quiesce: %s.".formatted(Naming.firstFew(off, MAX_NAMED));
         }
         return rows.stream().anyMatch(row -> row.verdict() == Verdict.intended)
                 ? "Everything is in service as before, apart from what was planned or decided."

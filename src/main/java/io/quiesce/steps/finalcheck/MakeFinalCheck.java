@@ -9,6 +9,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.finalcheck.EarlierDifferences;
 import io.quiesce.run.finalcheck.FinalCheckRecord;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.finalcheck.Snapshot;
@@ -47,6 +48,7 @@ final class MakeFinalCheck implements Step {
     private final OutstandingItems outstandingItems;
     private final Battery battery;
     private final FinalCheckSettings settings;
+    private final SeriesBaseline series;
 
     MakeFinalCheck(
             FinalChecks records,
@@ -58,7 +60,8 @@ final class MakeFinalCheck implements Step {
             SeenNodes seen,
             OutstandingItems outstandingItems,
             Battery battery,
-            FinalCheckSettings settings) {
+            FinalCheckSettings settings,
+            SeriesBaseline series) {
         this.records = records;
         this.probe = probe;
         this.checks = checks;
@@ -69,6 +72,7 @@ final class MakeFinalCheck implements Step {
         this.outstandingItems = outstandingItems;
         this.battery = battery;
         this.settings = settings;
+        this.series = series;
     }
 
     @Override
@@ -85,11 +89,11 @@ final class MakeFinalCheck implements Step {
     @Override
     public Outcome run(StepContext context) {
         FinalCheckRecord run = records.find(context.runId());
-        FinalCheck result = check(context, run);
         // the first probe of a large cluster can outlast the timeout, but a transient fault deserves a second one
         Duration polled = context.round() == 0 ? Duration.ZERO : context.waited();
         boolean mayWait = polled.compareTo(settings.timeout()) < 0
                 && battery.onBatterySince(context.lock().cluster()).isEmpty();
+        FinalCheck result = check(context, run, mayWait);
         if (!result.problems().isEmpty() && mayWait) {
             if (context.round() == 0) {
                 context.note(
@@ -99,6 +103,7 @@ final class MakeFinalCheck implements Step {
             return Outcome.again(Collections.min(List.of(PAUSE, settings.timeout())));
         }
         records.save(run.withResult(result));
+        series.remember(run, result);
         outstandingItems.save(context.runId(), OutstandingKind.FINAL_CHECK, result.problems());
         if (!result.problems().isEmpty() || result.beforeRun() == null) {
             context.note(result.sentence());
@@ -106,7 +111,8 @@ final class MakeFinalCheck implements Step {
         return Outcome.done();
     }
 
-    private FinalCheck check(StepContext context, FinalCheckRecord run) {
+    /** A passing condition is polled like a loss. If it stays it is only noted, since the next run waits for it. */
+    private FinalCheck check(StepContext context, FinalCheckRecord run, boolean mayWait) {
         Snapshot own = run.before();
         if (own == null) {
             return FinalCheckResults.withoutSnapshot(context.now());
@@ -124,7 +130,13 @@ final class MakeFinalCheck implements Step {
             List<String> scope = probe.scope(cluster, run.nodes());
             Snapshot after = probeNow(context, run, before, scope);
             return FinalCheckResults.summarize(
-                    compare(context, run, before, after, scope),
+                    compare(
+                            context,
+                            run,
+                            before,
+                            after,
+                            scope,
+                            checks.onlyNoted(context, mayWait ? List.of() : after.checks())),
                     origin.map(FinalCheckRecord::runId).orElse(null),
                     after,
                     context.now());
@@ -141,7 +153,12 @@ final class MakeFinalCheck implements Step {
     }
 
     private List<Compared> compare(
-            StepContext context, FinalCheckRecord run, Snapshot before, Snapshot after, List<String> scope) {
+            StepContext context,
+            FinalCheckRecord run,
+            Snapshot before,
+            Snapshot after,
+            List<String> scope,
+            Set<String> onlyNoted) {
         Cluster cluster = context.cluster();
         List<OpenChange> notPutBack = changes.findByCluster(cluster.name()).stream()
                 .filter(change -> mustPutBack(run, cluster, change))
@@ -151,12 +168,15 @@ final class MakeFinalCheck implements Step {
                         after,
                         Set.copyOf(scope),
                         notPutBack,
-                        intents.find(context, run, before, after),
-                        checks.transients(cluster))
+                        run.purpose() == RunPurpose.SERIES
+                                ? series.intent(run.runId(), context)
+                                : intents.find(context, run, before, after),
+                        onlyNoted)
                 .rows());
         rows.removeIf(row -> run.reviewed().stream()
                 .anyMatch(reviewed ->
                         reviewed.name().equals(row.name()) && reviewed.node().equals(row.node())));
+        rows.replaceAll(row -> EarlierDifferences.excused(row, run.known()));
         rows.addAll(run.reviewed());
         rows.sort(Comparator.comparing(Compared::verdict));
         return rows;
@@ -187,6 +207,7 @@ final class MakeFinalCheck implements Step {
      */
     private static boolean mustPutBack(FinalCheckRecord run, Cluster cluster, OpenChange change) {
         return run.purpose() != RunPurpose.TAKE_OUT
+                && run.purpose() != RunPurpose.SERIES
                 && !change.is(OpenChange.FAILED_PATCH)
                 && run.nodes().containsAll(change.node().isEmpty() ? cluster.nodeNames() : List.of(change.node()));
     }

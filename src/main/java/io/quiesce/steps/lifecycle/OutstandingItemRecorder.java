@@ -6,6 +6,7 @@ import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLocks;
@@ -22,7 +23,9 @@ import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.switching.ShutDownHosts;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,6 +54,7 @@ final class OutstandingItemRecorder implements RunEndListener {
     private final ChildRuns children;
     private final ClusterLocks locks;
     private final Participants participants;
+    private final FinalChecks finalChecks;
 
     OutstandingItemRecorder(
             List<StackSupport> stacks,
@@ -59,7 +63,8 @@ final class OutstandingItemRecorder implements RunEndListener {
             OutstandingItems outstandingItems,
             ChildRuns children,
             ClusterLocks locks,
-            Participants participants) {
+            Participants participants,
+            FinalChecks finalChecks) {
         this.stacks = stacks;
         this.decisions = decisions;
         this.records = records;
@@ -67,6 +72,7 @@ final class OutstandingItemRecorder implements RunEndListener {
         this.children = children;
         this.locks = locks;
         this.participants = participants;
+        this.finalChecks = finalChecks;
     }
 
     @Override
@@ -84,17 +90,26 @@ final class OutstandingItemRecorder implements RunEndListener {
             outstandingItems.save(runId, new OutstandingItem(OutstandingKind.STEPS, leftOut, List.of()));
         }
         sumOverClusters(runId).values().forEach(outstandingItem -> outstandingItems.save(runId, outstandingItem));
-        OutstandingItem.of(OutstandingKind.FINAL_CHECK, lossesOfTurns(runId))
+        OutstandingItem.of(OutstandingKind.FINAL_CHECK, lossesOfSeries(runId))
                 .ifPresent(outstandingItem -> outstandingItems.save(runId, outstandingItem));
     }
 
-    /** Lists the losses found by the child runs' final checks. Each names its turn, as it may be repaired by now. */
-    private List<String> lossesOfTurns(String runId) {
-        return children.findByParent(runId).stream()
-                .filter(ChildRun::good)
-                .flatMap(child -> outstandingItems.findObjects(child.id(), OutstandingKind.FINAL_CHECK).stream()
-                        .map(loss -> "the final check of %s found that %s".formatted(TurnProgress.nameOf(child), loss)))
-                .toList();
+    /**
+     * Lists the losses found by the child runs' final checks, and then those that only the series' own has found. Each
+     * of the former names its turn, as it may be repaired by now.
+     */
+    private List<String> lossesOfSeries(String runId) {
+        Set<String> own = new LinkedHashSet<>(finalChecks.find(runId).problems());
+        List<String> losses = new ArrayList<>();
+        for (ChildRun child :
+                children.findByParent(runId).stream().filter(ChildRun::good).toList()) {
+            for (String loss : outstandingItems.findObjects(child.id(), OutstandingKind.FINAL_CHECK)) {
+                losses.add("the final check of %s found that %s".formatted(TurnProgress.nameOf(child), loss));
+                own.remove(loss);
+            }
+        }
+        losses.addAll(own);
+        return losses;
     }
 
     /** Sums up the outstanding items of a site's clusters. While there are any, the site is not done as planned. */

@@ -2,10 +2,9 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.facts.Naming;
-import io.quiesce.record.transcript.SupersededException;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Failure;
@@ -20,8 +19,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
@@ -33,8 +30,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class RetryOnceMended implements Step {
-
-    private static final Logger log = LoggerFactory.getLogger(RetryOnceMended.class);
 
     private static final int MAX_RETRIES = 3;
 
@@ -62,15 +57,7 @@ final class RetryOnceMended implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        try {
-            return probe(context);
-        } catch (RuntimeException e) {
-            if (e instanceof SupersededException || DatabaseTrouble.explain(e).isPresent()) {
-                throw e;
-            }
-            log.warn("run {}: a person has to answer, since Quiesce could not: {}", context.runId(), e.toString());
-            return Outcome.done();
-        }
+        return FailureQuestions.orLeaveToPerson(context, () -> probe(context));
     }
 
     private Outcome probe(StepContext context) {
@@ -80,7 +67,7 @@ final class RetryOnceMended implements Step {
         Duration waited = context.waited();
         if (lock.isEmpty()
                 || waited.compareTo(MAX_WAIT) > 0
-                || !questions.offersRetry(task)
+                || !questions.offers(task, Decision.RETRY)
                 || questions.automaticRetries(context.runId(), failure) >= MAX_RETRIES) {
             return Outcome.done();
         }
@@ -103,7 +90,7 @@ final class RetryOnceMended implements Step {
         if (!isFixed(failure, seen)) {
             return Outcome.again(settings.lookEvery());
         }
-        transcript.write(() -> questions.retry(task, retryComment(failure)));
+        transcript.write(() -> questions.answer(task, Decision.RETRY, retryComment(failure)));
         return Outcome.done();
     }
 

@@ -22,6 +22,7 @@ import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunWarnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,6 +61,7 @@ public final class HostCheck {
     private final BatteryPlans battery;
     private final SeriesReadings shared;
     private final SeenNodes seenNodes;
+    private final RunWarnings warnings;
 
     HostCheck(
             ChosenNodes nodes,
@@ -78,7 +80,8 @@ public final class HostCheck {
             MayStop mayStop,
             BatteryPlans battery,
             SeriesReadings shared,
-            SeenNodes seenNodes) {
+            SeenNodes seenNodes,
+            RunWarnings warnings) {
         this.seenNodes = seenNodes;
         this.openChanges = openChanges;
         this.nodes = nodes;
@@ -96,6 +99,7 @@ public final class HostCheck {
         this.mayStop = mayStop;
         this.battery = battery;
         this.shared = shared;
+        this.warnings = warnings;
     }
 
     /**
@@ -191,6 +195,7 @@ public final class HostCheck {
         going.addAll(rebooting);
         findings.addAll(openChanges.findings(context, answering, going));
         findings.addAll(mayStop.preflight(context, findings, leaving));
+        warnings.noteForPlan(context).ifPresent(findings::add);
         return ApplicationFindings.joined(findings);
     }
 

@@ -18,6 +18,7 @@ import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -82,6 +83,14 @@ public final class RebootDetector {
                         MachineFindings.isSame(seen.machine(), approved.getOrDefault(seen.node(), seen.machine())))
                 .filter(seen -> isUnexpected(runId, seen, strict))
                 .toList();
+    }
+
+    /** Whether one of these nodes has rebooted without the run's request, even if a person has accepted that. */
+    public boolean hasRebootedUnexpectedly(StepContext context, List<String> nodes) {
+        Stream<String> now = unexpected(context.runId(), context.lock().cluster(), context.runner(), false).stream()
+                .map(RebootDetector::object);
+        return Stream.concat(now, accepted(context.runId()).stream())
+                .anyMatch(boot -> nodes.stream().anyMatch(node -> boot.startsWith(OBJECT_PREFIX + node + ":")));
     }
 
     /**

@@ -55,7 +55,8 @@ public final class NewPlans {
         PlanView whole = DrawnPlanView.addTo(view, own);
         Map<String, String> scripts = new HashMap<>();
         RunPurpose purpose = preflight.purpose(runId);
-        if (purpose != RunPurpose.OTHER) {
+        // the plan of a series has the status checks of its turns
+        if (purpose != RunPurpose.OTHER && purpose != RunPurpose.SERIES) {
             boolean isShutdown = purpose == RunPurpose.SHUT_DOWN;
             DrawnPlan status = drawn.statusChecks(runId, isShutdown ? "State before the shutdown: " : "Final check: ");
             whole = DrawnPlanView.insert(whole, isShutdown ? 0 : whole.steps().size(), status.rows());

@@ -1,7 +1,9 @@
 package io.quiesce.steps.preflight;
 
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.step.Described;
@@ -18,6 +20,7 @@ import io.quiesce.steps.machines.ShutdownNodes;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
 import io.quiesce.steps.support.DrawnDisruption;
+import io.quiesce.steps.support.PassingWait;
 import io.quiesce.steps.support.RunScope;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +54,9 @@ final class SurveyHosts implements PreflightStep {
     private final HostCheck hosts;
     private final BatteryPlans battery;
     private final ShutdownNodes shutdowns;
-    private final TurnWait turnWait;
+    private final PassingWait passingWait;
     private final ClusterLocks locks;
+    private final CheckResults results;
 
     SurveyHosts(
             DeployedDiagram diagrams,
@@ -60,15 +64,17 @@ final class SurveyHosts implements PreflightStep {
             HostCheck hosts,
             BatteryPlans battery,
             ShutdownNodes shutdowns,
-            TurnWait turnWait,
-            ClusterLocks locks) {
+            PassingWait passingWait,
+            ClusterLocks locks,
+            CheckResults results) {
         this.diagrams = diagrams;
         this.plans = plans;
         this.hosts = hosts;
         this.battery = battery;
         this.shutdowns = shutdowns;
-        this.turnWait = turnWait;
+        this.passingWait = passingWait;
         this.locks = locks;
+        this.results = results;
     }
 
     @Override
@@ -94,7 +100,7 @@ final class SurveyHosts implements PreflightStep {
         if (shutdowns.leaveOutWhatIsOff(context, findings)) {
             findings = hosts.checkAllNodes(context, mayBeOff);
         }
-        Optional<Outcome> waiting = turnWait.await(context);
+        Optional<Outcome> waiting = passingWait.await(context, repeatedChecks(runId));
         if (waiting.isPresent()) {
             return waiting.get();
         }
@@ -104,6 +110,15 @@ final class SurveyHosts implements PreflightStep {
         ShownPlan shown =
                 plans.save(runId, preflightResult, this, PlanView.of(context.lock(), title, List.of(), findings));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    /** The checks in the diagram are separate steps. Only the renewal of a plan repeats them with this one. */
+    private List<RecordedCheck> repeatedChecks(String runId) {
+        boolean isRenewal =
+                plans.findLatest(runId, DiagramPreflightResult.class).isPresent();
+        return results.findChecks(runId).stream()
+                .filter(check -> isRenewal || check.order().command().isEmpty())
+                .toList();
     }
 
     /** Falls back on the stored plan, because {@code RenewOldPlan} repeats this step without this input. */

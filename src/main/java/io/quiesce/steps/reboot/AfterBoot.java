@@ -8,6 +8,7 @@ import static io.quiesce.steps.support.StepFailureReason.UNITS_FAILED;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.RebootNeed;
@@ -18,6 +19,7 @@ import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.lock.NodeReboots.Baseline;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.steps.machines.MachineFindings;
 import io.quiesce.steps.support.RebootOption;
 import java.util.List;
@@ -39,11 +41,13 @@ final class AfterBoot {
     private final NodeReboots reboots;
     private final NodeMachines machines;
     private final Decisions decisions;
+    private final DeployedDiagram diagrams;
 
-    AfterBoot(NodeReboots reboots, NodeMachines machines, Decisions decisions) {
+    AfterBoot(NodeReboots reboots, NodeMachines machines, Decisions decisions, DeployedDiagram diagrams) {
         this.reboots = reboots;
         this.machines = machines;
         this.decisions = decisions;
+        this.diagrams = diagrams;
     }
 
     /** Returns empty if all is well on those of the nodes that have rebooted, or has been accepted. */
@@ -65,7 +69,7 @@ final class AfterBoot {
                         unread.add(target, NO_ANSWER, "it has rebooted, but does not answer now: " + silent.why());
                     } else {
                         checkName(runId, target, reading.orElseThrow(), unexpectedChanges);
-                        checkUnits(runId, target, reading.orElseThrow(), unexpectedChanges);
+                        checkUnits(context, target, reading.orElseThrow(), unexpectedChanges);
                     }
                 });
         RebootNeeded.probe(context, rebooted)
@@ -87,13 +91,19 @@ final class AfterBoot {
         }
     }
 
-    private void checkUnits(String runId, Target target, Boot boot, UnexpectedChanges unexpectedChanges) {
+    /** Leaves out the stack's own units. One may time out at boot, and the runbook then starts it and waits for it. */
+    private void checkUnits(StepContext context, Target target, Boot boot, UnexpectedChanges unexpectedChanges) {
+        String runId = context.runId();
+        StackFile stack = diagrams.readForRun(runId)
+                .runbook()
+                .stackFiles()
+                .file(context.cluster().stack().id());
         reboots.findBaseline(runId, target.node(), Baseline.FAILED_UNITS)
                 .ifPresent(before -> unexpectedChanges.add(
                         target,
                         UNITS_FAILED,
                         boot.failedUnits().stream()
-                                .filter(unit -> !before.contains(unit))
+                                .filter(unit -> !before.contains(unit) && !stack.startsUnit(unit))
                                 .toList(),
                         units -> "it has rebooted, and these units have newly failed: "
                                 + Naming.firstFew(units, MAX_NAMED)));

@@ -14,7 +14,7 @@ public final class DrawnDisruption {
     /** The property by which a drawn change names the nodes that it takes out of service. */
     private static final String DISRUPTS = "disrupts";
 
-    private static final String REPEAT_AFTER_PATCH = "repeatAfterPatch";
+    public static final String REPEAT_AFTER_PATCH = "repeatAfterPatch";
 
     private static final Set<String> REBOOTING = Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
     private static final Set<String> STOPPING = Set.of(SharedSteps.HALT_APPLICATIONS, SharedSteps.SHUT_DOWN_HOSTS);

@@ -2,6 +2,7 @@ package io.quiesce.steps.support;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import java.util.Collection;
@@ -30,6 +31,13 @@ public interface MayStop {
      * @return empty once that is done; otherwise the outcome that the step must return
      */
     Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going);
+
+    /**
+     * Asks once whether a passing condition has gone. The answer allows nothing: each step still has to {@link #ask}.
+     *
+     * @param approved the plan whose accepted warnings do not count
+     */
+    boolean hasPassed(StepContext context, List<String> going, StoredPlan approved);
 
     /** Whether a person has answered a refusal by skipping the node. The run then never takes it out of service. */
     boolean isKeptInService(StepContext context, Target target);

@@ -25,7 +25,7 @@ public final class StateWords {
 
     /**
      * Like {@link #headline}, for whoever decides while a run is active. It always says whether data is served.
-     * Problems beyond the first {@value #MAX_PROBLEMS} are silently omitted.
+     * It names the first {@value #MAX_PROBLEMS} problems, and counts the others.
      */
     public static String duringRun(ClusterState state) {
         return duringRun(state, List.of());
@@ -39,12 +39,18 @@ public final class StateWords {
         String verdict = state.service() == ClusterState.Service.DEGRADED
                 ? state.cluster() + " is degraded, but still in service"
                 : verdict(state);
-        return state.problems().stream()
+        List<String> problems = state.problems().stream()
                 .filter(problem -> !repeats(problem, listed))
                 .map(problem -> sentenceWithHosts(state, problem))
                 .distinct()
+                .toList();
+        int more = problems.size() - MAX_PROBLEMS;
+        String rest = more > 0
+                ? " There %s %s.".formatted(Naming.verb(more, "is", "are"), Naming.counted(more, "more problem"))
+                : "";
+        return problems.stream()
                 .limit(MAX_PROBLEMS)
-                .collect(Collectors.joining(" ", verdict + ". ", ""))
+                .collect(Collectors.joining(" ", verdict + ". ", rest))
                 .strip();
     }
 

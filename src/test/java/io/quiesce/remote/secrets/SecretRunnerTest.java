@@ -22,6 +22,7 @@ import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretFile;
 import io.quiesce.inventory.SecretSource.SecretVariable;
 import io.quiesce.inventory.Stack;
+import io.quiesce.inventory.Tolerance;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +58,8 @@ class SecretRunnerTest {
                 Map.of(),
                 Schedule.NONE,
                 Optional.empty(),
-                secrets);
+                secrets,
+                Tolerance.AS_SHIPPED);
         return new SecretRunner(
                 new Shells(),
                 new Inventory(List.of(cluster)),

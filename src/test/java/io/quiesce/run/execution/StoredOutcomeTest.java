@@ -76,6 +76,7 @@ class StoredOutcomeTest {
                         "unclear",
                         "silent",
                         "notDown",
+                        "passing",
                         "code");
         assertThat(variable.path("code").asText()).isEqualTo("step.timed-out");
     }

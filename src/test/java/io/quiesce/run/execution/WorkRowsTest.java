@@ -119,7 +119,7 @@ class WorkRowsTest extends StoreFixture {
     @Test
     void findsTheLatestFailure() {
         Failure failure = new Failure(
-                "step", "n1", "", "", "Failed.", "", List.of("n1"), List.of(), List.of(), List.of(), "code");
+                "step", "n1", "", "", "Failed.", "", List.of("n1"), List.of(), List.of(), List.of(), List.of(), "code");
         rows.claim("work");
         rows.end("work", Json.write(new StoredOutcome(Map.of(), Map.of(), failure)));
         rows.close("work");

@@ -264,6 +264,7 @@ class ParsedCommandTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         "step.unexpected-exit-code"));
     }
 

@@ -8,6 +8,7 @@ import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import io.quiesce.inventory.Stack;
+import io.quiesce.inventory.Tolerance;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
@@ -46,7 +47,8 @@ class NeededSecretsTest {
                 Map.of(),
                 Schedule.NONE,
                 Optional.empty(),
-                secrets);
+                secrets,
+                Tolerance.AS_SHIPPED);
         DrawnRow row = new DrawnRow("Task_Dump", "Dump", List.of("n"), "all", line, "", false, "");
         return new NeededSecrets((run, given) -> new DrawnPlan(List.of(row), List.of()), fetcher)
                 .findings("run", cluster, List.of(), Map.of("ledger", line));

@@ -6,6 +6,7 @@ import io.quiesce.run.lock.Battery;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The power has never failed. */
 final class OnMains implements Battery {
@@ -56,5 +57,10 @@ final class OnMains implements Battery {
     @Override
     public boolean wasBatteryShutdown(String runId) {
         return false;
+    }
+
+    @Override
+    public Optional<Set<String>> findToleratedInAdvance(String runId, String cluster) {
+        return Optional.empty();
     }
 }

@@ -99,7 +99,8 @@ public final class PlanFixtures {
                 DrawnAction.Stage.LATER,
                 List.of(),
                 scripts,
-                Map.of());
+                Map.of(),
+                false);
     }
 
     public static DrawnAction withProperties(DrawnAction act, Map<String, String> properties) {
@@ -113,7 +114,8 @@ public final class PlanFixtures {
                 act.stage(),
                 act.after(),
                 act.scripts(),
-                properties);
+                properties,
+                false);
     }
 
     public static RunScope whole(Cluster cluster) {

@@ -111,6 +111,7 @@ class StepDescriptionsTest {
         Set<String> described = new TreeSet<>(CATALOGUE.names());
         described.add("cleanUpDeletedRun");
         described.add("retryOnceMended");
+        described.add("retryOncePassed");
         described.add("endMissedRun");
         described.add("makeFinalCheck");
         assertThat(beans).isEqualTo(described);

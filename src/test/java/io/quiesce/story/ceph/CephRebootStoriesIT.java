@@ -1,6 +1,5 @@
 package io.quiesce.story.ceph;
 
-import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.OpenChange;
@@ -52,7 +51,8 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
                         "check-requirements.py reboot ce-1 ce-4",
                         "check-requirements.py reboot ce-1 ce-4",
                         "may-stop.py ce-1 ce-4",
-                        "prepare-reboot.py ce-1 ce-4",
+                        "may-stop.py ce-1 ce-4",
+                        "prepare-reboot.py --asked ce-1 ce-4",
                         "may-stop.py ce-1 ce-4",
                         "stop-daemons.py osd mds",
                         "stop-daemons.py osd mds",
@@ -89,32 +89,26 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         run.asks("Task_ApprovePlan");
         hosts.answer("may-stop", WARNING, "An OSD and a monitor are down.\nobject: osd.4\nobject: mon.ce-2");
 
-        run.approve().failsAt("Task_StopOsds").refuses("operator", "skip").answer("abandon");
+        run.approve().failsAt("Task_Prepare").refuses("operator", "skip").answer("abandon");
 
         run.endsAt("End_RebootAbandoned");
-        assertThat(hosts.changes()).containsExactly("run prepare-reboot");
+        assertThat(hosts.changes()).isEmpty();
     }
 
     @Test
-    void aMonitorThatDiesDuringThePatchHoldsTheRebootBackUntilItReturns() {
-        StoryRun run = patchedWhileAMonitorDies();
-        StoryRun.Question question = run.failsAt("Task_StopAgain", "ce-2").because(CANNOT_SPARE);
-        assertThat(hosts.changes("reboot")).isEmpty();
+    void nooutIsUnsetIfTheHostCannotBeSparedJustBeforeItsOsdsStop() {
+        hosts.before("prepare-reboot", () -> hosts.answer("may-stop", CRITICAL, "It is not safe."));
 
-        hosts.fix("may-stop");
-        question.answer("retry");
+        reboot("ce-2").approve().endsAt("End_HostWasNotRebooted");
 
-        run.endsAt("End_HostIsBack");
-        assertThat(hosts.changes()).containsOnlyOnce("patch ce-2", "reboot ce-2");
+        assertThat(hosts.changes()).containsExactly("run prepare-reboot", "run restore");
     }
 
     @Test
     void aHostThatCannotBeSparedAfterItsPatchIsPutBackWithoutItsReboot() {
         StoryRun run = patchedWhileAMonitorDies();
 
-        run.failsAt("Task_StopAgain", "ce-2").answer("skip");
-
-        run.endsAt("End_StepsWereSkipped");
+        run.endsAt("End_HostWasNotRebooted");
         assertThat(hosts.changes()).endsWith("patch ce-2", "run start-daemons", "run restore");
         assertThat(openChanges.findByCluster(hosts.name())).isEmpty();
     }
@@ -136,14 +130,14 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
     void aSecondRebootPutsBackWhatAnAbandonedOneHasLeft() {
         hosts.answer("check-flags --only=noout", WARNING, "noout is set on ce-2.");
         hosts.answer("check-daemons", WARNING, "Ceph daemons are stopped.");
-        StoryRun first = patchedWhileAMonitorDies();
-        first.failsAt("Task_StopAgain").answer("abandon");
+        hosts.fault("ce-2", Fault.REFUSES_REBOOT);
+        StoryRun first = reboot("ce-2").approve();
+        first.failsAt("Task_RebootHosts").answer("abandon");
         first.endsAt("End_RebootAbandoned");
         assertThat(openChanges.findByCluster(hosts.name()))
                 .extracting(OpenChange::phrase)
                 .containsExactlyInAnyOrder("noout is set", "Ceph daemons are stopped");
-        hosts.fix("may-stop");
-
+        hosts.fix("ce-2", Fault.REFUSES_REBOOT);
         reboot("ce-2").approve().endsAt("End_HostIsBack");
 
         assertThat(openChanges.findByCluster(hosts.name())).isEmpty();
@@ -158,7 +152,7 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         hosts.answer("may-stop", CRITICAL, "It is not safe.");
 
         failure.answer("retry");
-        run.failsAt("Task_StopOsds");
+        run.failsAt("Task_Prepare");
         run.abort();
 
         run.endsAt("End_RebootAborted");

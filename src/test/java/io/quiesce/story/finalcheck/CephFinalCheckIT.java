@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CephFinalCheckIT extends SeriesStory<ScriptedCeph> {
 
     private static final String HEALTH_ERR =
-            "HEALTH_ERR: 1 filesystem is offline.\nobject: MDS_ALL_DOWN\nadvice: Read ceph health detail.";
+            "HEALTH_ERR: 1 filesystem is offline.\nobject: MDS_ALL_DOWN (HEALTH_ERR)\nadvice: Read ceph health detail.";
     private static final String BACK = "End_ClusterIsBack";
     private static final Map<String, Object> CE_4 = Map.of("node", "ce-4");
 

@@ -7,6 +7,7 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
 import io.quiesce.support.Part;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -70,5 +71,46 @@ class OpenVStorageFinalCheckIT extends Story<ScriptedOpenVStorage> {
         hosts.stopWorkload("db01");
 
         run.endsWithWarningAt("End_NodeIsBack", "db01");
+    }
+
+    @Test
+    void theWayBackOnlyNotesAGuestThatItsOwnerHasStoppedMeanwhile() {
+        stop("ovs-e1");
+        hosts.stopWorkload("db01");
+
+        StoryRun run = start(RESTART);
+        assertThat(run.asks("Task_ApprovePlan")
+                        .shows("planView")
+                        .path("findings")
+                        .findValuesAsText("text"))
+                .anyMatch(text -> text.contains("not by Quiesce") && text.contains("db01"));
+        run.approve().endsWithoutLossAt(BACK);
+
+        assertThat(run.compared(Verdict.noted)).anyMatch(row -> row.contains("db01"));
+    }
+
+    @Test
+    void aGuestThatStopsAfterThePlanOfTheWayBackIsALoss() {
+        stop("ovs-e1");
+        StoryRun run = start(RESTART).approve();
+        run.until("the start of the guest", () -> hosts.runs("web01"));
+
+        hosts.stopWorkload("db01");
+
+        run.endsWithWarningAt(BACK, "db01");
+    }
+
+    @Test
+    void anOldBaselineExpiresOnceNothingOfItsRunIsInEffect() {
+        stop("ovs-e1");
+        time.pass(Duration.ofDays(3));
+        StoryRun late = start(RESTART).approve();
+        late.until("the start of the guest", () -> hosts.runs("web01"));
+        hosts.stopWorkload("db01");
+        late.endsWithWarningAt(BACK, "db01");
+
+        StoryRun again = start(RESTART).approve().endsWithoutLossAt(BACK);
+
+        assertThat(again.notes()).anyMatch(note -> note.contains("no record of the cluster before its outage"));
     }
 }

@@ -61,27 +61,22 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
     }
 
     @Test
-    void aPartnerThatDiesDuringThePatchHoldsTheRebootBackUntilItReturns() {
+    void aHostWhosePartnerDiesDuringThePatchServesAgainWithoutAPerson() {
         hosts.duringPatch = () -> hosts.cutPower("db-2");
+
         StoryRun run = start(REBOOT, PATCH_DB_1).approve();
 
-        StoryRun.Question question = run.failsAt("Task_RebootHosts", "db-1").because(CANNOT_SPARE);
-        assertThat(hosts.changes("reboot")).isEmpty();
-
-        hosts.switchOnByHand("db-2");
-        question.answer("retry");
-        run.endsAt("End_HostIsBack");
-        assertThat(hosts.changes()).containsExactly("halt db-1", "patch db-1", "reboot db-1", "start db-1");
+        run.endsAt("End_HostWasNotRebooted");
+        assertThat(hosts.changes()).containsExactly("halt db-1", "patch db-1", "start db-1");
+        assertThat(run.notes()).anyMatch(note -> note.contains("db-2 does not answer"));
     }
 
     @Test
-    void aSkipPutsTheHostBackIntoServiceWithoutItsReboot() {
+    void aHostWhosePartnerFallsIllIsPutBackWithoutItsReboot() {
         hosts.duringPatch = () -> hosts.fault("db-2", Fault.UNHEALTHY);
         StoryRun run = start(REBOOT, PATCH_DB_1).approve();
 
-        run.failsAt("Task_RebootHosts").because(CANNOT_SPARE).answer("skip");
-
-        run.endsAt("End_StepsWereSkipped");
+        run.endsAt("End_HostWasNotRebooted");
         assertThat(hosts.changes()).containsExactly("halt db-1", "patch db-1", "start db-1");
     }
 
@@ -150,7 +145,7 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
             hosts.stopWorkload("db-2");
         };
 
-        start(REBOOT, PATCH_DB_1).approve().failsAt("Task_RebootHosts").because(CANNOT_SPARE);
+        start(REBOOT, PATCH_DB_1).approve().endsAt("End_HostWasNotRebooted");
 
         assertThat(hosts.changes()).containsExactly("halt db-1", "patch db-1");
     }

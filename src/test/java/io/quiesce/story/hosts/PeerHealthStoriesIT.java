@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The health line of each host counts the other members, so it notices each drain. */
 @Tag(Part.STORIES)
@@ -169,28 +170,27 @@ class PeerHealthStoriesIT extends SeriesStory<PeerHealthStoriesIT.Grid> {
     }
 
     @ParameterizedTest
-    @CsvSource({"member stop, Task_PatchHosts", "install-updates, Task_RebootHosts"})
-    void aPeerThatDiesHoldsTheRunUntilItIsBack(String command, String step) {
+    @ValueSource(strings = {"member stop", "install-updates"})
+    void aPeerThatDiesPreventsTheReboot(String command) {
         hosts.during(command, () -> hosts.cutPower("g-2"));
         StoryRun run = start(REBOOT, PATCH_G_1).approve();
 
-        run.failsAt(step, "g-1").because(CANNOT_SPARE).answer("retry");
-        StoryRun.Question again = run.failsAt(step, "g-1").because(CANNOT_SPARE);
-        assertThat(hosts.changes("reboot")).isEmpty();
+        // the host runs again, and its own health line misses the peer
+        StoryRun.Question health = run.failsAt("Task_CheckByCommand");
+        assertThat(run.openChanges()).noneMatch(change -> change.contains("application"));
 
         hosts.switchOnByHand("g-2");
-        again.answer("retry");
-        run.endsAt(BACK);
+        health.answer("retry");
+        run.endsAt("End_HostWasNotRebooted");
+        assertThat(hosts.changes("reboot")).isEmpty();
     }
 
     @Test
-    void aRetryDoesNotExcuseHealthThatGotWorseDuringThePatch() {
+    void healthThatGotWorseDuringThePatchPreventsTheReboot() {
         hosts.during("install-updates", () -> hosts.fault("g-2", Fault.UNHEALTHY));
-        StoryRun run = start(REBOOT, PATCH_G_1).approve();
 
-        run.failsAt("Task_RebootHosts").because(CANNOT_SPARE).answer("retry");
+        start(REBOOT, PATCH_G_1).approve().endsAt("End_HostWasNotRebooted");
 
-        run.failsAt("Task_RebootHosts").because(CANNOT_SPARE);
         assertThat(hosts.changes("reboot")).isEmpty();
     }
 

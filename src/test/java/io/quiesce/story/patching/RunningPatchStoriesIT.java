@@ -180,7 +180,7 @@ class RunningPatchStoriesIT extends SeriesStory<ScriptedHosts> {
         run.abort();
 
         run.endsAt("End_RebootAborted");
-        assertThat(hosts.stops()).doesNotContain("db-1");
+        assertThat(hosts.stopsOfTurns(run.id())).doesNotContain("db-1");
         assertThat(run.openChanges()).contains("db-1 patch");
     }
 }

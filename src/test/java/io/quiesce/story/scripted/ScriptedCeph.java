@@ -6,6 +6,7 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,8 @@ public class ScriptedCeph extends ScriptedCluster {
     private static final String FOLDER = "scripts/ceph/";
 
     private final Map<String, CommandResult> answers = new HashMap<>();
+    private final Map<String, Runnable> events = new HashMap<>();
+    private final Map<String, Duration> deadlines = new HashMap<>();
     private final List<String> lines = new ArrayList<>();
     private Map<String, String> environment = Map.of();
     private Runnable duringPatch = () -> {};
@@ -42,6 +45,20 @@ public class ScriptedCeph extends ScriptedCluster {
     /** @param script its name without folder and ending; with arguments, it stands for only that call */
     public synchronized void answer(String script, int exitCode, String output) {
         answers.put(script, new Exited(exitCode, Output.of(output + "\n"), Output.EMPTY));
+    }
+
+    public synchronized void timesOut(String script) {
+        answers.put(script, new CommandResult.TimedOut(Duration.ofMinutes(1), Output.EMPTY, Output.EMPTY, 0));
+    }
+
+    /** Has something happen at each call of a script. */
+    public synchronized void before(String script, Runnable event) {
+        events.put(script, event);
+    }
+
+    /** The deadline of the script's latest call. */
+    public synchronized Duration deadlineOf(String script) {
+        return deadlines.get(FOLDER + script + ".py");
     }
 
     /** Each call of a script with its arguments, without the folder. */
@@ -72,6 +89,7 @@ public class ScriptedCeph extends ScriptedCluster {
     @Override
     public synchronized CommandResult run(Target target, Command command) {
         command.script().ifPresent(call -> environment = call.environment());
+        command.script().ifPresent(call -> deadlines.put(call.script().name(), command.deadline()));
         CommandResult result = super.run(target, command);
         if (command.kind().isChange() && command.line().contains("install-updates")) {
             duringPatch.run();
@@ -81,6 +99,7 @@ public class ScriptedCeph extends ScriptedCluster {
 
     /** Answers one call of a script on this node. */
     protected CommandResult script(String node, String script, List<String> arguments) {
+        events.getOrDefault(script, () -> {}).run();
         CommandResult given = answers.getOrDefault(script + " " + String.join(" ", arguments), answers.get(script));
         if (given != null) {
             return given;

@@ -10,6 +10,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.stacks.vxvm.probes.Framed;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -218,6 +219,14 @@ public class ScriptedCluster implements CommandRunner {
     /** The nodes on which a run has ended processes, in that order. */
     public List<String> stops() {
         return shells.stopped().stream().map(stop -> stop.target().node()).toList();
+    }
+
+    /** Like {@link #stops}, without those of a series, which end only the series' own probes. */
+    public List<String> stopsOfTurns(String seriesId) {
+        return shells.stopped().stream()
+                .filter(stop -> !stop.id().equals(Origin.runPrefix(seriesId)))
+                .map(stop -> stop.target().node())
+                .toList();
     }
 
     // For the stacks

@@ -95,7 +95,7 @@ class PreemptionStoriesIT extends BatteryStory {
         untilUnlocked(site);
 
         series.endsAt("End_RebootAborted");
-        assertThat(hosts.apps.stops()).doesNotContain("db-1");
+        assertThat(hosts.apps.stopsOfTurns(series.id())).doesNotContain("db-1");
         assertThat(hosts.apps.off()).containsExactly("db-2");
         assertThat(hosts.ceph.off()).isEqualTo(ScriptedCeph.SERVERS);
     }

@@ -50,6 +50,7 @@ public final class ErrorRules {
         Set<String> raised = new TreeSet<>();
         if (contents.steps().all().stream().anyMatch(StepDescription::raisesStepFailed)) {
             raised.add(Failure.CODE);
+            raised.add(Failure.NOT_SPARED);
         }
         contents.elements(EndEvent.class).forEach(end -> codesOf(end.element()).forEach(raised::add));
         return contents.elements(Event.class).stream()

@@ -58,11 +58,12 @@ public final class ScriptRules {
             try {
                 StackFile.read(file.text()).preflight().forEach(check -> checkPreflight(name, check));
             } catch (IllegalArgumentException faults) {
-                violations.add(new Violation(
-                        name,
-                        Rule.UNUSABLE_SCRIPT,
-                        "The description of the stack is invalid: %s.".formatted(faults.getMessage()),
-                        "Correct it. Its keys are title, packages, groups, data-checks, transient and preflight."));
+                violations.add(
+                        new Violation(
+                                name,
+                                Rule.UNUSABLE_SCRIPT,
+                                "The description of the stack is invalid: %s.".formatted(faults.getMessage()),
+                                "Correct it. Its keys are title, packages, groups, data-checks, tolerated, passing, transient, units and preflight."));
             }
         }
     }

@@ -50,13 +50,15 @@ final class ActionCollector {
      * @param after the names of the activities directly before the scope
      * @param following what comes after the scope
      * @param isApproved whether an approval comes before the scope
+     * @param hasReturn see {@link DrawnAction#hasReturn}
      */
     private record Route(
             List<CallActivity> calls,
             Placement placement,
             List<String> after,
             Set<Content> following,
-            boolean isApproved) {}
+            boolean isApproved,
+            boolean hasReturn) {}
 
     private final Map<String, Diagram> diagrams;
     private final Contents contents;
@@ -81,7 +83,7 @@ final class ActionCollector {
             return new DrawnRunbook.Outline(List.of(), false, false);
         }
         collector.visitScope(
-                diagram, diagram.process(), new Route(List.of(), Placement.ALWAYS, List.of(), Set.of(), false));
+                diagram, diagram.process(), new Route(List.of(), Placement.ALWAYS, List.of(), Set.of(), false, false));
         Set<Content> all = collector.contentOf(diagram.all(FlowNode.class));
         return new DrawnRunbook.Outline(
                 collector.actions, all.contains(Content.SURVEY), all.contains(Content.APPROVAL));
@@ -99,7 +101,10 @@ final class ActionCollector {
         }
         diagram.handlersOf(scope).forEach(handler -> {
             Placement placement = route.placement().and(placementOf(diagram, handler));
-            visitScope(diagram, handler, new Route(route.calls(), placement, List.of(), Set.of(), route.isApproved()));
+            visitScope(
+                    diagram,
+                    handler,
+                    new Route(route.calls(), placement, List.of(), Set.of(), route.isApproved(), route.hasReturn()));
         });
     }
 
@@ -118,7 +123,8 @@ final class ActionCollector {
         boolean isApproved = outer.isApproved()
                 || graph.upstream(List.of(node)).stream().anyMatch(one -> holds(diagram, one, Content.APPROVAL));
         Placement placement = outer.placement().and(own.withRepeats(repeats));
-        return new Route(outer.calls(), placement, before(graph, node, outer), following, isApproved);
+        return new Route(
+                outer.calls(), placement, before(graph, node, outer), following, isApproved, outer.hasReturn());
     }
 
     private static Placement placementOf(Diagram diagram, SubProcess handler) {
@@ -151,7 +157,13 @@ final class ActionCollector {
         visitScope(
                 phase,
                 phase.process(),
-                new Route(calls, placement, route.after(), route.following(), route.isApproved()));
+                new Route(
+                        calls,
+                        placement,
+                        route.after(),
+                        route.following(),
+                        route.isApproved(),
+                        route.hasReturn() || caller.declaresReturn(call)));
     }
 
     private DrawnAction toAction(Diagram diagram, ServiceTask task, StepDescription step, Route route) {
@@ -191,7 +203,8 @@ final class ActionCollector {
                 scripts,
                 properties(task, call.filter(any -> step.input("command")
                         .filter(StepInput::ofCall)
-                        .isPresent())));
+                        .isPresent())),
+                route.hasReturn());
     }
 
     private static Map<String, String> properties(ServiceTask task, Optional<CallActivity> call) {

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules.model;
 
+import io.quiesce.run.step.Failure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +22,7 @@ import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.ErrorEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.EventDefinition;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
@@ -326,6 +328,14 @@ public final class Diagram {
 
     public static Stream<MultiInstanceLoopCharacteristics> loops(FlowElement element) {
         return element.getChildElementsByType(MultiInstanceLoopCharacteristics.class).stream();
+    }
+
+    /** Whether a boundary event of the call catches {@link Failure#NOT_SPARED}, by which it declares a return. */
+    public boolean declaresReturn(CallActivity call) {
+        return boundariesOf(call).stream()
+                .flatMap(event -> definitions(event, ErrorEventDefinition.class))
+                .flatMap(error -> Stream.ofNullable(error.getError()))
+                .anyMatch(error -> Failure.NOT_SPARED.equals(error.getErrorCode()));
     }
 
     public static boolean has(FlowNode event, Class<? extends EventDefinition> definition) {

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param after the names of the activities directly before the step; several where paths merge
  * @param scripts the scripts that its commands may name
  * @param properties the extension properties of its task, and of the call that supplies its command
+ * @param hasReturn whether a call that leads to it declares how its nodes return to service if they cannot be spared
  */
 public record DrawnAction(
         String process,
@@ -32,7 +33,8 @@ public record DrawnAction(
         Stage stage,
         List<String> after,
         ScriptFiles scripts,
-        Map<String, String> properties) {
+        Map<String, String> properties,
+        boolean hasReturn) {
 
     /** Where a step stands relative to the first plan of its run. */
     public enum Stage {
@@ -82,11 +84,13 @@ public record DrawnAction(
 
     /** Returns a copy with the input values of an actual run. */
     public DrawnAction withInputs(Map<String, String> given) {
-        return new DrawnAction(process, path, name, step, given, placement, stage, after, scripts, properties);
+        return new DrawnAction(
+                process, path, name, step, given, placement, stage, after, scripts, properties, hasReturn);
     }
 
     public DrawnAction named(String other) {
-        return new DrawnAction(process, path, other, step, inputs, placement, stage, after, scripts, properties);
+        return new DrawnAction(
+                process, path, other, step, inputs, placement, stage, after, scripts, properties, hasReturn);
     }
 
     /** The ids of process and element, which together name a step within a runbook and its phases. */

@@ -14,6 +14,7 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 record Raised(boolean isError, String code) {
 
     static final Raised STEP_FAILED = new Raised(true, Failure.CODE);
+    static final Raised NOT_SPARED = new Raised(true, Failure.NOT_SPARED);
 
     boolean isCaughtBy(Raised event) {
         return event.isError == isError && (event.code.isEmpty() || event.code.equals(code));

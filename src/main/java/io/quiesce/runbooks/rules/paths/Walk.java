@@ -339,6 +339,9 @@ final class Walk {
             }
             if (contents.mayFail(task)) {
                 raise(task, new Thrown(Raised.STEP_FAILED, effects.afterFailure(task, path)));
+                if (around.caught().contains(Raised.NOT_SPARED)) {
+                    raise(task, new Thrown(Raised.NOT_SPARED, path));
+                }
             } else if (isGate) {
                 raise(task, new Thrown(Raised.STEP_FAILED, Gates.failed(diagram, task, path)));
             }

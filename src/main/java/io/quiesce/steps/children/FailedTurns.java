@@ -1,0 +1,77 @@
+package io.quiesce.steps.children;
+
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.execution.StepFailures;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.row.RunRow;
+import io.quiesce.run.row.RunRows;
+import io.quiesce.run.series.Series;
+import io.quiesce.run.series.SeriesControl;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.steps.lifecycle.RetryOncePassed;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Says what a series does about a turn whose run has not succeeded. Thread-safe. */
+@Component
+final class FailedTurns {
+
+    private final OpenChanges changes;
+    private final RunRows rows;
+    private final Transcript transcript;
+    private final StepFailures failures;
+    private final Decisions decisions;
+    private final SeriesControl control;
+
+    FailedTurns(
+            OpenChanges changes,
+            RunRows rows,
+            Transcript transcript,
+            StepFailures failures,
+            Decisions decisions,
+            SeriesControl control) {
+        this.changes = changes;
+        this.rows = rows;
+        this.transcript = transcript;
+        this.failures = failures;
+        this.decisions = decisions;
+        this.control = control;
+    }
+
+    /** Repeats the turn if Quiesce has rejected its plan in order to make a new one. Otherwise a person is asked. */
+    Outcome next(String step, Series series) {
+        TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
+        List<OpenChange> open =
+                changes.findOnNodes(series.cluster(), failed.turn().nodes());
+        ChildRun child = failed.child();
+        if (child == null) {
+            return Outcome.failed(SeriesSentences.failure(step, failed, "", open));
+        }
+        if (!series.coversSite() && RetryOncePassed.hasRejected(decisions.findByRun(child.id()))) {
+            transcript.write(() -> control.repeat(child));
+            return Outcome.again(Duration.ZERO);
+        }
+        Optional<Failure> refusal = failures.findReturn(child.id());
+        String howItEnded = SeriesSentences.howItEnded(
+                Optional.ofNullable(rows.findByIds(List.of(child.id())).get(child.id()))
+                        .map(RunRow::ending),
+                transcript.lastDecisions(child.id(), 1).stream()
+                        .filter(last -> refusal.isEmpty())
+                        .toList());
+        Failure failure = SeriesSentences.failure(step, failed, howItEnded, open);
+        // if a person had to step in, or the return is unfinished, there is more to decide than when to go on
+        boolean isOnlyCause =
+                open.isEmpty() && decisions.findByRun(child.id()).stream().allMatch(decision -> decision.is("approve"));
+        return Outcome.failed(
+                refusal.map(why -> failure.withCause(why).withPassing(isOnlyCause ? why.passing() : List.of()))
+                        .orElse(failure));
+    }
+}

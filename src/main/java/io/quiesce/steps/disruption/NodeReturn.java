@@ -1,0 +1,89 @@
+package io.quiesce.steps.disruption;
+
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.DrawnAction;
+import io.quiesce.steps.machines.RebootDetector;
+import io.quiesce.steps.support.DrawnDisruption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/**
+ * Decides whether a run returns drained nodes to service by itself when the cluster cannot spare them. The cluster may
+ * need those very nodes, and a person may take hours to answer. Thread-safe.
+ */
+@Component
+final class NodeReturn {
+
+    private static final Set<String> AFTER_DRAIN =
+            Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.STOP_AGAIN, SharedSteps.REBOOT_HOSTS);
+
+    private final DeployedDiagram diagrams;
+    private final SentSteps steps;
+    private final OpenChanges changes;
+    private final NodeReboots reboots;
+    private final Decisions decisions;
+    private final RebootDetector boots;
+
+    NodeReturn(
+            DeployedDiagram diagrams,
+            SentSteps steps,
+            OpenChanges changes,
+            NodeReboots reboots,
+            Decisions decisions,
+            RebootDetector boots) {
+        this.diagrams = diagrams;
+        this.steps = steps;
+        this.changes = changes;
+        this.reboots = reboots;
+        this.decisions = decisions;
+        this.boots = boots;
+    }
+
+    /** False if a person must be asked first, or if the run has changed nothing that it could put back. */
+    boolean isDue(StepContext context, List<String> nodes) {
+        List<DrawnAction> actions = diagrams.readForRun(context.runId()).actions();
+        List<String> path = steps.pathOf(context.workId());
+        Set<List<String>> changed = steps.findByRun(context.runId()).changed();
+        return actions.stream()
+                        .anyMatch(step ->
+                                step.path().equals(path) && step.hasReturn() && !isHalfDrained(step, actions, changed))
+                && !changed.isEmpty()
+                && !hasDoubtfulPatch(context)
+                && reboots.findByRuns(List.of(context.runId())).stream()
+                        .allMatch(reboot -> reboot.state() == NodeReboot.State.PLANNED)
+                && !boots.hasRebootedUnexpectedly(context, nodes);
+    }
+
+    /** The way back from a refused drain assumes that its command was never sent. That is not so if it has failed and is retried. */
+    private static boolean isHalfDrained(DrawnAction refusing, List<DrawnAction> actions, Set<List<String>> changed) {
+        return !AFTER_DRAIN.contains(refusing.bean())
+                && actions.stream()
+                        .anyMatch(action -> changed.contains(action.path())
+                                && action.property(DrawnDisruption.REPEAT_AFTER_PATCH)
+                                        .isPresent());
+    }
+
+    /** The return is for all nodes of the run. A person's skip at the patch may have accepted new packages of the stack. */
+    private boolean hasDoubtfulPatch(StepContext context) {
+        List<String> own = Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
+                .map(NodeSelector::namesIn)
+                .orElse(context.cluster().nodeNames());
+        return changes.findByCluster(context.lock().cluster()).stream()
+                        .filter(change -> own.contains(change.node()))
+                        .anyMatch(change -> change.isRunningCommand() || change.is(OpenChange.FAILED_PATCH))
+                || !decisions
+                        .skipped(context.runId(), Set.of(SharedSteps.PATCH_HOSTS))
+                        .isEmpty();
+    }
+}

@@ -1,0 +1,110 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.PlannedChild;
+import io.quiesce.run.plan.AgreedPlan;
+import io.quiesce.run.plan.PlanDocument;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Delays a plan that has to fit an earlier approval, while only passing conditions keep it from fitting. Otherwise it
+ * would go to a person, who could only wait as well. That concerns the turn of a series, and a run that starts later.
+ * Thread-safe.
+ */
+@Component
+public final class PassingWait {
+
+    private static final String WAIT = "checks";
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
+    private final ChildRuns children;
+    private final Plans plans;
+    private final Battery battery;
+    private final Waits waits;
+    private final RunWarnings warnings;
+
+    PassingWait(ChildRuns children, Plans plans, Battery battery, Waits waits, RunWarnings warnings) {
+        this.children = children;
+        this.plans = plans;
+        this.battery = battery;
+        this.waits = waits;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Returns empty if the plan is to be made from these checks; otherwise the outcome of the step.
+     *
+     * @param checks those that another round of the step would repeat
+     */
+    public Optional<Outcome> await(StepContext context, List<RecordedCheck> checks) {
+        List<CheckResult> awaited = mayWait(context) ? passingObstacles(context, checks) : List.of();
+        waits.show(
+                context,
+                WAIT,
+                awaited.stream()
+                        .map(result -> result.sentence().replaceFirst("\\.$", ""))
+                        .toList());
+        return awaited.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE)));
+    }
+
+    /** Whether the step is within the run's timeout for waits. On battery, nothing waits for a passing condition. */
+    public boolean mayWait(StepContext context) {
+        return context.waited().compareTo(Waits.limit(context)) < 0
+                && battery.onBatterySince(context.lock().cluster()).isEmpty();
+    }
+
+    /** Returns what the earlier approval does not cover, provided that all of it may pass; otherwise nothing. */
+    public List<CheckResult> passingObstacles(StepContext context, List<RecordedCheck> checks) {
+        List<RecordedCheck> approved = findApproved(context.runId()).orElse(null);
+        if (approved == null) {
+            return List.of();
+        }
+        List<RecordedCheck> held = checks.stream()
+                .filter(check -> !check.obstacles(approved).isEmpty())
+                .toList();
+        return held.stream().allMatch(check -> warnings.find(context).mayPass(check, check.sameAmong(approved)))
+                ? held.stream()
+                        .flatMap(check -> check.obstacles(approved).stream())
+                        .toList()
+                : List.of();
+    }
+
+    private Optional<List<RecordedCheck>> findApproved(String runId) {
+        return plans.find(runId)
+                .flatMap(StoredPlan::lastAgreed)
+                .map(AgreedPlan::document)
+                .or(() -> children.find(runId)
+                        .flatMap(this::plannedRun)
+                        .flatMap(plans::find)
+                        .map(StoredPlan::document))
+                .map(PlanDocument::checks);
+    }
+
+    /** An approved series plans its turns again if it starts later. Each is then compared with its first plan. */
+    private Optional<String> plannedRun(ChildRun child) {
+        if (!child.planOnly()) {
+            return Optional.ofNullable(child.planned()).map(PlannedChild::runId);
+        }
+        return plans.find(child.parentId()).flatMap(StoredPlan::lastAgreed).stream()
+                .flatMap(any -> children.findByParent(child.parentId()).stream())
+                .filter(other -> other.planOnly() && !other.id().equals(child.id()))
+                .filter(other -> TurnProgress.nameOf(other).equals(TurnProgress.nameOf(child)))
+                .map(ChildRun::id)
+                .findFirst();
+    }
+}
