@@ -140,6 +140,14 @@ final class CephModel implements Model {
                 Disturbance.onWorld(
                         "peer-monitor-crashes", Disturbance.Aim.PEER, (world, node) -> ((CephModel) world.model)
                                 .state.stop(new Daemon("mon", node))),
-                Disturbance.onWorld("rack-mate-dies", Disturbance.Aim.NODE, (world, node) -> world.kill("ce-4")));
+                Disturbance.onWorld("rack-mate-dies", Disturbance.Aim.NODE, (world, node) -> world.kill("ce-4")),
+                Disturbance.life("scrub-is-overdue", trial -> state(trial).isScrubOverdue = true),
+                Disturbance.life("pgs-merge", trial -> state(trial).merge.begin()),
+                Disturbance.life(
+                        "clock-is-skewed", trial -> state(trial).clockSkew.begin()));
+    }
+
+    private static CephState state(Trial trial) {
+        return ((CephModel) trial.world.model).state;
     }
 }

@@ -15,6 +15,7 @@ import io.quiesce.simulation.Hazard.Excuse;
 import io.quiesce.story.scripted.ScriptedCeph;
 import java.time.Clock;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -108,12 +109,12 @@ final class CephScripts extends ScriptedCeph {
 
     private Exited runClusterScript(String script, List<String> arguments, List<String> hosts) {
         return switch (script) {
-            case "may-stop", "check-may-reboot" -> mayStop(hosts, true);
+            case "may-stop", "check-may-reboot" -> withLife(mayStop(hosts, true), hosts);
+            case "check-health" -> withLife(ok(), List.of());
             case "check-ok-to-stop" -> mayStop(hosts, false);
             case "check-host",
                     "check-roles",
                     "check-layout",
-                    "check-health",
                     "check-unknown-clients",
                     "check-cephfs-back",
                     "wait-for-peering" -> ok();
@@ -139,7 +140,7 @@ final class CephScripts extends ScriptedCeph {
             case "take-cephfs-down" -> change(script, () -> state.isCephFsDown = true);
             case "set-noout" -> change(script, () -> state.hasGlobalNoout = true);
             case "prepare-reboot" ->
-                mayStop(hosts, false).equals(ok())
+                arguments.contains("--asked") || mayStop(hosts, false).equals(ok())
                         ? change(script, () -> setNoout(hosts))
                         : says(1, "The cluster cannot spare the host.");
             case "set-host-noout" -> change(script, () -> setNoout(hosts));
@@ -165,6 +166,26 @@ final class CephScripts extends ScriptedCeph {
                         "object: " + hazard.object(),
                         remedyLine(remedy(others))))
                 .orElseGet(() -> warns && !hazards.isEmpty() ? report(WARNING, others, remedy(others)) : ok());
+    }
+
+    /** Only may-stop is refused for a merge. It does not count a passing health check against a host that has left. */
+    private Exited withLife(Exited answer, List<String> going) {
+        if (answer.code() == CRITICAL) {
+            return answer;
+        }
+        if (state.merge.lasts() && !going.isEmpty()) {
+            return says(CRITICAL, "1 PG is peering or merging.", "object: peering PGs", "wait: yes");
+        }
+        String codes = (state.isScrubOverdue ? "object: PG_NOT_DEEP_SCRUBBED\n" : "")
+                + (state.clockSkew.lasts() && Collections.disjoint(going, stoppedHosts)
+                        ? "object: MON_CLOCK_SKEW"
+                        : "");
+        return codes.isEmpty()
+                ? answer
+                : says(
+                        WARNING,
+                        answer.ok() ? "HEALTH_WARN." : answer.out().text().strip(),
+                        codes);
     }
 
     private Exited flags(String part) {

@@ -52,6 +52,10 @@ final class CephState {
     boolean hasGlobalNoout;
     boolean isCephFsDown;
 
+    boolean isScrubOverdue;
+    final Spell merge;
+    final Spell clockSkew;
+
     private final Clock clock;
     private final Predicate<String> isUp;
     private final Set<Daemon> stopped = new HashSet<>();
@@ -60,6 +64,8 @@ final class CephState {
     CephState(Clock clock, Predicate<String> isUp) {
         this.clock = clock;
         this.isUp = isUp;
+        this.merge = new Spell(clock);
+        this.clockSkew = new Spell(clock);
     }
 
     static List<Daemon> on(Collection<String> hosts) {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +42,11 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
         /** Only before a patch. */
         PATCH,
         /** On the node that a shutdown on battery works on. */
-        BATTERY
+        BATTERY,
+        /** On the first node of a series, between its turn and the next. */
+        BETWEEN,
+        /** Background life, which is no disturbance: with nothing else wrong, the run must not ask. */
+        LIFE
     }
 
     static final Disturbance ABORT = new Disturbance("abort", Aim.NODE, (trial, node) -> trial.person.abort(true));
@@ -97,6 +102,7 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
             new Disturbance("engine-restarts", Aim.BATTERY, (trial, node) -> trial.blackout.restartEngine()),
             fault(Fault.APPLICATION_DOES_NOT_STOP, Aim.FIRST),
             fault(Fault.INHIBITOR, Aim.GUARD),
+            onWorld("application-crashes-after-its-turn", Aim.BETWEEN, World::crash),
             ABORT,
             ABORT_OF_SERIES);
 
@@ -132,6 +138,11 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
     static Disturbance onWorld(String name, Aim aim, BiConsumer<World, String> action) {
         return new Disturbance(
                 name, aim, (trial, node) -> trial.world.byOthers(() -> action.accept(trial.world, node)));
+    }
+
+    /** @param begin starts a tolerated or passing condition */
+    static Disturbance life(String name, Consumer<Trial> begin) {
+        return new Disturbance(name, Aim.LIFE, (trial, node) -> begin.accept(trial));
     }
 
     private static Disturbance onChange(String name, Aim aim, Mishap mishap) {

@@ -59,6 +59,8 @@ final class Moment {
                 .anyMatch(outage -> outage.isWorkload() && (outage.node().equals(node) || node.isEmpty()));
         return switch (aim) {
             case NODE, PEER, RUN, FIRST, BATTERY -> isWait || isChange();
+            case BETWEEN -> name.matches("Task_Survey\\w+-2") && !isOfWholeCluster;
+            case LIFE -> isWait || isChange() || suits(Disturbance.Aim.BETWEEN);
             case STOPPED -> (isWait || isChange()) && isStopped;
             case RUNNING -> (isWait || isChange()) && !isStopped;
             case CHANGE, TRANSPORT -> isChange();

@@ -203,6 +203,9 @@ final class Person {
                     failure(run, element) + " " + question.findValuesAsText("text"));
             return;
         }
+        if (failure(run, element).endsWith(" step.cannot-spare")) {
+            trial.requireNotDrainedForNothing(run);
+        }
         if (choices.contains("approve") || choices.contains("confirm")) {
             answer(question, element, choices.get(0));
             return;

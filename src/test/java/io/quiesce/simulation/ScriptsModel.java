@@ -36,6 +36,7 @@ final class ScriptsModel implements Model {
     final String stack;
 
     private final Shape shape;
+    private final Spell lag;
     private final ScriptedCluster hosts;
 
     /** When the last job of a node ends. A node without an entry takes new jobs. */
@@ -48,6 +49,7 @@ final class ScriptsModel implements Model {
 
     ScriptsModel(Clock clock, Shape shape) {
         this.shape = shape;
+        this.lag = new Spell(clock);
         stack = shape.has(Shape.Trait.SLOW_DRAIN) ? "pacemaker" : "patroni";
         hosts = new ScriptedCluster("scripted", clock, shape.nodes("pg-")) {
             @Override
@@ -77,6 +79,11 @@ final class ScriptsModel implements Model {
         check("last", (node, line) -> prints("pg-1 leads.", "node: pg-1: leader"));
         check("may-stop", (node, line) -> {
             List<Hazard> hazards = needs(nodes().stream().filter(line::contains).toList());
+            if (hazards.isEmpty() && lag.lasts()) {
+                return stack.equals("patroni")
+                        ? says(1, "A replica is behind.", "object: pg-3 is behind")
+                        : says(2, "No copy can be promoted yet.", "wait: yes");
+            }
             return hazards.isEmpty()
                     ? prints("The others stay.")
                     : says(2, hazards.get(0).kind());
@@ -206,5 +213,10 @@ final class ScriptsModel implements Model {
     @Override
     public List<String> drains(String change, String node, String line) {
         return change.equals("run drain") ? List.of(node) : List.of();
+    }
+
+    @Override
+    public List<Disturbance> disturbances() {
+        return List.of(Disturbance.life("replica-lags", trial -> ((ScriptsModel) trial.world.model).lag.begin()));
     }
 }

@@ -4,6 +4,7 @@ import io.quiesce.simulation.Disturbance.Aim;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -83,7 +84,9 @@ final class SearchPlan {
                 if (exercise.isOnBattery()
                         ? place.suitsOnBattery(each)
                         : place.suits(each) && tried.add(place.key(each))) {
-                    String node = each.aim() == Aim.PEER ? model.peer(moment.nodeIn(model)) : moment.nodeIn(model);
+                    String node = each.aim() == Aim.PEER || each.aim() == Aim.BETWEEN
+                            ? model.peer(moment.nodeIn(model))
+                            : moment.nodeIn(model);
                     cases.add(new SingleCase(
                             base.played.shape(), exercise.name(), moment.name, each.name(), node, List.of()));
                 }
@@ -124,10 +127,15 @@ final class SearchPlan {
                             || disturbance.name().matches(VARIANTS.get(base.toString())))
                     // during a wait, a node that hangs is much like one that has died
                     && (moment.isChange() || !disturbance.name().equals("hangs"))
-                    && (visit == 1 || (visit == 2 && aim == Aim.PEER && exercise.isSeries()))
+                    && (visit == 1
+                            || (visit == 2
+                                    && exercise.isSeries()
+                                    && EnumSet.of(Aim.PEER, Aim.BETWEEN, Aim.LIFE)
+                                            .contains(aim)))
                     && (disturbance != Disturbance.ABORT_OF_SERIES || exercise.isSeries())
                     && switch (aim) {
                         case BATTERY -> false;
+                        case BETWEEN -> exercise.isSeries();
                         case RUN -> !isVariant && isLandmark();
                         case FIRST -> !isVariant && isFirstChange(moment);
                         case PEER -> disturbance.name().equals("peer-dies") || isBeforeDisruption();

@@ -1,5 +1,6 @@
 package io.quiesce.simulation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -29,11 +30,27 @@ record SeededCase(Subject subject, int seed) implements Case {
 
     @Override
     public List<Blow> before(String moment, String node, Model model) {
+        List<Disturbance> life = Case.disturbances(model).stream()
+                .filter(each -> each.aim() == Disturbance.Aim.LIFE)
+                .toList();
+        SplittableRandom dice = dice("life at " + moment);
+        List<Blow> blows = new ArrayList<>(disturbanceBefore(moment, node, model));
+        if (!life.isEmpty() && dice.nextDouble() < MIN_RATE) {
+            blows.add(new Blow(pick(life, dice), node));
+        }
+        return blows;
+    }
+
+    private List<Blow> disturbanceBefore(String moment, String node, Model model) {
         SplittableRandom dice = dice(moment);
         if (dice.nextDouble() > dice("rate").nextDouble(MIN_RATE, MAX_RATE)) {
             return List.of();
         }
-        Disturbance disturbance = pick(Case.disturbances(model), dice);
+        Disturbance disturbance = pick(
+                Case.disturbances(model).stream()
+                        .filter(each -> each.aim() != Disturbance.Aim.LIFE && each.aim() != Disturbance.Aim.BETWEEN)
+                        .toList(),
+                dice);
         if (disturbance.aim() == Disturbance.Aim.PATCH && !moment.matches("Task_PatchHosts-\\d+")) {
             return List.of();
         }

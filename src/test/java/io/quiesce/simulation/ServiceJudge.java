@@ -29,6 +29,7 @@ final class ServiceJudge {
         Set<Outage> atLastRound = Set.of();
         Set<Outage> definedAtPlan = Set.of();
         boolean isSeries;
+        boolean rollsNodes;
         final Set<Outage> lostByChildren = new HashSet<>();
         final Set<String> announced = new HashSet<>();
         final Set<String> stoppedGroups = new HashSet<>();
@@ -56,6 +57,12 @@ final class ServiceJudge {
         if (round.step().startsWith("Task_Survey")) {
             run.atPlan = run.atLastRound;
             run.definedAtPlan = world.model.definedByOthers();
+            // what stops before the first turn is not the series' doing
+            Run series = run(parents.apply(round.run()));
+            if (series != run && !round.nodes().isEmpty() && !series.rollsNodes) {
+                series.rollsNodes = true;
+                series.atPlan = run.atPlan;
+            }
         }
     }
 
@@ -97,11 +104,11 @@ final class ServiceJudge {
                         .anyMatch(outage -> outage.node().isEmpty() && wasToMove(run, outage.name()));
     }
 
-    /** The losses that the plan has not announced and no person has decided. A series has those of its children. */
+    /** The losses that the plan has not announced and no person has decided. A site has those of its children. */
     List<Outage> ended(Judge.Ending ending) {
         Run run = run(ending.run());
         List<Outage> losses = world.outOfService().stream()
-                .filter(outage -> run.isSeries
+                .filter(outage -> run.isSeries && !run.rollsNodes
                         ? run.lostByChildren.contains(outage)
                         : run.atLastRound.contains(outage) && !run.atPlan.contains(outage))
                 .filter(outage ->

@@ -45,6 +45,10 @@ class SimulationSampleIT extends Simulation {
             "vcs+slow-start+linked-groups/switch",
             "vcs+database-group+clusterware/switch",
             "vcs+database-group/reboot/Task_RebootHosts-1/backup-hangs-elsewhere/vb-2",
+            "ceph/series/Task_PatchHosts-1/scrub-is-overdue/ce-2",
+            "ceph/series/Task_SurveyHosts-2/pgs-merge/ce-1",
+            "ceph/reboot/Task_PatchHosts-1/peer-dies/ce-2",
+            "vxvm/series/Task_SurveyMemberForReboot-2/application-crashes-after-its-turn/vb-2",
             "site/seed/50",
             "site/seed/66",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");

@@ -142,7 +142,10 @@ final class Trial {
         delayed = () -> {};
         pending.removeIf(BooleanSupplier::getAsBoolean);
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
-            if (blows++ < MAX_BLOWS) {
+            if (blow.disturbance().aim() == Disturbance.Aim.LIFE) {
+                tell("LIFE before %s: %s".formatted(moment, blow.disturbance().name()));
+                blow.disturbance().action().accept(this, blow.node());
+            } else if (blows++ < MAX_BLOWS) {
                 tell("DISTURBANCE before %s: %s (%s)"
                         .formatted(moment, blow.disturbance().name(), blow.node()));
                 struck.add(blow.disturbance().name());
@@ -282,6 +285,21 @@ final class Trial {
         if (!words.isEmpty()) {
             Desk.Answer page = new Desk(stage.port, "operator").get("/runs/%s/live".formatted(run));
             judge.requireNamed(words, page.body().at("/run/ending").asText(), "the summary of a run");
+        }
+    }
+
+    /** A reboot that only other nodes keep from going on must return its node to service before it asks. */
+    void requireNotDrainedForNothing(String run) {
+        boolean declaresReturn = stage.column("select proc_def_key_ from act_hi_procinst where id_ = ?", run)
+                .get(0)
+                .endsWith("-reboot-host");
+        if (declaresReturn
+                && struck.size() == 1
+                && struck.get(0).startsWith("peer-")
+                && world.ours().containsValue(run)) {
+            report(new Violation(
+                    "a node waits for a person while it is drained for nothing",
+                    world.ours().keySet().toString()));
         }
     }
 
