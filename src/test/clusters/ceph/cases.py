@@ -39,7 +39,8 @@ def flag(name: str, owner: str = "cluster") -> Leftover:
 
 def pool(size: int, min_size: int, erasure_coded: bool = False) -> Leftover:
     return Leftover(f"{'an erasure-coded' if erasure_coded else 'a'} pool of size {size} and min_size {min_size}",
-                    lambda ceph: leftovers.pool(ceph, size, min_size, erasure_coded), ("pools/extra/*", "crush/rules", "units/*@objects.service"))
+                    lambda ceph: leftovers.pool(ceph, size, min_size, erasure_coded),
+                    ("pools/extra/*", "crush/rules", "crush/tunables/has_v*_rules", "units/*@objects.service"))
 
 
 def mute(code: str) -> Leftover:

@@ -10,8 +10,6 @@ from .cluster import Layout
 from .shapes import CephadmShape
 from .steps import Steps
 
-SECOND_LOSS_SECONDS = 90
-
 
 class Packages(Steps):
     """Ceph 16.2 from Debian 12, with a replicated pool."""
@@ -72,7 +70,7 @@ class Packages(Steps):
             self.judge_kept(noout=False)
 
     def test_second_loss(self) -> None:
-        """slate loses its power while granite is patched. granite reboots only when slate is back."""
+        """slate loses its power while granite is patched. granite serves again without a person, and is not rebooted."""
         self.begin_whole()
         ceph, since = self.ceph, time.time()
         run = self.start("ceph-reboot-host", node=ceph.granite.name, patch=True)
@@ -81,17 +79,14 @@ class Packages(Steps):
         ceph.slate.cut_power()
         wait_for("a quorum without slate", lambda: ceph.slate not in ceph.quorum(), every=3)
         ceph.granite.disk.write("/root/patched", "")
-        repair = time.time() + SECOND_LOSS_SECONDS
-        stop = run.follow(lambda: ceph.granite.power_since(since) or time.time() > repair, may_ask=["Task_ResolveFailure"])
+        self.assertEqual(run.follow(lambda: ceph.granite.power_since(since)), "ended")
 
         self.assert_power([ceph.granite], since, [])
-        self.assertNotEqual(stop, "ended", "the run has left granite out of service")
+        self.assertEqual(ceph.osd_map().down, ceph.osds[ceph.slate], "granite does not serve")
+        ceph.ledger.assert_writes(timeout=60)
 
         ceph.slate.power_on()
-        wait_for("slate", lambda: ceph.slate in ceph.quorum() and not ceph.osd_map().down & ceph.osds[ceph.slate], every=3)
-        run.follow(answers={"Task_ResolveFailure": "retry"})
-
-        self.assert_power([ceph.granite], since, REBOOTED_ONCE)
+        ceph.wait_until_whole()
         self.judge_whole()
 
     def test_ranks(self) -> None:
