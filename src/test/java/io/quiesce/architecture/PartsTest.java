@@ -54,7 +54,7 @@ class PartsTest {
     private static final List<Found> TESTS = discover();
 
     /** A test method, with the outermost class that runs it. */
-    private record Found(Class<?> type, String method, List<String> tags) {}
+    private record Found(Class<?> type, String className, String method, List<String> tags) {}
 
     @Test
     void everyTestHasAtMostOneTagAndEveryTagIsAPart() {
@@ -104,7 +104,7 @@ class PartsTest {
     void eachTestThatCiSelectsIsInItsPart() throws IOException {
         List<String> known = TESTS.stream()
                 .flatMap(test -> test.tags().stream().flatMap(tag -> {
-                    String line = tag + " " + test.type().getSimpleName();
+                    String line = tag + " " + test.className().replaceFirst(".*\\.", "");
                     return Stream.of(line, line + "#" + test.method());
                 }))
                 .toList();
@@ -162,6 +162,7 @@ class PartsTest {
         if (!Collections.disjoint(tags, BEFORE_STORIES)) {
             tags.remove(Part.STORIES);
         }
-        return Stream.of(new Found(method.getJavaClass().getNestHost(), method.getMethodName(), tags));
+        return Stream.of(
+                new Found(method.getJavaClass().getNestHost(), method.getClassName(), method.getMethodName(), tags));
     }
 }
