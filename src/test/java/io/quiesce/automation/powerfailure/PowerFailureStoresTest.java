@@ -3,11 +3,16 @@ package io.quiesce.automation.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Schedule;
+import io.quiesce.inventory.Stack;
+import io.quiesce.inventory.Tolerance;
 import io.quiesce.support.StoreFixture;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PowerFailureStoresTest extends StoreFixture {
@@ -107,5 +112,30 @@ class PowerFailureStoresTest extends StoreFixture {
         assertThat(runs.yields("run")).isTrue();
         assertThat(runs.findYielding()).containsExactly(new PowerFailureRuns.Yielding("run", "east", "ups", NOW));
         assertThat(runs.findBootRequests(FAILURE)).isEqualTo(Map.of(new Target("cluster", "node"), at(3)));
+    }
+
+    @Test
+    void anApprovalKeepsWhatEachClusterToleratedWhenItWasGiven() {
+        Approvals approvals = new Approvals(jdbc, clockAt(2));
+        long no = approvals.saveRequest(List.of("east"), true, IfNotReady.ASK, "storm", at(9), "olga");
+        Tolerance tolerance = new Tolerance(Set.of("A", "B"), Set.of("C"));
+
+        approvals.saveTolerated(
+                no,
+                new Cluster(
+                        "east",
+                        Stack.called("ceph"),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        Schedule.NONE,
+                        Optional.empty(),
+                        Map.of(),
+                        tolerance));
+
+        assertThat(approvals.findTolerated(no, "east")).containsExactlyInAnyOrder("A", "B");
+        assertThat(approvals.findTolerated(no, "west")).isEmpty();
+        assertThat(approvals.findTolerated(no + 1, "east")).isEmpty();
     }
 }

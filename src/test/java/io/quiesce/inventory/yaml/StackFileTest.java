@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,24 @@ class StackFileTest {
         String text = Files.readString(Path.of("processes/scripts/ceph/stack.yml"));
 
         assertThat(StackFile.read(text).packages()).contains("ceph-*", "librados*");
+    }
+
+    @Test
+    void cephStartsItsOsdsItselfButNoOtherUnit() throws IOException {
+        StackFile ceph = StackFile.read(Files.readString(Path.of("processes/scripts/ceph/stack.yml")));
+
+        assertThat(List.of("ceph-osd@12.service", "ceph-3f4dca0b-00de@osd.12.service"))
+                .allMatch(ceph::startsUnit);
+        assertThat(List.of("ceph-radosgw@rgw.a.service", "data.mount")).noneMatch(ceph::startsUnit);
+    }
+
+    @Test
+    void transientGrantsNeitherToleranceNorAWait() {
+        StackFile file = StackFile.read("transient: [SLOW_OPS]\n");
+
+        assertThat(file.transients()).containsExactly("SLOW_OPS");
+        assertThat(file.tolerated()).isEmpty();
+        assertThat(file.passing()).isEmpty();
     }
 
     @Test
@@ -34,6 +53,9 @@ class StackFileTest {
             packages: db              | a list of packages
             packages: [db, 'db; ls']  | packages[1]
             packages: [db             | line 1
+            tolerated: ['* is slow']  | tolerated[0]
+            passing: ['* is *']       | one * at most
+            units: ['*']              | units[0]
             groups: [mons]            | groups
             preflight: [layout.sh]    | preflight[0]
             preflight: [{name: A}]    | preflight[0].script

@@ -3,6 +3,7 @@ package io.quiesce.web.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
@@ -13,6 +14,7 @@ import io.quiesce.web.live.StateWords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class QuestionContextsTest {
@@ -44,5 +46,15 @@ class QuestionContextsTest {
 
         assertThat(StateWords.duringRun(state, List.of(db, web))).isEqualTo("ovs is degraded, but still in service.");
         assertThat(StateWords.duringRun(state, List.of(db))).contains(guests.sentence());
+    }
+
+    @Test
+    void theStateCountsTheProblemsThatItLeavesOut() {
+        List<CheckResult> problems = Stream.of("A", "B", "C", "D", "E")
+                .map(name -> CheckResult.of(name, "ovs", CheckStatus.WARNING, name + " is slow."))
+                .toList();
+
+        assertThat(StateWords.duringRun(new ClusterState("ovs", "r1", Instant.EPOCH, problems)))
+                .endsWith("C is slow. There are 2 more problems.");
     }
 }
