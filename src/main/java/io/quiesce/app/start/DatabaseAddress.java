@@ -1,6 +1,7 @@
 package io.quiesce.app.start;
 
 import io.quiesce.core.database.DurablePath;
+import io.quiesce.core.database.RecoveringDriver;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +19,8 @@ import org.springframework.core.env.MapPropertySource;
  *
  * <p>H2 writes each commit at once, so that the commit survives a killed process. By default H2 writes up to half a
  * second later. The transcript could then miss commands that the hosts received, and a step would repeat its changes
- * under a new id. With {@link DurablePath}, the commit survives a power cut too.
+ * under a new id. With {@link DurablePath}, the commit survives a power cut too, and
+ * {@link RecoveringDriver} repairs what H2 leaves wrong after one.
  *
  * <p>H2 uses {@code async:} files. An ordinary file closes when a thread is interrupted while reading or writing it.
  * Cancelling a running step could then stop the whole engine.
@@ -34,6 +36,9 @@ import org.springframework.core.env.MapPropertySource;
 final class DatabaseAddress implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     private static final String URL = "spring.datasource.url";
+
+    /** Hikari's own setting, which outranks an {@code org.h2.Driver} in {@code spring.datasource.driver-class-name}. */
+    private static final String DRIVER = "spring.datasource.hikari.driver-class-name";
 
     /** Matches an H2 URL whose path has no scheme other than {@code file:}. A single letter is a Windows drive. */
     private static final Pattern ORDINARY_FILE = Pattern.compile("^(?i:jdbc:h2:(file:)?)(?![a-zA-Z]{2,}:)");
@@ -77,6 +82,9 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         Map<String, Object> added = new TreeMap<>();
         if (!url.equals(reliableUrl(url))) {
             added.put(URL, reliableUrl(url));
+        }
+        if (LOCAL_FILE.matcher(url).find()) {
+            added.put(DRIVER, RecoveringDriver.class.getName());
         }
         if (url.toLowerCase(Locale.ROOT).startsWith("jdbc:postgresql:")) {
             added.put(INIT_SQL, DROP_DEAD_SESSIONS);

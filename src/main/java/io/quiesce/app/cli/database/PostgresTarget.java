@@ -1,11 +1,13 @@
 package io.quiesce.app.cli.database;
 
 import io.quiesce.app.cli.CliException;
+import io.quiesce.core.database.IdentityColumn;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -23,8 +25,6 @@ final class PostgresTarget implements AutoCloseable {
             "engine", "history", "identity", "case.engine", "case.history", "decision.engine", "decision.history");
 
     private record ForeignKey(String dropping, String adding) {}
-
-    private record Counter(String tableName, String columnName, long identityBase) {}
 
     private final Connection connection;
     private final Tables tables;
@@ -106,18 +106,9 @@ final class PostgresTarget implements AutoCloseable {
         List<String> names = tables.names();
         execute("analyze " + String.join(", ", names));
         foreignKeys.forEach(this::execute);
-        String sql =
-                """
-                select table_name, column_name, identity_base from information_schema.columns
-                where table_schema = current_schema and is_identity = 'YES' and lower(table_name) in (:names)""";
-        for (Counter counter : original.jdbc()
-                .sql(sql)
-                .param("names", names)
-                .query(Counter.class)
-                .list()) {
-            execute("alter table " + counter.tableName() + " alter " + counter.columnName() + " restart with "
-                    + counter.identityBase());
-        }
+        IdentityColumn.readAll(original.jdbc()).stream()
+                .filter(column -> names.contains(column.table().toLowerCase(Locale.ROOT)))
+                .forEach(column -> execute(column.restartStatement()));
     }
 
     void commit() {

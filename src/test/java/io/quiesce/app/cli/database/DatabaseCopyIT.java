@@ -77,6 +77,7 @@ class DatabaseCopyIT {
     @Test
     void copiesRowsCountersAndKeysOnceAndLeavesTheSourceAlone() throws IOException {
         edit("update note set text = 'ü😀' || char(0); alter table note alter no restart with 7000");
+        edit("alter table audit_event alter no restart with 1");
         long commands = TestRows.number(Forked.jdbc(folder), "select count(*) from command");
         byte[] before = Files.readAllBytes(file);
 
@@ -93,6 +94,9 @@ class DatabaseCopyIT {
                 .isEqualTo(commands);
         assertThat(TestRows.texts(copied, "select text from note")).containsOnly("ü😀\uFFFD");
         assertThat(TestRows.number(copied, "select nextval('note_no_seq')")).isEqualTo(7000);
+        assertThat(TestRows.number(copied, "select nextval('audit_event_no_seq') - max(no) from audit_event"))
+                .as("a counter that a crash has left behind")
+                .isOne();
         assertThatThrownBy(() -> copied.sql("delete from command").update()).hasMessageContaining("foreign key");
     }
 
