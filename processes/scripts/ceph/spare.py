@@ -67,6 +67,14 @@ def way_out(cluster: Cluster, hosts: Sequence[str], pgids: Sequence[str]) -> str
     return f"Repair or mark out {listed(down)}, and wait for the recovery." if down else "Wait for the recovery."
 
 
+def are_catching_up(cluster: Cluster, hosts: Sequence[str], pgs: Sequence[Any]) -> bool:
+    """Tells whether the PGs are on their way to enough copies on other hosts. `up` names the OSDs that a PG is to have."""
+    others = set(map(int, ids(set(cluster.osds()) - set(cluster.osds_down()) - cluster.daemons_on(hosts), "osd")))
+    min_sizes = {str(pool["pool"]): pool["min_size"] for pool in cluster[OSDS]["pools"]}
+    return all(len(others.intersection(pg["up"])) >= min_sizes.get(pg["pgid"].partition(".")[0], 0)
+               and kinds.STUCK.isdisjoint(pg["state"].split("+")) for pg in pgs)
+
+
 def inactive(cluster: Cluster, hosts: Sequence[str], pgids: Sequence[str], otherwise: str = "") -> Result:
     """Names the hosts' OSDs that hold these PGs. A PG no longer lists one that has stopped."""
     affected = set(pgids)
@@ -78,8 +86,7 @@ def inactive(cluster: Cluster, hosts: Sequence[str], pgids: Sequence[str], other
     sentence = f"Without {listed(names)}, {count} would be inactive" if names else f"{count} {verb(len(pgids))} inactive"
     found = refusal(f"{sentence}, in {listed(pools)}.", names or list(pools),
                     record.remedy(cluster, cluster.osds_missing(), hosts), otherwise or way_out(cluster, hosts, pgids))
-    states = [set(pg["state"].split("+")) for pg in pgs]
-    return found._replace(may_pass=bool(states) and all(kinds.is_repairing(state) or kinds.is_in_transition(state) for state in states))
+    return found._replace(may_pass=not otherwise and are_catching_up(cluster, hosts, pgs))
 
 
 def in_transition(cluster: Cluster, pgids: Sequence[str]) -> Result:

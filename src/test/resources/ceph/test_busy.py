@@ -1,6 +1,6 @@
 """PGs that merge, warnings that come and go, and the causes that a wait names."""
 import unittest
-from typing import Any, List
+from typing import Any, List, Sequence
 from unittest import mock
 
 from bed import Bed, cluster, names, script
@@ -23,8 +23,8 @@ class Merging(unittest.TestCase):
             self.assertEqual((result.status, names(result), result.lines()[-1]), (CRITICAL, ["peering PGs"], "wait: yes"))
 
     def test_cephs_own_refusal_is_brief_only_if_each_of_its_pgs_is(self) -> None:
-        def answer(state: str, key: str) -> Any:
-            result = spare.osds(only_pg(Bed(), state, [0, 1, 2]), ["basalt"], {"ok_to_stop": False, key: ["2.0"]})
+        def answer(state: str, key: str, acting: Sequence[int] = (0, 1, 2), **fields: Any) -> Any:
+            result = spare.osds(only_pg(Bed(), state, list(acting), **fields), ["basalt"], {"ok_to_stop": False, key: ["2.0"]})
             return names(result), result.may_pass
 
         self.assertEqual(answer(MERGING, "bad_already_inactive"), (["peering PGs"], True))
@@ -32,7 +32,11 @@ class Merging(unittest.TestCase):
         self.assertEqual(answer("incomplete", "bad_already_inactive"), (["osd.0"], False))
         self.assertEqual(answer("active+recovering+degraded", "bad_become_inactive"), (["osd.0"], True))
         self.assertEqual(answer("active+recovery_toofull+degraded", "bad_become_inactive"), (["osd.0"], False))
-        self.assertEqual(answer("active+undersized+degraded", "bad_become_inactive"), (["osd.0"], False))
+        self.assertEqual(answer("active+undersized+degraded", "bad_become_inactive", [0, 1]), (["osd.0"], False))
+        # A merge moves PGs. Their recovery may not have begun yet, or may have ended since Ceph's report.
+        self.assertEqual(answer("active+undersized+degraded+remapped", "bad_become_inactive", [0, 1], up=[0, 1, 2]), (["osd.0"], True))
+        self.assertEqual(answer("active+clean", "bad_become_inactive"), (["osd.0"], True))
+        self.assertTrue(spare.osds(Bed(), ["basalt"], {"ok_to_stop": False, "bad_become_inactive": ["2.ff"]}).may_pass)
 
     def test_a_refusal_names_only_the_osds_that_hold_the_pgs(self) -> None:
         short = only_pg(Bed(), "active+undersized", [0, 3])

@@ -36,7 +36,7 @@ def granite_running_drained_and_down() -> List[Bed]:
 
 def only_pg(bed: Bed, state: str, acting: List[int], **fields: Any) -> Bed:
     bed[cluster.OSDS]["pools"][:] = [pool for pool in bed[cluster.OSDS]["pools"] if pool["pool"] == 2]
-    bed[cluster.PGS]["pg_stats"] = [dict(pgid="2.0", state=state, acting=acting, **fields)]
+    bed[cluster.PGS]["pg_stats"] = [{"pgid": "2.0", "state": state, "up": acting, "acting": acting, **fields}]
     return bed
 
 

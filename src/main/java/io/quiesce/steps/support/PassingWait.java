@@ -14,14 +14,16 @@ import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * Delays a plan that has to fit an earlier approval, while only passing conditions keep it from fitting. Otherwise it
- * would go to a person, who could only wait as well. That concerns the turn of a series, and a run that starts later.
- * Thread-safe.
+ * Delays a plan while only passing conditions stand in its way. Otherwise it would go to a person, who could only wait
+ * as well. The turn of a series, and a run that starts later, wait until they fit their earlier approval. A first plan
+ * waits only briefly, and only while it is blocked, because somebody is waiting to see it. Thread-safe.
  */
 @Component
 public final class PassingWait {
@@ -29,6 +31,7 @@ public final class PassingWait {
     private static final String WAIT = "checks";
     private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final Duration FIRST_PLAN_PATIENCE = Duration.ofMinutes(3);
 
     private final ChildRuns children;
     private final Plans plans;
@@ -68,9 +71,14 @@ public final class PassingWait {
                 && battery.onBatterySince(context.lock().cluster()).isEmpty();
     }
 
-    /** Returns what the earlier approval does not cover, provided that all of it may pass; otherwise nothing. */
+    /**
+     * Returns what the earlier approval does not cover, provided that all of it may pass; otherwise nothing. The
+     * warnings of a first plan are no obstacles, since its approver can accept them.
+     */
     public List<CheckResult> passingObstacles(StepContext context, List<RecordedCheck> checks) {
-        List<RecordedCheck> approved = findApproved(context.runId()).orElse(null);
+        List<RecordedCheck> approved = findApproved(context.runId())
+                .or(() -> isFirstPlanDue(context) ? Optional.empty() : Optional.of(checks))
+                .orElse(null);
         if (approved == null) {
             return List.of();
         }
@@ -82,6 +90,16 @@ public final class PassingWait {
                         .flatMap(check -> check.obstacles(approved).stream())
                         .toList()
                 : List.of();
+    }
+
+    /** The turns of a series share the time, or a long recovery would delay its plan once for each node. */
+    private boolean isFirstPlanDue(StepContext context) {
+        Instant begun = children.find(context.runId()).stream()
+                .flatMap(child -> children.findByParent(child.parentId()).stream())
+                .map(ChildRun::startedAt)
+                .min(Comparator.naturalOrder())
+                .orElse(context.lock().takenAt());
+        return context.now().isAfter(begun.plus(FIRST_PLAN_PATIENCE));
     }
 
     private Optional<List<RecordedCheck>> findApproved(String runId) {

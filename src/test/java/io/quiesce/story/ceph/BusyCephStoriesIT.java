@@ -14,6 +14,7 @@ import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
 import io.quiesce.support.Part;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -165,6 +166,30 @@ class BusyCephStoriesIT extends SeriesStory<ScriptedCeph> {
         warns(SCRUB);
 
         run.endsAt(end);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ceph-reboot-host", "ceph-rolling-reboot"})
+    void theFirstPlanWaitsForAMerge(String runbook) {
+        merges();
+        StoryRun run = start(runbook, CE_3);
+        time.pass(Duration.ofMinutes(1));
+        assertThat(openTasks()).isEmpty();
+
+        calmsDown();
+
+        run.approve().until("the reboot", () -> !hosts.changes("reboot").isEmpty());
+    }
+
+    @Test
+    void theFirstPlanOfASeriesIsBlockedAfterThreeMinutesForAllHostsTogether() {
+        merges();
+        Instant begun = hosts.timeOn("ce-1");
+
+        start("ceph-rolling-reboot").asks(PLAN).refuses("operator", "approve", "peering or merging");
+
+        assertThat(Duration.between(begun, hosts.timeOn("ce-1")))
+                .isBetween(Duration.ofMinutes(3), Duration.ofMinutes(9));
     }
 
     @Test
