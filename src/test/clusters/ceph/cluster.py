@@ -16,7 +16,7 @@ from . import state
 from .shapes import FILES, FSID, Shape
 
 PACKAGES = ("ceph-mon", "ceph-osd", "ceph-mgr", "ceph-mds", "ceph-common", "python3-rados", "python3-rbd", "python3-cephfs",
-            "radosgw", "python3-boto3")
+            "radosgw", "python3-boto3", "libfaketime")
 ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
 AS_CEPH = "--setuser ceph --setgroup ceph"
 CONFIGURATION = """[global]

@@ -1,16 +1,25 @@
-"""A cluster whose PGs merge and split, and whose scrubs run, all through each run. Nobody may be asked after the approval."""
+"""What comes and goes on a busy cluster needs nobody. What stays must stop a series."""
+import json
 import time
 from collections.abc import Callable
 
-from harness import HarnessError, say, wait_for, witness
+from harness import REBOOTED_ONCE, HarnessError, expect, say, wait_for, witness
 
 from .judge import CephTest
 from .shapes import FILES
 
 CHURN_LOG = "/var/log/churn.log"
+# The hosts share one clock, so libfaketime shifts it for one monitor.
+CLOCK_OFFSET = "/etc/ceph/clock-offset"
+SHIFTED_CLOCK = f"""[Service]
+Environment=LD_PRELOAD=/usr/$LIB/faketime/libfaketimeMT.so.1 FAKETIME_DONT_FAKE_MONOTONIC=1
+Environment=FAKETIME_TIMESTAMP_FILE={CLOCK_OFFSET} FAKETIME_CACHE_DURATION=1
+"""
 
 
 class Busy(CephTest):
+    """PGs merge and split, and scrubs run, all through each run. Nobody may be asked after the approval."""
+
     def setUp(self) -> None:
         super().setUp()
         self.begin_whole()
@@ -54,3 +63,60 @@ class Busy(CephTest):
         self.while_busy(down_and_up)
 
         self.judge_whole()
+
+
+class Lasting(CephTest):
+    """A passing warning begins while the first host of a series reboots, and stays until the test ends it."""
+
+    def judge_that_the_series_stops(self, warning: str, begin: Callable[[], object], end: Callable[[], object]) -> None:
+        ceph, since = self.ceph, time.time()
+        self.begin_whole()
+        self.spoil()
+        self.remember()
+        run = self.start("ceph-rolling-reboot", onlyNodes="gravel,basalt", drainLimit="2 minutes")
+        run.follow(lambda: any(node.power_since(since) for node in ceph.servers))
+        (first,) = (node for node in ceph.servers if node.power_since(since))
+        (second,) = {ceph.gravel, ceph.basalt} - {first}
+        daemons = second.processes("ceph-osd")
+
+        begin()
+
+        self.assertEqual(run.follow(may_ask="anything"), "asks")
+        self.assertIn(warning, ceph.ask("health")["checks"])
+        self.assertIn(warning, json.dumps(run.questions()))
+        self.assertEqual(second.processes("ceph-osd"), daemons, "the next host was drained")
+        self.assertEqual(ceph.osd_map().down, set(), "OSDs wait for the answer")
+
+        end()
+
+        expect("the end of the question", lambda: not run.questions())
+        run.finish()
+        self.assert_power([first, second], since, REBOOTED_ONCE)
+        self.judge_whole()
+
+    def test_clock_skew(self) -> None:
+        slate = self.ceph.slate
+        slate.disk.write(CLOCK_OFFSET, "+0")
+        slate.disk.write("/etc/systemd/system/ceph-mon@.service.d/clock.conf", SHIFTED_CLOCK)
+        slate.run("systemctl daemon-reload; systemctl restart ceph-mon@slate")
+        self.ceph.ceph("config set mon mon_timecheck_interval 5")
+        self.ceph.ceph("config set mon mon_timecheck_skew_interval 1")
+
+        self.judge_that_the_series_stops(
+            "MON_CLOCK_SKEW", lambda: slate.disk.write(CLOCK_OFFSET, "+1"), lambda: slate.disk.write(CLOCK_OFFSET, "+0"))
+
+    def test_slow_host(self) -> None:
+        """The only OSD of slate delays each request, and a second client keeps its queue filled."""
+        ceph, slowness = self.ceph, "osd.2 osd_debug_inject_dispatch_delay_probability"
+        ceph.ceph("config set osd.2 osd_debug_inject_dispatch_delay_duration 0.5")
+        ceph.ceph("config set osd.2 osd_op_complaint_time 0.1")
+
+        def begin() -> None:
+            ceph.observer.run("systemd-run --collect --unit load -p Restart=always rados bench -p vms 3600 write -b 512 -t 8 --no-cleanup")
+            ceph.ceph(f"config set {slowness} 1")
+
+        def end() -> None:
+            ceph.observer.run("systemctl stop load")
+            ceph.ceph(f"config rm {slowness}")
+
+        self.judge_that_the_series_stops("SLOW_OPS", begin, end)
