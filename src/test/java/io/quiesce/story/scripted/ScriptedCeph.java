@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The Ceph hosts ce-1 to ce-4, and the application ledger on ce-c1. Each script succeeds unless the story says
@@ -30,7 +31,11 @@ public class ScriptedCeph extends ScriptedCluster {
     private Runnable duringPatch = () -> {};
 
     public ScriptedCeph(Clock clock) {
-        super("ceph", clock, "ce-1", "ce-2", "ce-3", "ce-4", "ce-c1");
+        this(clock, SERVERS);
+    }
+
+    protected ScriptedCeph(Clock clock, List<String> servers) {
+        super("ceph", clock, Stream.concat(servers.stream(), Stream.of("ce-c1")).toArray(String[]::new));
         application("ledger", "ce-c1");
         on(FOLDER + ".*", (node, line) -> {
             lines.add(line.substring(FOLDER.length()));

@@ -507,7 +507,7 @@ public class ScriptedCluster implements CommandRunner {
                 .part("clock", Long.toString(timeOn(node).getEpochSecond()));
     }
 
-    private String bootId(String node) {
+    protected String bootId(String node) {
         return uuid(node + boots.getOrDefault(node, 0));
     }
 
