@@ -261,8 +261,8 @@ class Ceph(Cluster):
     def state(self) -> dict[str, object]:
         return {**state.of_answers(self._observe(*state.QUERIES)), "units": {node: units(node) for node in self.nodes}}
 
-    def crashed_monitors(self) -> list[Node]:
-        return [node for node in self.monitors if any("ceph-mon" in meta.read_text() for meta in node.disk.path("/var/lib/ceph/crash").rglob("meta"))]
+    def crashed(self, kind: str) -> list[Node]:
+        return [node for node in self.servers if any(f"ceph-{kind}" in meta.read_text() for meta in node.disk.path("/var/lib/ceph/crash").rglob("meta"))]
 
     def ceph(self, command: str, stdin: str = "") -> str:
         return self.observer.run(f"timeout 120 ceph --connect-timeout 60 {command}", stdin)

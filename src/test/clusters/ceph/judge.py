@@ -62,7 +62,7 @@ class CephTest(ClusterTest):
             self.ceph.assert_none_lost(writer)
 
     def judge_monitors(self) -> None:
-        assert not self.ceph.crashed_monitors(), f"the monitors of {self.ceph.crashed_monitors()} have crashed"
+        assert not self.ceph.crashed("mon"), f"the monitors of {self.ceph.crashed('mon')} have crashed"
 
     def judge_pauses(self, since: float) -> None:
         for store, writer in self.ceph.writers.items():
@@ -111,8 +111,11 @@ class CephTest(ClusterTest):
         state.assert_same()
         return "\n".join(run.findings("blocks"))
 
-    def judge_roll(self, procedure: Callable[[Callable[[], None]], object]) -> None:
-        """The procedure must keep calling its argument, which watches the OSDs' processes."""
+    def judge_roll(self, procedure: Callable[[Callable[[], None]], object], moving_pool: str = "") -> None:
+        """The procedure must keep calling its argument, which watches the OSDs' processes.
+
+        `moving_pool` is the id of a pool that the test keeps moving. Its PGs need all their copies, but may be misplaced.
+        """
         ceph, before = self.ceph, self.ceph.osd_map()
         processes = {node: node.processes("ceph-osd") for node in ceph.servers}
         stopped: dict[Node, float] = {}
@@ -124,7 +127,7 @@ class CephTest(ClusterTest):
                     stopped.setdefault(node, time.time())
             self.judge_one_at_a_time([node for node in ceph.servers if not (now[node] if node in ceph.osds else node.processes("ceph-mon"))])
 
-        ceph.observer.run(f"rm -f {PG_LOG}; systemd-run --collect --unit pgs -p StandardOutput=file:{PG_LOG} observe.py pgs")
+        ceph.observer.run(f"rm -f {PG_LOG}; systemd-run --collect --unit pgs -p StandardOutput=file:{PG_LOG} observe.py pgs {moving_pool}")
         wait_for("the first report on the PGs", lambda: ceph.observer.disk.lines(PG_LOG))
         with ceph.impatience():
             since = time.time()

@@ -2,6 +2,7 @@
 import json
 import time
 from collections.abc import Callable
+from typing import Any
 
 from harness import REBOOTED_ONCE, HarnessError, expect, say, wait_for, witness
 
@@ -37,7 +38,12 @@ class Busy(CephTest):
         observer.run(f"rm -f {CHURN_LOG}; systemd-run --collect --unit churn -p Restart=always -p StandardOutput=append:{CHURN_LOG} churn.py")
         wait_for("the first merge", lambda: len(observer.disk.lines(CHURN_LOG)) > 1)
 
-        procedure()
+        try:
+            procedure()
+        finally:
+            # Ceph 16 has done that in a split, seconds after a merge.
+            if crashed := self.ceph.crashed("osd"):
+                raise HarnessError(f"OSDs of {crashed} have crashed by themselves")
 
         observer.run("systemctl stop churn")
         changes = witness.events(observer, CHURN_LOG)
@@ -46,14 +52,17 @@ class Busy(CephTest):
             raise HarnessError(f"the cluster was not busy: {changes}")
         wait_for("the last merge", self.is_settled, every=3)
 
+    def churned_pool(self) -> Any:
+        return next(pool for pool in self.ceph.ask("osd dump")["pools"] if pool["pool_name"] == "churn")
+
     def is_settled(self) -> bool:
-        (pool,) = (pool for pool in self.ceph.ask("osd dump")["pools"] if pool["pool_name"] == "churn")
+        pool = self.churned_pool()
         targets = {pool[name] for name in ("pg_num", "pg_num_target", "pg_placement_num", "pg_placement_num_target")}
         return len(targets) == 1 and not self.ceph.lacking()
 
     def test_three_rolls(self) -> None:
         for _ in range(3):
-            self.judge_roll(lambda watch: self.while_busy(lambda: self.start("ceph-rolling-reboot").finish(watch)))
+            self.judge_roll(lambda watch: self.while_busy(lambda: self.start("ceph-rolling-reboot").finish(watch)), str(self.churned_pool()["pool"]))
 
     def test_shutdown_and_restart(self) -> None:
         def down_and_up() -> None:
@@ -98,21 +107,23 @@ class Lasting(CephTest):
         slate = self.ceph.slate
         slate.disk.write(CLOCK_OFFSET, "+0")
         slate.disk.write("/etc/systemd/system/ceph-mon@.service.d/clock.conf", SHIFTED_CLOCK)
-        slate.run("systemctl daemon-reload; systemctl restart ceph-mon@slate")
-        self.ceph.ceph("config set mon mon_timecheck_interval 5")
+        self.ceph.ceph("config set mon mon_timecheck_interval 2")
         self.ceph.ceph("config set mon mon_timecheck_skew_interval 1")
+        # The election also puts these intervals into effect.
+        slate.run("systemctl daemon-reload; systemctl restart ceph-mon@slate")
 
         self.judge_that_the_series_stops(
             "MON_CLOCK_SKEW", lambda: slate.disk.write(CLOCK_OFFSET, "+1"), lambda: slate.disk.write(CLOCK_OFFSET, "+0"))
 
     def test_slow_host(self) -> None:
-        """The only OSD of slate delays each request, and a second client keeps its queue filled."""
+        """The only OSD of slate delays each request, and a reading client keeps its queue filled."""
         ceph, slowness = self.ceph, "osd.2 osd_debug_inject_dispatch_delay_probability"
-        ceph.ceph("config set osd.2 osd_debug_inject_dispatch_delay_duration 0.5")
+        ceph.ceph("config set osd.2 osd_debug_inject_dispatch_delay_duration 0.3")
         ceph.ceph("config set osd.2 osd_op_complaint_time 0.1")
+        ceph.observer.run("rados bench -p vms 2 write -b 512 -t 1 --no-cleanup")
 
         def begin() -> None:
-            ceph.observer.run("systemd-run --collect --unit load -p Restart=always rados bench -p vms 3600 write -b 512 -t 8 --no-cleanup")
+            ceph.observer.run("systemd-run --collect --unit load -p Restart=always rados bench -p vms 3600 rand -t 8")
             ceph.ceph(f"config set {slowness} 1")
 
         def end() -> None:

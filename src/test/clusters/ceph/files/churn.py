@@ -19,6 +19,11 @@ def send(call: Any, prefix: str, **arguments: object) -> Any:
     return json.loads(out) if code == 0 and out else None
 
 
+def is_clean(cluster: Any) -> bool:
+    states = (send(cluster.mon_command, "status") or {}).get("pgmap", {}).get("pgs_by_state", [])
+    return bool(states) and all(each["state_name"].startswith("active+clean") for each in states)
+
+
 def churn(cluster: Any) -> None:
     last = 0
     while True:
@@ -28,7 +33,7 @@ def churn(cluster: Any) -> None:
             if pool["pool_name"] == "churn" and pool["pg_num"] != last:
                 last = pool["pg_num"]
                 print(time.time(), last, flush=True)
-            if pool["pool_name"] == "churn" and last == pool["pg_num_target"]:
+            if pool["pool_name"] == "churn" and last == pool["pg_num_target"] == pool["pg_placement_num"] and is_clean(cluster):
                 send(cluster.mon_command, "osd pool set", pool="churn", var="pg_num", val=str(MOST if last == FEWEST else FEWEST))
         time.sleep(3)
 
