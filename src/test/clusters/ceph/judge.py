@@ -1,7 +1,7 @@
 """What must be true after each procedure, whoever carries it out. The evidence comes from Ceph, the client and the power."""
 import json
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, cast
 
 from harness import REBOOTED_ONCE, REPOSITORY, Baseline, ClusterTest, Node, Power, say, wait_for, witness
@@ -111,10 +111,10 @@ class CephTest(ClusterTest):
         state.assert_same()
         return "\n".join(run.findings("blocks"))
 
-    def judge_roll(self, procedure: Callable[[Callable[[], None]], object], moving_pool: str = "") -> None:
+    def judge_roll(self, procedure: Callable[[Callable[[], None]], object], moving_pools: Sequence[int] = ()) -> None:
         """The procedure must keep calling its argument, which watches the OSDs' processes.
 
-        `moving_pool` is the id of a pool that the test keeps moving. Its PGs need all their copies, but may be misplaced.
+        `moving_pools` are the ids of the pools that the test keeps moving. Their PGs need all their copies, but may be misplaced.
         """
         ceph, before = self.ceph, self.ceph.osd_map()
         processes = {node: node.processes("ceph-osd") for node in ceph.servers}
@@ -127,7 +127,8 @@ class CephTest(ClusterTest):
                     stopped.setdefault(node, time.time())
             self.judge_one_at_a_time([node for node in ceph.servers if not (now[node] if node in ceph.osds else node.processes("ceph-mon"))])
 
-        ceph.observer.run(f"rm -f {PG_LOG}; systemd-run --collect --unit pgs -p StandardOutput=file:{PG_LOG} observe.py pgs {moving_pool}")
+        pools = " ".join(map(str, moving_pools))
+        ceph.observer.run(f"rm -f {PG_LOG}; systemd-run --collect --unit pgs -p StandardOutput=file:{PG_LOG} observe.py pgs {pools}")
         wait_for("the first report on the PGs", lambda: ceph.observer.disk.lines(PG_LOG))
         with ceph.impatience():
             since = time.time()

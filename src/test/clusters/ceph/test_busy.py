@@ -1,6 +1,7 @@
 """What comes and goes on a busy cluster needs nobody. What stays must stop a series."""
 import json
 import time
+from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
@@ -10,6 +11,8 @@ from .judge import CephTest
 from .shapes import FILES
 
 CHURN_LOG = "/var/log/churn.log"
+# The pools that churn.py changes, with their first numbers of PGs.
+CHURNED = {"merging": 64, "splitting": 4}
 # The hosts share one clock, so libfaketime shifts it for one monitor.
 CLOCK_OFFSET = "/etc/ceph/clock-offset"
 SHIFTED_CLOCK = f"""[Service]
@@ -26,43 +29,45 @@ class Busy(CephTest):
         self.begin_whole()
         self.spoil()
         self.ceph.observer.disk.copy(FILES / "churn.py", "/usr/local/bin/churn.py")
-        self.ceph.ceph("osd pool create churn 16 16 replicated")
-        self.ceph.ceph("osd pool application enable churn rbd")
-        self.ceph.observer.run("rados bench -p churn 5 write -b 4096 -t 1 --no-cleanup")
+        # The autoscaler would aim at a power of two, and get there by the same steps.
+        self.ceph.ceph("config set global mon_warn_on_pool_pg_num_not_power_of_two false")
+        for pool, pgs in CHURNED.items():
+            self.ceph.ceph(f"osd pool create {pool} {pgs} {pgs} replicated")
+            self.ceph.ceph(f"osd pool application enable {pool} rbd")
+            self.ceph.observer.run(f"rados bench -p {pool} 3 write -b 4096 -t 1 --no-cleanup")
         self.ceph.wait_until_whole()
-        self.remember("pools/churn/*")
+        self.remember(*(f"pools/{pool}/*" for pool in CHURNED))
 
     def while_busy(self, procedure: Callable[[], object]) -> None:
         """The judge then finds a quiet cluster, in which every PG must be clean."""
         observer, since = self.ceph.observer, time.time()
         observer.run(f"rm -f {CHURN_LOG}; systemd-run --collect --unit churn -p Restart=always -p StandardOutput=append:{CHURN_LOG} churn.py")
-        wait_for("the first merge", lambda: len(observer.disk.lines(CHURN_LOG)) > 1)
+        wait_for("the first merge", lambda: len(observer.disk.lines(CHURN_LOG)) > len(CHURNED))
 
         try:
             procedure()
         finally:
-            # Ceph 16 has done that in a split, seconds after a merge.
             if crashed := self.ceph.crashed("osd"):
                 raise HarnessError(f"OSDs of {crashed} have crashed by themselves")
 
         observer.run("systemctl stop churn")
-        changes = witness.events(observer, CHURN_LOG)
-        say(f"pg_num changed {len(changes) - 1} times in {time.time() - since:.0f} s")
-        if len(changes) < 4:
+        changes = Counter(event.text.split()[0] for event in witness.events(observer, CHURN_LOG))
+        say(f"{changes['merging']} merges and {changes['splitting']} splits in {time.time() - since:.0f} s")
+        if min(changes[pool] for pool in CHURNED) < 2:
             raise HarnessError(f"the cluster was not busy: {changes}")
         wait_for("the last merge", self.is_settled, every=3)
 
-    def churned_pool(self) -> Any:
-        return next(pool for pool in self.ceph.ask("osd dump")["pools"] if pool["pool_name"] == "churn")
+    def churned_pools(self) -> list[Any]:
+        return [pool for pool in self.ceph.ask("osd dump")["pools"] if pool["pool_name"] in CHURNED]
 
     def is_settled(self) -> bool:
-        pool = self.churned_pool()
-        targets = {pool[name] for name in ("pg_num", "pg_num_target", "pg_placement_num", "pg_placement_num_target")}
-        return len(targets) == 1 and not self.ceph.lacking()
+        counts = ("pg_num", "pg_num_target", "pg_placement_num", "pg_placement_num_target")
+        return all(len({pool[name] for name in counts}) == 1 for pool in self.churned_pools()) and not self.ceph.lacking()
 
     def test_three_rolls(self) -> None:
+        moving = [pool["pool"] for pool in self.churned_pools()]
         for _ in range(3):
-            self.judge_roll(lambda watch: self.while_busy(lambda: self.start("ceph-rolling-reboot").finish(watch)), str(self.churned_pool()["pool"]))
+            self.judge_roll(lambda watch: self.while_busy(lambda: self.start("ceph-rolling-reboot").finish(watch)), moving)
 
     def test_shutdown_and_restart(self) -> None:
         def down_and_up() -> None:

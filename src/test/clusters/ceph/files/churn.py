@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""Keeps the PGs of the pool `churn` merging and splitting, as the autoscaler does, and keeps scrubs running. Prints each new pg_num."""
+"""Keeps the PGs of the pool `merging` merging, those of `splitting` splitting, and scrubs running. Prints each new pg_num.
+
+No pool does both, because OSDs of Ceph 16 crash now and then when a split brings back a PG that a merge has removed.
+"""
 import json
 import random
 import time
@@ -7,7 +10,8 @@ from typing import Any
 
 import rados  # type: ignore[import]
 
-FEWEST, MOST = 8, 16
+# By pool: the change of pg_num, and the seconds from one change to the next.
+STEPS = {"merging": (-1, 12), "splitting": (1, 30)}
 
 
 def send(call: Any, prefix: str, **arguments: object) -> Any:
@@ -19,22 +23,17 @@ def send(call: Any, prefix: str, **arguments: object) -> Any:
     return json.loads(out) if code == 0 and out else None
 
 
-def is_clean(cluster: Any) -> bool:
-    states = (send(cluster.mon_command, "status") or {}).get("pgmap", {}).get("pgs_by_state", [])
-    return bool(states) and all(each["state_name"].startswith("active+clean") for each in states)
-
-
 def churn(cluster: Any) -> None:
-    last = 0
+    due = dict.fromkeys(STEPS, 0.0)
     while True:
-        pools = (send(cluster.mon_command, "osd dump") or {}).get("pools", [])
-        for pool in pools:
+        for pool in (send(cluster.mon_command, "osd dump") or {}).get("pools", []):
+            name = pool["pool_name"]
             send(cluster.mgr_command, "pg deep-scrub", pgid=f"{pool['pool']}.{random.randrange(pool['pg_num']):x}")
-            if pool["pool_name"] == "churn" and pool["pg_num"] != last:
-                last = pool["pg_num"]
-                print(time.time(), last, flush=True)
-            if pool["pool_name"] == "churn" and last == pool["pg_num_target"] == pool["pg_placement_num"] and is_clean(cluster):
-                send(cluster.mon_command, "osd pool set", pool="churn", var="pg_num", val=str(MOST if last == FEWEST else FEWEST))
+            if name in STEPS and pool["pg_num"] == pool["pg_num_target"] and time.monotonic() > due[name]:
+                change, seconds = STEPS[name]
+                send(cluster.mon_command, "osd pool set", pool=name, var="pg_num", val=str(pool["pg_num"] + change))
+                print(time.time(), name, pool["pg_num"] + change, flush=True)
+                due[name] = time.monotonic() + seconds
         time.sleep(3)
 
 
