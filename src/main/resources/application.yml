@@ -136,6 +136,8 @@ logging:
   level:
     # a start says where to go; what libraries do meanwhile is of interest only when it goes wrong
     com.zaxxer: warn
+    # the pool would warn that the driver for H2 is not registered, although it then loads it
+    com.zaxxer.hikari.util.DriverDataSource: error
     org.apache: warn
     org.camunda: warn
     org.flywaydb: warn
