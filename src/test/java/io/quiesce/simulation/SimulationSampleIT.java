@@ -48,6 +48,7 @@ class SimulationSampleIT extends Simulation {
             "ceph/series/Task_PatchHosts-1/scrub-is-overdue/ce-2",
             "ceph/series/Task_SurveyHosts-2/pgs-merge/ce-1",
             "ceph/reboot/Task_PatchHosts-1/peer-dies/ce-2",
+            "hosts+3+batches/patch-if-needed/Task_RebootHosts-1/peer-dies/db-2",
             "vxvm/series/Task_SurveyMemberForReboot-2/application-crashes-after-its-turn/vb-2",
             "site/seed/50",
             "site/seed/66",

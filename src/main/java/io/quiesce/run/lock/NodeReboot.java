@@ -51,6 +51,11 @@ public record NodeReboot(
         return state == State.REBOOTED || state == State.NOT_NEEDED;
     }
 
+    /** Whether the reboot command may have reached the node. */
+    public boolean wasRequested() {
+        return state != State.PLANNED && state != State.NOT_NEEDED;
+    }
+
     public NodeReboot asPatched() {
         return new NodeReboot(
                 runId,

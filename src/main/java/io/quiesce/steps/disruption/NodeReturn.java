@@ -60,8 +60,7 @@ final class NodeReturn {
                                 step.path().equals(path) && step.hasReturn() && !isHalfDrained(step, actions, changed))
                 && !changed.isEmpty()
                 && !hasDoubtfulPatch(context)
-                && reboots.findByRuns(List.of(context.runId())).stream()
-                        .allMatch(reboot -> reboot.state() == NodeReboot.State.PLANNED)
+                && reboots.findByRuns(List.of(context.runId())).stream().noneMatch(NodeReboot::wasRequested)
                 && !boots.hasRebootedUnexpectedly(context, nodes);
     }
 
