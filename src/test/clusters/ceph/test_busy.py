@@ -34,7 +34,8 @@ class Busy(CephTest):
         for pool, pgs in CHURNED.items():
             self.ceph.ceph(f"osd pool create {pool} {pgs} {pgs} replicated")
             self.ceph.ceph(f"osd pool application enable {pool} rbd")
-            self.ceph.observer.run(f"rados bench -p {pool} 3 write -b 4096 -t 1 --no-cleanup")
+            # With more objects, each change would begin before the last has recovered, and copies would always be missing.
+            self.ceph.observer.run(f"rados bench -p {pool} 30 write -b 4096 -t 1 --max-objects 200 --no-cleanup")
         self.ceph.wait_until_whole()
         self.remember(*(f"pools/{pool}/*" for pool in CHURNED))
 

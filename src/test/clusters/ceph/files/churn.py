@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Keeps the PGs of the pool `merging` merging, those of `splitting` splitting, and scrubs running. Prints each new pg_num.
 
-No pool does both, because OSDs of Ceph 16 crash now and then when a split brings back a PG that a merge has removed.
+Only the other pools are told to scrub. An OSD of Ceph 16 can abort if that request reaches a PG that a split has just made.
 """
 import json
 import random
@@ -28,8 +28,9 @@ def churn(cluster: Any) -> None:
     while True:
         for pool in (send(cluster.mon_command, "osd dump") or {}).get("pools", []):
             name = pool["pool_name"]
-            send(cluster.mgr_command, "pg deep-scrub", pgid=f"{pool['pool']}.{random.randrange(pool['pg_num']):x}")
-            if name in STEPS and pool["pg_num"] == pool["pg_num_target"] and time.monotonic() > due[name]:
+            if name not in STEPS:
+                send(cluster.mgr_command, "pg deep-scrub", pgid=f"{pool['pool']}.{random.randrange(pool['pg_num']):x}")
+            elif pool["pg_num"] == pool["pg_num_target"] and time.monotonic() > due[name]:
                 change, seconds = STEPS[name]
                 send(cluster.mon_command, "osd pool set", pool=name, var="pg_num", val=str(pool["pg_num"] + change))
                 print(time.time(), name, pool["pg_num"] + change, flush=True)
