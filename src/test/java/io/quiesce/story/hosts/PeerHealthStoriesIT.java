@@ -144,8 +144,11 @@ class PeerHealthStoriesIT extends SeriesStory<PeerHealthStoriesIT.Grid> {
     void theRestOfABatchStopsForAPeerThatFellSickDuringThePatch() {
         hosts.during("install-updates", () -> hosts.fault("g-3", Fault.UNHEALTHY));
 
-        child(patchOfRackA(), "rack a").failsAt("Task_RebootHosts", "g-1").because(CANNOT_SPARE);
+        StoryRun batch = child(patchOfRackA(), "rack a");
 
+        batch.endsAt("End_HostWasNotRebooted");
+        assertThat(batch.notes()).anyMatch(note -> note.contains("g-3") && note.contains("undoes the drain"));
+        assertThat(batch.openChanges()).isEmpty();
         assertThat(hosts.changes("reboot")).isEmpty();
     }
 
