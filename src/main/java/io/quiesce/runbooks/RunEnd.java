@@ -10,6 +10,7 @@ import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.results.StepResults;
 import io.quiesce.record.transcript.AbortedRuns;
+import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.Transcript;
@@ -54,6 +55,7 @@ final class RunEnd {
     private final ClusterLocks locks;
     private final Work work;
     private final Transcript transcript;
+    private final ChangeEntries changes;
     private final AbortedRuns aborted;
     private final List<RunEndListener> listeners;
     private final ReadOnlyEnds readOnly;
@@ -70,6 +72,7 @@ final class RunEnd {
             ClusterLocks locks,
             Work work,
             Transcript transcript,
+            ChangeEntries changes,
             AbortedRuns aborted,
             List<RunEndListener> listeners,
             ReadOnlyEnds readOnly,
@@ -86,6 +89,7 @@ final class RunEnd {
         this.locks = locks;
         this.work = work;
         this.transcript = transcript;
+        this.changes = changes;
         this.aborted = aborted;
         this.listeners = listeners;
         this.children = children;
@@ -114,6 +118,7 @@ final class RunEnd {
         }
         locks.findHeldByRun(runId).ifPresent(lock -> {
             if (reachedAnEnd(process)) {
+                changes.closeOfRun(runId);
                 results.closeAll(runId, lock.person());
                 listeners.forEach(listener -> listener.onRunEnded(runId));
                 if (!locks.isEffectUnknown(runId)) {
@@ -207,6 +212,7 @@ final class RunEnd {
 
     private void deleted(ClusterLock lock, String person, @Nullable String reason) {
         locks.keepForCleaning(lock.runId());
+        changes.closeOfRun(lock.runId());
         results.closeAll(lock.runId(), lock.person());
         children.saveEnd(lock.runId(), "", false);
         // an abort has already written its own note

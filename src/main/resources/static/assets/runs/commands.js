@@ -9,11 +9,17 @@ import { bytes, clock, duration, moment } from './words.js';
 const MAX_PORTION = 200;
 // The server counts the commands and lists them in two queries, between which more may be sent.
 const OVERLAP = 10;
+// How many pixels above the end of an output a reader still counts as following it.
+const SCROLL_SLACK = 8;
 const PROBE = /^\s*(?:section|ask) [a-z][a-z0-9-]* (?:timeout -s KILL \d+ )?(.+)$/;
 
 const POWER_REQUESTS = {
   'power state': 'Ask the BMC for the power state', 'power uuid': 'Ask the BMC which host it controls',
   'power on': 'Power on through the BMC', 'power force-off': 'Cut the power through the BMC',
+};
+
+const REATTACHED = {
+  engine: 'the engine had stopped', connection: 'the connection was lost', retry: 'the step was retried', upgrade: 'Quiesce was upgraded',
 };
 
 export class CommandList {
@@ -26,8 +32,9 @@ export class CommandList {
   // Grows with each replace(), so that responses to earlier requests can be dropped.
   generation = 0;
 
-  constructor(host, source) {
-    this.source = source;
+  // unfoldsRunning: whether a change unfolds by itself when it begins to print
+  constructor(host, source, { unfoldsRunning = false } = {}) {
+    Object.assign(this, { source, unfoldsRunning });
     this.rows = new CommandRows(source);
     host.append(this.empty, this.list);
   }
@@ -38,8 +45,13 @@ export class CommandList {
     const all = [...this.known.values()].sort((one, other) => other.no - one.no);
     this.empty.hidden = all.length > 0;
     syncChildren(this.list, withRepeatsFolded(all), ([command]) => command.no, () => element('details'),
-      (details, [command, ...earlier]) => this.rows.fill(details, command, earlier.length + 1,
-        () => earlier.map(each => this.rows.fill(element('details'), each))));
+      (details, [command, ...earlier]) => {
+        if (this.unfoldsRunning && isPrinting(command) && !details.dataset.unfolded) {
+          details.dataset.unfolded = 'yes';
+          details.open = true;
+        }
+        this.rows.fill(details, command, earlier.length + 1, () => earlier.map(each => this.rows.fill(element('details'), each)));
+      });
   }
 
   replace(commands, count = null) {
@@ -66,7 +78,7 @@ export class CommandList {
     }
     this.count = live.commandCount;
     this.rows.runEndedAt = live.run.ended ? Date.parse(live.run.ended) : null;
-    this.update(commands);
+    this.update([...commands, ...(live.running ?? []).filter(({ no }) => this.known.has(no))]);
   }
 
   async loadOlder(filter = {}) {
@@ -101,12 +113,16 @@ export class CommandRows {
 
   // repeats: builds what follows the output of a command that was sent several times
   fill(details, command, times = 1, repeats = () => []) {
-    const signature = `${command.no} ${command.outcome} ${command.ended} ${this.runEndedAt} ${times}`;
+    const signature = `${command.no} ${command.outcome} ${command.ended} ${this.runEndedAt} ${times} ${progressOf(command)}`;
     if (details.dataset.signature !== signature) {
       const input = details.dataset.no === String(command.no) ? details.querySelector('.q-more') : null;
+      const scrolledUp = new Map([...details.querySelectorAll(':scope > .q-inside > pre')]
+        .filter(pre => pre.scrollTop + pre.clientHeight < pre.scrollHeight - SCROLL_SLACK).map(pre => [pre.className, pre.scrollTop]));
       Object.assign(details.dataset, { signature, no: command.no, sent: command.sent });
       details.className = `q-command q-${command.cancelled ? 'cancelled' : tone(command)} ${command.change ? 'q-change' : 'q-read'}`;
       details.replaceChildren(this.summary(command, times), this.body(command, input), ...(times > 1 ? repeats() : []));
+      details.ontoggle = () => command.change && showEnds(details, scrolledUp);
+      details.ontoggle();
     }
     return details;
   }
@@ -137,6 +153,8 @@ export class CommandRows {
       element('p', { class: 'q-quiet', text: origin }),
       element('pre', { class: 'q-sent', tabindex: '0', 'aria-label': 'Command line', text: command.line }),
       command.input ? existingInput ?? this.input(command) : null,
+      ...(command.reattached ?? []).map(({ at, cause }) =>
+        element('p', { class: 'q-quiet', text: `Reattached at ${clock(at)}, after ${REATTACHED[cause]}. It was not started again.` })),
       command.detail ? element('p', { class: 'q-detail', text: command.detail }) : null,
       ...this.output('Output', command, 'out'),
       ...this.output('Errors', command, 'err'),
@@ -155,32 +173,51 @@ export class CommandRows {
     if (!output) {
       return [];
     }
+    const pre = text => element('pre', { class: `q-${stream}`, tabindex: '0', 'aria-label': title, text });
+    if (!command.outcome) {
+      return [element('p', { class: 'q-stream', text: `${title} so far, ${bytes(output.bytes)}${output.cut ? ', the latest lines' : ''}` }), pre(output.text)];
+    }
     const hint = `SHA-256 of the full output: ${output.sha256 || 'not known, the node did not keep it'}`;
     const caption = `${title}, ${bytes(output.bytes)}${output.cut ? ', shortened' : ''} `;
     const href = this.source.isRecord ? null : this.source.address('commands', command.no, stream);
     const link = output.cut ? element('a', { href, text: 'show the full output' }) : null;
     return [
       element('p', { class: 'q-stream', title: hint }, caption, link),
-      element('pre', { class: `q-${stream}`, tabindex: '0', 'aria-label': title, text: output.text }),
+      pre(output.end ? `${output.text}\n…\n${output.end}` : output.text),
     ];
   }
 }
 
+// A change prints its result last, so its output shows its end unless the reader has scrolled away from it.
+function showEnds(details, scrolledUp) {
+  details.querySelectorAll(':scope > .q-inside > :is(.q-out, .q-err)').forEach(pre => {
+    pre.scrollTop = scrolledUp.get(pre.className) ?? pre.scrollHeight;
+  });
+}
+
+export const isPrinting = command => command.change && !command.outcome && Boolean(command.out || command.err);
+
+// Differs whenever a running change has something new to show.
+export const progressOf = ({ out, err, detail, reattached }) => [out?.bytes, err?.bytes, detail, reattached?.length].join();
+
 export const kindOf = command => (command.change ? 'Change' : 'Read-only');
 
-export function inWords({ kind, line, sentence, stepName, change, exit, out, err }) {
+export function inWords({ kind, line, name, sentence, stepName, change, exit, out, err }) {
   const done = [out, err].flatMap(output => [...(output?.text ?? '').matchAll(/^done: (.+)$/gm)].map(found => found[1]));
   if (change && exit === 0 && done.length > 0) {
     return done.join(' ');
   }
+  if (name) {
+    return name;
+  }
+  // The records of earlier releases have no names.
   if (kind === 'last_act') {
     return 'Shut the node down';
   }
   return (kind === 'power' && POWER_REQUESTS[line]) || sentence || stepName;
 }
 
-// A change is sent again until it is over, and each poll has a record. Returns groups of commands, the newest first.
-// Polls that ended in another way stay apart.
+// Groups the repeats of a change, such as the polls of a flush, the newest first. Those that ended in another way stay apart.
 function withRepeatsFolded(newestFirst) {
   const groups = new Map();
   for (const command of newestFirst) {

@@ -1,7 +1,7 @@
 // Keeps the page of a run up to date. The same script shows the record of a run, which needs no server.
 
 import { showAnswer } from './answer.js';
-import { CommandList, tickCommands } from './commands.js';
+import { CommandList, progressOf, tickCommands } from './commands.js';
 import { showComparison } from './comparison.js';
 import { RunDiagram } from './diagram.js';
 import { byId, element, fillIfChanged, syncChildren, setOptions, setText, show, showText } from './elements.js';
@@ -143,9 +143,9 @@ async function showPlan(live) {
     ...(live.plan ? [] : planNotices(planView)), planLists(planView, live, { wholeUrl, again }), planFingerprint(planView)] : []));
 }
 
-// While the reader searches, the page repeats the search only if the grid has changed.
+// While the reader searches, the page repeats the search only if the grid or a running change has changed.
 async function showCommands(live) {
-  const gridNow = JSON.stringify(live.grid);
+  const gridNow = JSON.stringify([live.grid, live.running?.map(progressOf)]);
   if (!isSearch()) {
     await commands.take(live);
     showCommandCount();

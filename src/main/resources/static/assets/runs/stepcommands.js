@@ -1,6 +1,6 @@
 // Lists the commands of one step in the order in which they were sent. Repeated polls are one row.
 
-import { CommandRows, inWords, result } from './commands.js';
+import { CommandRows, inWords, isPrinting, progressOf, result } from './commands.js';
 import { element, setOptions, show, showText, syncChildren } from './elements.js';
 import { tone } from './source.js';
 import { hashOf } from './views.js';
@@ -11,11 +11,12 @@ const FILTERS = { all: {}, changes: { changed: 'yes' }, errors: { how: 'errors' 
 const FAILURE_LINES = 3;
 
 // A probe that is named after its task, such as "Patch hosts", would read like a change.
-const labelOf = command => (command.kind === 'read' ? command.sentence : inWords(command));
+const labelOf = command => (command.kind === 'read' ? command.name ?? command.sentence : inWords(command));
 
 // The failed command may stand far down in the list, so the end of its output is repeated above it.
 function failureOf(command) {
-  const output = (command.err?.text.trim() || command.out?.text.trim() || command.detail).split('\n').slice(-FAILURE_LINES);
+  const endOf = stream => (stream?.end ?? stream?.text)?.trim();
+  const output = (endOf(command.err) || endOf(command.out) || command.detail).split('\n').slice(-FAILURE_LINES);
   return [`Last error, on ${command.node}: ${inWords(command)} (${result(command)})`, ...output].join('\n');
 }
 
@@ -42,8 +43,8 @@ export class StepCommands {
   }
 
   /** @param {{activities: string[], status: string}} step */
-  async update(step, { run, grid }) {
-    const signature = JSON.stringify([step.activities, step.status, run.ended, step.ended ?? grid]);
+  async update(step, { run, grid, running = [] }) {
+    const signature = JSON.stringify([step.activities, step.status, run.ended, step.ended ?? [grid, running.map(progressOf)]]);
     if (signature !== this.signature) {
       this.step = step;
       this.rows.runEndedAt = run.ended ? Date.parse(run.ended) : null;
@@ -86,14 +87,15 @@ export class StepCommands {
 }
 
 /**
- * A running step shows its latest output. One that has stopped shows its last error, and prefers that of a change,
+ * A running step shows the change that it waits for, or else its latest output. One that has stopped shows its last error, and prefers that of a change,
  * because many probes answer with an exit code.
  * @param {Row[]} rows
  */
 function rowToUnfold(rows, status) {
   const newestFirst = rows.toSorted((one, other) => other.command.no - one.command.no);
   if (status === 'on') {
-    return newestFirst.find(({ command }) => command.out || command.err);
+    const running = newestFirst.filter(({ command }) => command.change && !command.outcome);
+    return running.find(({ command }) => isPrinting(command)) ?? running[0] ?? newestFirst.find(({ command }) => command.out || command.err);
   }
   const isLastTry = row => row === newestFirst.find(({ command }) => command.node === row.command.node && command.line === row.command.line);
   const errors = newestFirst.filter(isLastTry).filter(({ command }) => ['answered', 'unknown'].includes(tone(command)) && !command.cancelled);

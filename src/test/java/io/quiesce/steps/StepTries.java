@@ -53,7 +53,14 @@ public final class StepTries {
 
     /** @param later how much time seems to have passed since each command was sent */
     public SentChanges changes(Duration later) {
-        return new SentChanges(new HeldJobs(jdbc, transcript), jdbc, clock(later));
+        return new SentChanges(
+                new HeldJobs(
+                        jdbc,
+                        transcript,
+                        TranscriptsInMemory.entries(
+                                jdbc, new DataSourceTransactionManager(database), Clock.systemUTC())),
+                jdbc,
+                clock(later));
     }
 
     public OpenChanges openChanges() {

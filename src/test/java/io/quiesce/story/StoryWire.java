@@ -25,6 +25,9 @@ public final class StoryWire implements CommandRunner {
 
     @Override
     public CommandResult run(Target target, Command command) {
+        if (command.name().isBlank()) {
+            throw new AssertionError(command + " has no name for the record; use describedAs");
+        }
         return (command.kind() == Command.Kind.POWER ? hosts : seen.watching(hosts)).run(target, command);
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.support;
 import com.zaxxer.hikari.HikariDataSource;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.audit.AuditLog;
+import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.Transcript;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.springframework.core.io.ClassPathResource;
@@ -34,7 +36,9 @@ public abstract class StoreFixture {
     protected final DataSourceTransactionManager transactions = new DataSourceTransactionManager(source);
     protected final Clock clock = clockAt(0);
     protected final AuditLog audit = AuditInMemory.log(source, clock);
-    protected final Transcript transcript = new Transcript(jdbc, transactions, clock, audit);
+    protected final List<Object> events = new CopyOnWriteArrayList<>();
+    protected final ChangeEntries entries = new ChangeEntries(jdbc, transactions, clock, events::add);
+    protected final Transcript transcript = new Transcript(jdbc, transactions, clock, audit, entries);
 
     protected DataSource database() {
         return TestRows.migratedDatabase();

@@ -1,6 +1,6 @@
 package io.quiesce.app.start;
 
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.quiesce.automation.metrics.CommandMetrics;
 import io.quiesce.automation.metrics.MeasuredRunner;
 import io.quiesce.automation.silences.Silences;
 import io.quiesce.core.command.CommandRunner;
@@ -66,7 +66,7 @@ class Runners {
             Inventory inventory,
             PowerDrivers drivers,
             SecretFetcher secrets,
-            PrometheusRegistry metrics) {
+            CommandMetrics metrics) {
         CommandRunner withSecrets = new SecretRunner(seen.watching(shells), inventory, secrets);
         return new MeasuredRunner(new PoweredRunner(withSecrets, inventory, drivers), metrics);
     }

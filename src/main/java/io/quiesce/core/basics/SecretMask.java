@@ -90,6 +90,34 @@ public final class SecretMask {
         return replaced(text, hidden);
     }
 
+    /** Masks the remainder of a secret with which the text begins, because the lines before it were left out. */
+    public String hideAtStart(String text) {
+        String bare = bare(text);
+        int remaining = forms.values().stream()
+                .flatMap(Set::stream)
+                .mapToInt(form -> remainder(bare, form))
+                .max()
+                .orElse(0);
+        int end = 0;
+        while (remaining > 0) {
+            remaining -= isIgnored(text.charAt(end++)) ? 0 : 1;
+        }
+        BitSet hidden = new BitSet();
+        hidden.set(0, end);
+        return replaced(text, hidden);
+    }
+
+    /** Returns how much of the text's beginning continues the form from any of its positions. */
+    private static int remainder(String text, String form) {
+        for (int from = 0; from < form.length(); from++) {
+            int length = Math.min(text.length(), form.length() - from);
+            if (length >= MIN_LENGTH_AT_CUT && text.regionMatches(0, form, from, length)) {
+                return length;
+            }
+        }
+        return 0;
+    }
+
     /** Returns the index of a partial secret at the end of the text, or the text's length if there is none. */
     private int partialSecretStart(String text) {
         int longest = 0;

@@ -33,7 +33,8 @@ public record Command(
         Optional<ScriptCall> script,
         boolean byUser,
         CommandSecrets secrets,
-        Purpose purpose) {
+        Purpose purpose,
+        Job job) {
 
     /** Where a node keeps the job directory of each change, relative to the home of the login user. */
     public static final String JOB_FOLDER = ".quiesce/";
@@ -41,7 +42,7 @@ public record Command(
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
 
     /**
-     * The purpose of a change, for the audit log.
+     * What a command does, for the record and the audit log.
      *
      * @param text such as "Stop the virtual machine web01"; empty if it is not stated
      * @param isPoll whether a wait repeats the change to read a state. Such a change writes only Quiesce's own
@@ -49,6 +50,16 @@ public record Command(
      */
     public record Purpose(String text, boolean isPoll) {
         static final Purpose UNSTATED = new Purpose("", false);
+    }
+
+    /**
+     * What the record knows and wants of a change's job.
+     *
+     * @param isLaunched whether the node has confirmed its start. The call then only attaches, and never starts it
+     * @param listener gets the output while the job runs
+     */
+    public record Job(boolean isLaunched, Optional<OutputListener> listener) {
+        static final Job NEW = new Job(false, Optional.empty());
     }
 
     /** How a command is run on its node. */
@@ -102,7 +113,18 @@ public record Command(
 
     /** A command that runs with {@code LC_ALL=C}, so that its output can be parsed. */
     public Command(String id, String line, String input, Kind kind, Duration deadline) {
-        this(id, line, input, kind, deadline, false, Optional.empty(), false, CommandSecrets.NONE, Purpose.UNSTATED);
+        this(
+                id,
+                line,
+                input,
+                kind,
+                deadline,
+                false,
+                Optional.empty(),
+                false,
+                CommandSecrets.NONE,
+                Purpose.UNSTATED,
+                Job.NEW);
     }
 
     public static Command readOnly(String id, String line, Duration deadline) {
@@ -127,7 +149,7 @@ public record Command(
 
     /** The same command, given this text on standard input. */
     public Command withInput(String text) {
-        return new Command(id, line, text, kind, deadline, hostLocale, script, byUser, secrets, purpose);
+        return new Command(id, line, text, kind, deadline, hostLocale, script, byUser, secrets, purpose, job);
     }
 
     /**
@@ -136,37 +158,38 @@ public record Command(
      */
     public Command wrapping(String command) {
         String headed = "# runs: " + command.replaceAll("\\R", " ") + "\n" + line;
-        return new Command(id, headed, input, kind, deadline, hostLocale, script, byUser, secrets, purpose);
+        return new Command(id, headed, input, kind, deadline, hostLocale, script, byUser, secrets, purpose, job);
     }
 
     public Command withDeadline(Duration other) {
-        return new Command(id, line, input, kind, other, hostLocale, script, byUser, secrets, purpose);
+        return new Command(id, line, input, kind, other, hostLocale, script, byUser, secrets, purpose, job);
     }
 
     /** The same command under another id. */
     public Command withId(String otherId) {
-        return new Command(otherId, line, input, kind, deadline, hostLocale, script, byUser, secrets, purpose);
+        return new Command(otherId, line, input, kind, deadline, hostLocale, script, byUser, secrets, purpose, job);
     }
 
     /** The same command, with the script that its first word names. */
     public Command withScript(ScriptCall call) {
-        return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call), byUser, secrets, purpose);
+        return new Command(
+                id, line, input, kind, deadline, hostLocale, Optional.of(call), byUser, secrets, purpose, job);
     }
 
     /** Like {@link #fromUser}, and also runs in the node's own locale. Use it only if the output is not parsed. */
     public Command inHostLocale() {
-        return new Command(id, line, input, kind, deadline, true, script, true, secrets, purpose);
+        return new Command(id, line, input, kind, deadline, true, script, true, secrets, purpose, job);
     }
 
     /** The same command, marked as written by a user, so that it gets the secrets that it names. */
     public Command fromUser() {
-        return new Command(id, line, input, kind, deadline, hostLocale, script, true, secrets, purpose);
+        return new Command(id, line, input, kind, deadline, hostLocale, script, true, secrets, purpose, job);
     }
 
-    /** The same command, with a description of the change for the audit log. */
+    /** The same command, with a name that an administrator understands. */
     public Command describedAs(String text) {
         return new Command(
-                id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, false));
+                id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, false), job);
     }
 
     /**
@@ -175,16 +198,29 @@ public record Command(
      */
     public Command describedAsPoll(String text) {
         return new Command(
-                id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, true));
+                id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, true), job);
     }
 
     public Command withSecrets(CommandSecrets given) {
-        return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, given, purpose);
+        return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, given, purpose, job);
+    }
+
+    public Command withJob(Job known) {
+        return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, secrets, purpose, known);
+    }
+
+    /** What the record calls the command: its script's first comment line, or else its purpose. Empty if it has neither. */
+    public String name() {
+        String stated = purpose.isPoll() ? "Poll " + purpose.text() : purpose.text();
+        return script.map(call -> call.script().sentence().replaceFirst("\\.$", ""))
+                .filter(sentence -> !sentence.isEmpty())
+                .orElse(stated);
     }
 
     /** A read-only command that exits with 0 if this change's job directory exists on the node, and with 1 if not. */
     public Command arrivalProbe() {
-        return readOnly("arrived", CommandLine.build("test", "-d", JOB_FOLDER + id), Duration.ofSeconds(30));
+        return readOnly("arrived", CommandLine.build("test", "-d", JOB_FOLDER + id), Duration.ofSeconds(30))
+                .describedAs("Check whether a change has reached the host");
     }
 
     /** Without the input, which may be a secret. */

@@ -41,11 +41,13 @@ public sealed interface CommandResult {
      * @param left how many of the command's processes survived the kill; -1 if the node could not be asked, and for a
      *     change, which is not killed
      * @param setting the setting that extends the deadline; empty if there is none
+     * @param isUnconfirmed whether the node has not even said that the change has started
      */
-    record TimedOut(Duration after, Output out, Output err, int left, String setting) implements CommandResult {
+    record TimedOut(Duration after, Output out, Output err, int left, String setting, boolean isUnconfirmed)
+            implements CommandResult {
 
         public TimedOut(Duration after, Output out, Output err, int left) {
-            this(after, out, err, left, "");
+            this(after, out, err, left, "", false);
         }
     }
 

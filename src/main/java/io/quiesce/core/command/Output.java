@@ -12,11 +12,16 @@ import java.util.List;
  * @param sha256 the SHA-256 of the whole stream, in lower-case hexadecimal; empty if the node truncated the stream
  *     itself or has no program to compute the hash
  * @param truncated whether {@code text} is shorter than the stream
+ * @param end the last lines of a change's truncated stream; otherwise empty
  */
-public record Output(String text, long bytes, String sha256, boolean truncated) {
+public record Output(String text, long bytes, String sha256, boolean truncated, String end) {
 
     /** A stream on which nothing was written. */
     public static final Output EMPTY = of("");
+
+    public Output(String text, long bytes, String sha256, boolean truncated) {
+        this(text, bytes, sha256, truncated, "");
+    }
 
     /** Derives {@code truncated} by comparing the text's length in UTF-8 with {@code bytes}. */
     public Output(String text, long bytes, String sha256) {
@@ -32,5 +37,10 @@ public record Output(String text, long bytes, String sha256, boolean truncated) 
     /** The lines of {@link #text}, without line ends. */
     public List<String> lines() {
         return text.lines().toList();
+    }
+
+    /** Like {@link #lines}, but prefers the {@link #end} of a truncated stream. */
+    public List<String> lastLines() {
+        return end.isEmpty() ? lines() : end.lines().toList();
     }
 }

@@ -62,7 +62,8 @@ public record ProbeTimeouts(Duration timeout, Duration lsofTimeout) {
     /** Makes a timeout name the setting, and returns any other result as it is. */
     public static CommandResult withSetting(CommandResult result) {
         return result instanceof CommandResult.TimedOut late
-                ? new CommandResult.TimedOut(late.after(), late.out(), late.err(), late.left(), SETTING)
+                ? new CommandResult.TimedOut(
+                        late.after(), late.out(), late.err(), late.left(), SETTING, late.isUnconfirmed())
                 : result;
     }
 }

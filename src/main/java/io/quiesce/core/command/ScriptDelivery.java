@@ -54,7 +54,8 @@ public final class ScriptDelivery {
                         Optional.empty(),
                         command.byUser(),
                         command.secrets(),
-                        command.purpose()))
+                        command.purpose(),
+                        command.job()))
                 .orElse(command);
     }
 

@@ -5,6 +5,7 @@ import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.LastOutputCache.FullOutput;
 import io.quiesce.record.transcript.LastOutputCache.ReadKey;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,12 +31,27 @@ final class CommandOutputRows {
         this.number = number;
     }
 
+    /** Stores the output of a change in place of what it had printed before. */
+    static void replace(JdbcClient jdbc, long number, Output out, Output err) {
+        jdbc.sql("delete from command_output where command_no = ?")
+                .param(number)
+                .update();
+        Map.of("out", out, "err", err).forEach((stream, output) -> {
+            if (output.bytes() > 0) {
+                insert(jdbc, number, stream, Transcript.storable(withoutFlood(output)), output, null);
+            }
+        });
+        if (out.bytes() + err.bytes() > 0) {
+            CommandWords.queue(jdbc, number);
+        }
+    }
+
     void save(Output out, Output err) {
         if (out.bytes() > 0) {
             saveStandardOutput(out);
         }
         if (err.bytes() > 0) {
-            insert("err", Transcript.storable(withoutFlood(err)), err, null);
+            insert(jdbc, number, "err", Transcript.storable(withoutFlood(err)), err, null);
         }
         if (out.bytes() + err.bytes() > 0) {
             CommandWords.queue(jdbc, number);
@@ -53,13 +69,13 @@ final class CommandOutputRows {
             if (earlier != null) {
                 Optional<String> shortened = OutputDelta.shortened(text, earlier.text(), earlier.command());
                 if (shortened.isPresent()) {
-                    insert("out", shortened.get(), out, earlier.command());
+                    insert(jdbc, number, "out", shortened.get(), out, earlier.command());
                     return;
                 }
             }
             toRemember = new FullOutput(number, text);
         }
-        insert("out", text, out, null);
+        insert(jdbc, number, "out", text, out, null);
     }
 
     /** Caches the output so that later outputs can refer to it. Call it only after the commit. */
@@ -69,7 +85,8 @@ final class CommandOutputRows {
         }
     }
 
-    private void insert(String stream, String text, Output output, @Nullable Long repeats) {
+    private static void insert(
+            JdbcClient jdbc, long number, String stream, String text, Output output, @Nullable Long repeats) {
         String sql =
                 """
                 insert into command_output (command_no, stream, text, bytes, sha256, repeats)
@@ -82,7 +99,7 @@ final class CommandOutputRows {
 
     /**
      * Returns the text to store. A truncated output is unusable, and the next poll may be just as large. So only its
-     * beginning is stored, followed by a line that marks the cut.
+     * beginning is stored, followed by a line that marks the cut, and by its end if that is known.
      */
     private static String withoutFlood(Output output) {
         if (!output.truncated()) {
@@ -90,6 +107,6 @@ final class CommandOutputRows {
         }
         String beginning = output.text().substring(0, Math.min(output.text().length(), MAX_FLOOD));
         return beginning + "\n… cut here: " + (output.sha256().isEmpty() ? "at least " : "") + output.bytes()
-                + " bytes were printed";
+                + " bytes were printed" + (output.end().isEmpty() ? "" : "\n" + output.end());
     }
 }

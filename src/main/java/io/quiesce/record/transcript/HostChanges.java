@@ -19,15 +19,15 @@ final class HostChanges {
     private HostChanges() {}
 
     /**
-     * Returns empty for a read-only command, and for one that only fetches the result of an earlier change.
+     * Returns empty for a read-only command.
      *
      * @param number the command's line in the transcript
      */
     static Optional<AuditEvent> toAuditEvent(
             JdbcClient jdbc, Origin origin, Target target, Command command, long number, boolean isStop) {
         boolean isChange = command.kind().isChange()
-                ? !pollsEarlierJob(jdbc, command, number)
-                : isStop || (command.kind() == Command.Kind.POWER && !POWER_QUERIES.contains(command.line()));
+                || isStop
+                || (command.kind() == Command.Kind.POWER && !POWER_QUERIES.contains(command.line()));
         if (!isChange) {
             return Optional.empty();
         }
@@ -65,20 +65,17 @@ final class HostChanges {
     }
 
     /**
-     * Whether this command only polls a job that is already started. A change is sent again under its id until it has
-     * exited. A long-running change answers each poll with exit code 0 while it runs.
+     * Whether this change only asks about one that has an entry already, although that entry cannot go on. That concerns
+     * a request to shut down, and the changes of earlier releases, which made an entry for each poll.
      */
-    private static boolean pollsEarlierJob(JdbcClient jdbc, Command command, long number) {
+    static boolean repeatsEarlierEntry(JdbcClient jdbc, Command command) {
         String sql =
                 """
-                select outcome is null or outcome <> 'exited' or (kind = 'long_act' and exit_code = 0) from command
-                where command_id = ? and no < ? and (outcome is null or outcome <> 'not started')
+                select (name is null or kind = 'last_act')
+                    and (outcome is null or outcome <> 'exited' or (kind = 'long_act' and exit_code = 0)) from command
+                where command_id = ? and (outcome is null or outcome <> 'not started')
                 order by sent_at desc, no desc fetch first 1 rows only""";
-        return jdbc.sql(sql)
-                .params(command.id(), number)
-                .query(Boolean.class)
-                .optional()
-                .orElse(false);
+        return jdbc.sql(sql).param(command.id()).query(Boolean.class).optional().orElse(false);
     }
 
     private static String text(Origin origin, Target target, Command command) {

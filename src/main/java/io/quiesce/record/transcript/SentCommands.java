@@ -31,10 +31,9 @@ public final class SentCommands {
             where c.root_id = :root and c.step = :step and c.node in (:nodes)"""
                     .formatted(KEPT_CHARACTERS);
 
-    private static final String LAST_WORK =
-            """
-            c.work_id = (
-                select w.work_id from command w where w.root_id = :root and w.step = :step order by w.no desc limit 1)""";
+    private static final String LAST_WORK = Transcript.OF_WORK.replace(
+            ":work",
+            "(select w.work_id from command w where w.root_id = :root and w.step = :step order by w.no desc limit 1)");
 
     private final SqlClient database;
 

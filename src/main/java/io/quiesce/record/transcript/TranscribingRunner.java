@@ -7,6 +7,7 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.ChangeEntries.Call;
 import io.quiesce.remote.secrets.MaskedResults;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,15 +15,16 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The runner of one execution of a step. Gives each command its full id and a transcript line before sending it.
+ * The polls of a change continue its line; see {@link ChangeEntries}.
  *
  * <p>Callers pass short ids. A repeated read-only command or power request gets a numeric suffix. A change keeps its
  * id, so the node runs it only once until {@link #forgetJobs} is called. A full id stays as it is, and attaches to the
@@ -32,14 +34,17 @@ public final class TranscribingRunner implements CommandRunner {
 
     private final CommandRunner wire;
     private final Transcript transcript;
+    private final ChangeEntries changes;
     private final Origin origin;
     private final Map<String, Integer> timesSent = new ConcurrentHashMap<>();
     private final BooleanSupplier maySend;
     private volatile boolean cancelled;
 
-    TranscribingRunner(CommandRunner wire, Transcript transcript, Origin origin, BooleanSupplier maySend) {
+    TranscribingRunner(
+            CommandRunner wire, Transcript transcript, ChangeEntries changes, Origin origin, BooleanSupplier maySend) {
         this.wire = wire;
         this.transcript = transcript;
+        this.changes = changes;
         this.origin = origin;
         this.maySend = maySend;
     }
@@ -61,7 +66,13 @@ public final class TranscribingRunner implements CommandRunner {
             return cancellation();
         }
         Command named = command.withId(id(target, command));
-        return sendWithLine(target, named, null, () -> wire.run(target, named));
+        return sendWithLine(
+                target,
+                named,
+                null,
+                call -> wire.run(
+                        target,
+                        ChangeEntries.isFollowed(named) ? named.withJob(changes.jobOf(call, named.id())) : named));
     }
 
     private String id(Target target, Command command) {
@@ -136,13 +147,19 @@ public final class TranscribingRunner implements CommandRunner {
      */
     @Override
     public void forget(Target target, String id) {
-        wire.forget(target, origin.prefix(target.node()) + id);
+        String fullId = origin.prefix(target.node()) + id;
+        transcript.write(() -> changes.forget(fullId));
+        wire.forget(target, fullId);
     }
 
     @Override
     public CommandResult stop(Target target, String idPrefix) {
-        Command asLine = Command.readOnly("stop", "end all processes of " + idPrefix, Duration.ofSeconds(1));
-        CommandResult result = sendWithLine(target, asLine, idPrefix, () -> wire.stop(target, idPrefix));
+        Command asLine = Command.readOnly("stop", "end all processes of " + idPrefix, Duration.ofSeconds(1))
+                .describedAs("Stop the run's remaining processes");
+        CommandResult result = sendWithLine(target, asLine, idPrefix, call -> wire.stop(target, idPrefix));
+        if (nothingIsLeft(result)) {
+            changes.closeStopped(origin.runId(), target, idPrefix);
+        }
         if (idPrefix.equals(Origin.runPrefix(origin.runId())) && nothingIsLeft(result)) {
             transcript.markRemoved(origin.runId(), target);
         }
@@ -158,14 +175,14 @@ public final class TranscribingRunner implements CommandRunner {
     }
 
     private CommandResult sendWithLine(
-            Target target, Command command, @Nullable String stopPrefix, Supplier<CommandResult> sending) {
-        OptionalLong number = transcript.recordSending(origin, target, command, stopPrefix, maySend);
-        if (number.isEmpty()) {
+            Target target, Command command, @Nullable String stopPrefix, Function<Call, CommandResult> sending) {
+        Optional<Call> call = transcript.recordSending(origin, target, command, stopPrefix, maySend);
+        if (call.isEmpty()) {
             cancel();
             return cancellation();
         }
-        CommandResult result = sending.get();
-        transcript.recordEnd(origin, target, command, number.getAsLong(), MaskedResults.maskAll(result));
+        CommandResult result = sending.apply(call.get());
+        transcript.recordEnd(origin, target, command, call.get(), MaskedResults.maskAll(result));
         return result;
     }
 

@@ -12,6 +12,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditLog;
+import io.quiesce.record.transcript.ChangeEntries.Call;
 import io.quiesce.record.transcript.decisions.Answer;
 import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.record.transcript.decisions.DecisionScope;
@@ -28,7 +29,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -51,13 +51,17 @@ public final class Transcript {
     /** Matches commands that may have changed something. A query to a BMC counts as read-only. */
     public static final String CHANGES = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
 
+    /** Matches the commands that the work item {@code :work} has sent or polled. */
+    public static final String OF_WORK =
+            "(c.work_id = :work or exists (select 1 from reattachment r where r.command_no = c.no and r.work_id = :work))";
+
     /** The last line that a stop command prints if no process is left. */
     static final String NOTHING_LEFT = "0";
 
     /** Matches changes whose end is unknown. An earlier exit of the same id does not count: the job was restarted. */
     private static final String END_UNKNOWN =
             """
-            (c.outcome is null or c.outcome in ('timed out', 'connection lost'))
+            (c.outcome is null or c.outcome in ('timed out', 'connection lost', 'still running'))
             and not exists (
                 select 1 from command e
                 where e.root_id = c.root_id and e.command_id = c.command_id and e.outcome = 'exited' and e.no > c.no)""";
@@ -76,15 +80,17 @@ public final class Transcript {
     private static final String NOT_HELD =
             """
             %s and not exists (
-                select 1 from command h left join work hw on hw.id = h.work_id
+                select 1 from command h left join reattachment hr on hr.command_no = h.no
+                left join work hw on hw.id = coalesce(hr.work_id, h.work_id)
                 where h.command_id = c.command_id
                   and (h.held = true and exists (select 1 from lease l where l.root_id = h.root_id)
-                    or h.work_id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))"""
+                    or hw.id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))"""
                     .formatted(NOT_LEFT_RUNNING);
 
-    private static final String CANCELLED = "cancelled by Quiesce; its effect is unknown";
+    static final String CANCELLED = "cancelled by Quiesce; its effect is unknown";
 
     private static final int MAX_TEXT = 4000;
+    private static final int MAX_NAME = 400;
 
     private final JdbcClient jdbc;
     private final SqlClient database;
@@ -95,8 +101,14 @@ public final class Transcript {
     private final Fence fence;
     private final ScriptTexts scripts;
     private final AuditLog audit;
+    private final ChangeEntries changes;
 
-    public Transcript(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock, AuditLog audit) {
+    public Transcript(
+            JdbcClient jdbc,
+            PlatformTransactionManager transactions,
+            Clock clock,
+            AuditLog audit,
+            ChangeEntries changes) {
         this.jdbc = jdbc;
         this.database = new SqlClient(jdbc);
         this.ownTransaction = new TransactionTemplate(transactions);
@@ -106,6 +118,7 @@ public final class Transcript {
         this.fence = new Fence(transactions);
         this.scripts = new ScriptTexts(jdbc, ownTransaction);
         this.audit = audit;
+        this.changes = changes;
     }
 
     /**
@@ -125,7 +138,7 @@ public final class Transcript {
      * @param maySend asks the database, before each line, whether this work item may still send anything
      */
     public TranscribingRunner runner(CommandRunner wire, Origin origin, BooleanSupplier maySend) {
-        return new TranscribingRunner(wire, this, origin, maySend);
+        return new TranscribingRunner(wire, this, changes, origin, maySend);
     }
 
     /**
@@ -149,26 +162,38 @@ public final class Transcript {
     }
 
     /**
-     * Records that a command is about to be sent, and returns the line's number. Returns empty if the work item may
-     * no longer send. The caller must not send the command then, nor if this method throws.
+     * Records that a command is about to be sent, in a new entry or in that of the change which it polls. Returns empty
+     * if the work item may no longer send. The caller must not send the command then, nor if this method throws.
      *
      * @param stopPrefix the common prefix of the ids of the jobs to stop; null unless the command is a stop
      */
-    OptionalLong recordSending(
+    Optional<Call> recordSending(
             Origin origin, Target target, Command command, @Nullable String stopPrefix, BooleanSupplier maySend) {
         String script =
                 command.script().map(call -> scripts.save(call.script(), now())).orElse(null);
-        OptionalLong line = ownTransaction.execute(status -> {
+        Optional<Call> line = ownTransaction.execute(status -> {
             if (!maySend.getAsBoolean()) {
-                return OptionalLong.empty();
+                return Optional.empty();
             }
-            long number = insertLine(origin, target, command, stopPrefix, script);
-            CommandWords.queue(jdbc, number);
-            HostChanges.toAuditEvent(jdbc, origin, target, command, number, stopPrefix != null)
-                    .ifPresent(audit::record);
-            return OptionalLong.of(number);
+            Optional<Call> poll =
+                    ChangeEntries.isFollowed(command) ? changes.resume(origin, command.id()) : Optional.empty();
+            return poll.or(() -> Optional.of(beginEntry(origin, target, command, stopPrefix, script)));
         });
         return Objects.requireNonNull(line, "a transcript line was not written");
+    }
+
+    private Call beginEntry(
+            Origin origin, Target target, Command command, @Nullable String stopPrefix, @Nullable String script) {
+        boolean isRepeat = command.kind().isChange() && HostChanges.repeatsEarlierEntry(jdbc, command);
+        long number = insertLine(origin, target, command, stopPrefix, script);
+        CommandWords.queue(jdbc, number);
+        if (!isRepeat) {
+            HostChanges.toAuditEvent(jdbc, origin, target, command, number, stopPrefix != null)
+                    .ifPresent(audit::record);
+        }
+        return ChangeEntries.isFollowed(command)
+                ? changes.begin(origin, command.id(), number, isRepeat)
+                : new Call(number, Optional.empty());
     }
 
     private long insertLine(
@@ -177,8 +202,8 @@ public final class Transcript {
         String sql =
                 """
                 insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
-                    input, kept, sent_at, stop_prefix, script_sha256, sentence, by_user)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+                    input, kept, sent_at, stop_prefix, script_sha256, sentence, by_user, name)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
         return database.insertNumbered(
                 sql,
                 command.id(),
@@ -196,7 +221,8 @@ public final class Transcript {
                 stopPrefix,
                 script,
                 command.script().map(call -> call.script().sentence()).orElse(null),
-                command.byUser());
+                command.byUser(),
+                cut(SecretMask.KNOWN.hide(command.name()), MAX_NAME));
     }
 
     /** Whether a change of any kind, including a BMC request, may have reached a node. */
@@ -235,10 +261,10 @@ public final class Transcript {
         String sql =
                 """
                 select distinct cluster, node, command_id as id from command c
-                where root_id = ? and work_id = ? and kind = 'act'
+                where root_id = :root and kind = 'act' and %s
                   and (outcome is null or outcome <> 'not started') and %s"""
-                        .formatted(NOT_HELD);
-        return database.sql(sql, runId, workId).list(JobOnNode.class);
+                        .formatted(OF_WORK, NOT_HELD);
+        return database.sql(sql).param("root", runId).param("work", workId).list(JobOnNode.class);
     }
 
     /**
@@ -270,8 +296,10 @@ public final class Transcript {
     List<JobOnNode> findCancelledJobs(String runId) {
         String sql =
                 """
-                select distinct c.cluster, c.node, c.command_id as id from command c join work w on w.id = c.work_id
-                where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true and %s and %s
+                select distinct c.cluster, c.node, c.command_id as id from work w
+                join command c on c.kept = true and c.root_id = w.root_id and (c.work_id = w.id
+                    or exists (select 1 from reattachment r where r.command_no = c.no and r.work_id = w.id))
+                where w.root_id = ? and w.state = 'CANCELLED' and %s and %s
                 order by c.cluster, c.node, c.command_id"""
                         .formatted(END_UNKNOWN, NOT_LEFT_RUNNING);
         return database.sql(sql, runId).list(JobOnNode.class);
@@ -292,9 +320,14 @@ public final class Transcript {
         ownTransaction.executeWithoutResult(status -> database.update(sql, runId, target.cluster(), target.node()));
     }
 
-    void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
+    void recordEnd(Origin origin, Target target, Command command, Call call, CommandResult result) {
         // runners restore the flag after an interrupt has ended their wait
         boolean isCancelled = Thread.currentThread().isInterrupted();
+        if (ChangeEntries.isFollowed(command)) {
+            ownTransaction.executeWithoutResult(status -> changes.recordResult(call, command, result, isCancelled));
+            return;
+        }
+        long number = call.no();
         CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.runId(), target, command, number);
         ownTransaction.executeWithoutResult(status -> {
             if (result instanceof Exited exited) {
@@ -329,8 +362,13 @@ public final class Transcript {
     }
 
     private void end(long number, String outcome, @Nullable Integer code, String detail) {
+        end(database, number, now(), outcome, code, detail);
+    }
+
+    static void end(
+            SqlClient database, long number, Instant at, String outcome, @Nullable Integer code, String detail) {
         String sql = "update command set ended_at = ?, outcome = ?, exit_code = ?, detail = ? where no = ?";
-        database.update(sql, now(), outcome, code, cut(detail), number);
+        database.update(sql, at, outcome, code, cut(detail), number);
     }
 
     /** Adds a measurement to a drain of a run. */
@@ -471,9 +509,14 @@ public final class Transcript {
         String sql =
                 """
                 select max(first) from (
-                    select min(sent_at) as first from command
-                    where root_id = ? and step = ? and kind = 'act' and sent_at >= ? group by command_id) as acts""";
-        return database.sql(sql, runId, step, since).optional(Instant.class);
+                    select min(case when c.sent_at >= :since then c.sent_at else r.attached_at end) as first from command c
+                    left join reattachment r on r.command_no = c.no and r.attached_at >= :since
+                    where c.root_id = :root and c.step = :step and c.kind = 'act' group by c.command_id) as acts""";
+        return database.sql(sql)
+                .param("root", runId)
+                .param("step", step)
+                .param("since", since)
+                .optional(Instant.class);
     }
 
     /** The nodes to which a run has sent anything, each once. */
@@ -508,8 +551,12 @@ public final class Transcript {
     }
 
     static String cut(String text) {
+        return cut(text, MAX_TEXT);
+    }
+
+    private static String cut(String text, int max) {
         String storable = storable(text);
-        return storable.length() <= MAX_TEXT ? storable : storable.substring(0, MAX_TEXT - 1) + "…";
+        return storable.length() <= max ? storable : storable.substring(0, max - 1) + "…";
     }
 
     /** PostgreSQL keeps no zero byte in a text. */

@@ -42,6 +42,7 @@ public final class Applications {
                         CommandLabel.build("application-running", application.name()),
                         application.running(),
                         PROBE_DEADLINE)
+                .describedAs("Check whether " + application.name() + " runs")
                 .inHostLocale();
         return Reading.of(
                 runner.runProbe(target, probe),

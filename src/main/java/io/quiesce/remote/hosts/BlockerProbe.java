@@ -101,7 +101,8 @@ public final class BlockerProbe {
     }
 
     private static Reading<List<Blocker>> read(Target target, CommandRunner runner, String calls) {
-        Command probe = Command.readOnly("blockers", FUNCTIONS + calls + "\necho '" + END + "'\n", DEADLINE);
+        Command probe = Command.readOnly("blockers", FUNCTIONS + calls + "\necho '" + END + "'\n", DEADLINE)
+                .describedAs("Look for package managers and inhibitors");
         return Reading.readable(() -> Reading.of(runner.runProbe(target, probe), BlockerProbe::parse));
     }
 

@@ -78,7 +78,12 @@ public record Boot(
     }
 
     public static Reading<Boot> read(Target target, CommandRunner runner) {
-        return Reading.of(runner.run(target, Command.readOnly("which-boot", SCRIPT, DEADLINE)), Boot::parse);
+        return Reading.of(
+                runner.run(
+                        target,
+                        Command.readOnly("which-boot", SCRIPT, DEADLINE)
+                                .describedAs("Check the boot and the init system")),
+                Boot::parse);
     }
 
     private static Reading<Boot> parse(Exited exited) {

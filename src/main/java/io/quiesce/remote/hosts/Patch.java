@@ -106,7 +106,10 @@ public final class Patch {
     public static Reading<Preview> preview(Target target, List<String> packages, CommandRunner runner) {
         String script = functions(packages) + "echo \"$manager\"; would_change\n";
         return Reading.of(
-                runner.runProbe(target, Command.readOnly("patch-preview", script, DEADLINE)), Patch::readPreview);
+                runner.runProbe(
+                        target,
+                        Command.readOnly("patch-preview", script, DEADLINE).describedAs("Do a dry run of the patch")),
+                Patch::readPreview);
     }
 
     private static Reading<Preview> readPreview(Exited exited) {
@@ -122,7 +125,8 @@ public final class Patch {
 
     /** Returns the installed packages that match the patterns, each as its name, a blank and its version. */
     public static Reading<List<String>> installed(Target target, List<String> packages, CommandRunner runner) {
-        Command list = Command.readOnly("stack-packages", "manager=; all=\n" + filter(packages) + LIST, DEADLINE);
+        Command list = Command.readOnly("stack-packages", "manager=; all=\n" + filter(packages) + LIST, DEADLINE)
+                .describedAs("List the stack's packages");
         return Reading.of(runner.runProbe(target, list), Patch::linesOf);
     }
 

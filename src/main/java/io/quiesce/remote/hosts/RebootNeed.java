@@ -47,10 +47,12 @@ public record RebootNeed(boolean isNeeded, String output) {
         Command command = line.equals(RebootSettings.AUTO)
                 ? Command.readOnly("reboot-needed", PackageManager.needsRebootScript(), DEADLINE)
                 : Command.readOnly("reboot-needed", line, DEADLINE).inHostLocale();
-        return Reading.of(runner.runProbe(target, command), exited -> whyUnknown(exited)
-                .or(() -> missingProgram(target, line, runner))
-                .<Reading<RebootNeed>>map(why -> new Reading.NotRead<>(why, exited))
-                .orElseGet(() -> new Reading.Read<>(new RebootNeed(exited.ok(), outputOf(exited)))));
+        return Reading.of(
+                runner.runProbe(target, command.describedAs("Check whether a reboot is needed")),
+                exited -> whyUnknown(exited)
+                        .or(() -> missingProgram(target, line, runner))
+                        .<Reading<RebootNeed>>map(why -> new Reading.NotRead<>(why, exited))
+                        .orElseGet(() -> new Reading.Read<>(new RebootNeed(exited.ok(), outputOf(exited)))));
     }
 
     /** Whether the line ends with the exit code of needs-restarting, which is 1 if a reboot is needed. */
@@ -83,7 +85,10 @@ public record RebootNeed(boolean isNeeded, String output) {
                                 .map(word -> word.group(1))
                                 .collect(Collectors.joining(" ")));
         CommandResult result = runner.runProbe(
-                target, Command.readOnly("needed-programs", script, DEADLINE).inHostLocale());
+                target,
+                Command.readOnly("needed-programs", script, DEADLINE)
+                        .describedAs("Look for the programs of the reboot check")
+                        .inHostLocale());
         return result instanceof Exited exited && exited.ok()
                 ? Optional.empty()
                 : Optional.of(Reading.endingText(result));

@@ -46,15 +46,20 @@ public final class RunningJob {
 
     public static Reading<JobState> state(Target target, String id, CommandRunner runner) {
         String line = "job=%s\n%s".formatted(CommandLine.quote(id), PROBE);
-        return Reading.of(runner.run(target, Command.readOnly("still-runs", line, Duration.ofSeconds(30))), exited -> {
-            Matcher answer = ANSWER.matcher(exited.out().text().strip());
-            if (!exited.ok() || !answer.matches()) {
-                return new Reading.NotRead<>(Reading.endingText(exited), exited);
-            }
-            String code = answer.group(2);
-            return new Reading.Read<>(new JobState(
-                    answer.group(1) != null,
-                    code == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(code))));
-        });
+        return Reading.of(
+                runner.run(
+                        target,
+                        Command.readOnly("still-runs", line, Duration.ofSeconds(30))
+                                .describedAs("Check whether an earlier change still runs")),
+                exited -> {
+                    Matcher answer = ANSWER.matcher(exited.out().text().strip());
+                    if (!exited.ok() || !answer.matches()) {
+                        return new Reading.NotRead<>(Reading.endingText(exited), exited);
+                    }
+                    String code = answer.group(2);
+                    return new Reading.Read<>(new JobState(
+                            answer.group(1) != null,
+                            code == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(code))));
+                });
     }
 }

@@ -67,7 +67,8 @@ public final class Power {
 
     private CommandResult run(Target target, PowerRequest request) {
         Duration limit = request.isReadOnly() ? READ_DEADLINE : SWITCH_DEADLINE;
-        return runner.run(target, Command.power(request.id(), request.line(), limit));
+        return runner.run(
+                target, Command.power(request.id(), request.line(), limit).describedAs(request.label()));
     }
 
     static PowerState state(CommandResult result) {

@@ -17,6 +17,11 @@ public final class MaskedResults {
         return masked(result, true);
     }
 
+    /** Masks the output of a command that still runs. */
+    public static Output maskUnfinished(Output output) {
+        return masked(output, true);
+    }
+
     /** Masks everything but the standard output of a command that has exited, which a parser needs unchanged. */
     static CommandResult maskExceptStdout(CommandResult result) {
         return masked(result, false);
@@ -28,7 +33,13 @@ public final class MaskedResults {
             return new Exited(exited.code(), out, masked(exited.err(), false));
         }
         if (result instanceof TimedOut late) {
-            return new TimedOut(late.after(), masked(late.out(), true), masked(late.err(), true), late.left());
+            return new TimedOut(
+                    late.after(),
+                    masked(late.out(), true),
+                    masked(late.err(), true),
+                    late.left(),
+                    late.setting(),
+                    late.isUnconfirmed());
         }
         if (result instanceof ConnectionLost lost) {
             return new ConnectionLost(
@@ -46,9 +57,11 @@ public final class MaskedResults {
         String text = brokeOff || output.truncated()
                 ? SecretMask.KNOWN.hideInTruncated(output.text())
                 : SecretMask.KNOWN.hide(output.text());
-        if (text.equals(output.text())) {
+        String end = SecretMask.KNOWN.hideAtStart(
+                brokeOff ? SecretMask.KNOWN.hideInTruncated(output.end()) : SecretMask.KNOWN.hide(output.end()));
+        if (text.equals(output.text()) && end.equals(output.end())) {
             return output;
         }
-        return output.truncated() ? new Output(text, output.bytes(), "", true) : Output.of(text);
+        return output.truncated() ? new Output(text, output.bytes(), "", true, end) : Output.of(text);
     }
 }

@@ -9,6 +9,7 @@ import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +23,20 @@ record ExecReply(Endpoint endpoint, Exec exec, ExecEnding ending, Duration waite
     /** Some versions of sudo-rs begin their messages with their own name. */
     static final Pattern SUDO_PREFIX = Pattern.compile("sudo(?:-rs)?: ");
 
-    static ExecReply await(Endpoint endpoint, Exec exec, Duration wait) {
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    /** @param eachSecond is called while the command runs */
+    static ExecReply await(Endpoint endpoint, Exec exec, Duration wait, Consumer<Exec> eachSecond) {
         long begin = System.nanoTime();
         ExecEnding ending = new ExecEnding.Running();
         boolean interrupted = false;
         try {
+            for (Duration due = TICK; due.compareTo(wait) < 0; due = due.plus(TICK)) {
+                if (!(exec.await(begin + due.toNanos()) instanceof ExecEnding.Running)) {
+                    break;
+                }
+                eachSecond.accept(exec);
+            }
             ending = exec.await(begin + wait.toNanos());
         } catch (InterruptedException e) {
             interrupted = true;
@@ -44,10 +54,6 @@ record ExecReply(Endpoint endpoint, Exec exec, ExecEnding ending, Duration waite
 
     Output err() {
         return output(exec.err());
-    }
-
-    LaunchReply launchReply() {
-        return LaunchReply.of(bytes(exec.out()), bytes(exec.err()));
     }
 
     TimedOut timedOut(Duration after, int survivors) {
@@ -101,7 +107,7 @@ record ExecReply(Endpoint endpoint, Exec exec, ExecEnding ending, Duration waite
         return tally == null ? Output.EMPTY : tally.output();
     }
 
-    private static byte[] bytes(@Nullable StreamTally tally) {
+    static byte[] bytes(@Nullable StreamTally tally) {
         return tally == null ? new byte[0] : tally.keptBytes();
     }
 }

@@ -12,8 +12,12 @@ import io.quiesce.core.command.Output;
 import java.time.Duration;
 import java.util.Set;
 
-/** Builds the request that launches a change as a detached job, and interprets the reply. Sends nothing itself. */
-record JobLaunch(Command command, boolean sudo) {
+/**
+ * Builds the request that launches a change as a detached job, and interprets the reply. Sends nothing itself.
+ *
+ * @param cap how many bytes of each stream are kept. The node keeps up to sixteen times as many on disk
+ */
+record JobLaunch(Command command, boolean sudo, int cap) {
 
     private static final Duration GRACE = Duration.ofSeconds(2);
     private static final Duration WAIT_FOR_LONG_CHANGE = Duration.ofMillis(500);
@@ -24,12 +28,14 @@ record JobLaunch(Command command, boolean sudo) {
                     + " The output is withheld: the command got a secret that this server does not have, and so cannot mask.\n");
 
     /** @param forgottenIds the jobs whose directories the launch removes first */
-    ExecRequest request(int outputCapBytes, Set<String> forgottenIds) {
-        // the node keeps up to sixteen times the cap on disk
-        int cap = Math.min(outputCapBytes, SshSettings.JOB_OUTPUT_CAP_BYTES);
+    ExecRequest request(Set<String> forgottenIds) {
         String script = Scripts.launch(command, waitOnNode(), cap, sudo, forgottenIds);
         return new ExecRequest(
                 script, command.secrets().inputLine() + command.input(), cap + LaunchReply.RESERVED_BYTES);
+    }
+
+    LaunchReply statusOf(Exec exec) {
+        return LaunchReply.of(ExecReply.bytes(exec.out()), ExecReply.bytes(exec.err()), cap);
     }
 
     Duration longestWait() {
@@ -49,6 +55,10 @@ record JobLaunch(Command command, boolean sudo) {
             return new NotStarted(
                     Reason.BROKEN, "%s cannot store the command: %s".formatted(reply.endpoint(), refused.why()));
         }
+        if (status instanceof LaunchReply.JobAbsent && command.job().isLaunched()) {
+            String why = "the command was started, but its job directory is gone";
+            return new ConnectionLost(reply.endpoint() + ": " + why, Output.EMPTY, Output.EMPTY, true);
+        }
         if (status instanceof LaunchReply.JobAbsent) {
             return new NotStarted(Reason.NO_SECRET, command.secrets().missing().orElse("a secret is unavailable"));
         }
@@ -62,7 +72,7 @@ record JobLaunch(Command command, boolean sudo) {
                     reply, "the connection was lost %s (%s)".formatted(momentOfBreak(status), broken.why()));
         }
         if (reply.isRunning() || status instanceof LaunchReply.JobLaunched) {
-            return stillRunning(reply);
+            return stillRunning(status, reply);
         }
         if (status instanceof LaunchReply.Lost) {
             String why =
@@ -104,7 +114,8 @@ record JobLaunch(Command command, boolean sudo) {
         return new ConnectionLost(reply.endpoint() + ": " + why, Output.EMPTY, Output.EMPTY);
     }
 
-    static TimedOut stillRunning(ExecReply reply) {
-        return new TimedOut(reply.waited(), Output.EMPTY, Output.EMPTY, -1);
+    static TimedOut stillRunning(LaunchReply status, ExecReply reply) {
+        boolean isConfirmed = status instanceof LaunchReply.JobLaunched || status instanceof LaunchReply.JobExited;
+        return new TimedOut(reply.waited(), Output.EMPTY, Output.EMPTY, -1, "", !isConfirmed);
     }
 }

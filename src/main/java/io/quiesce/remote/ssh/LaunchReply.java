@@ -18,7 +18,7 @@ sealed interface LaunchReply {
      */
     record JobExited(int code, Output out, Output err, List<String> tags) implements LaunchReply {}
 
-    /** The job does not exist, and was not started because one of its secrets is unavailable. */
+    /** The job does not exist, and was not started: the call was only to attach, or a secret is unavailable. */
     record JobAbsent() implements LaunchReply {}
 
     /** The job was started, by this call or an earlier one, and its end was not seen. */
@@ -36,15 +36,15 @@ sealed interface LaunchReply {
     /** The script printed no status. The job may or may not have been started. */
     record Silent() implements LaunchReply {}
 
-    /** The bytes reserved for the script's status lines and for any earlier output of the login shell. */
-    int RESERVED_BYTES = 16 * 1024;
+    /** The bytes reserved for the script's status lines, earlier output of the login shell, and the end of a stream. */
+    int RESERVED_BYTES = 16 * 1024 + Scripts.END_BYTES;
 
     Pattern STATUS_LINE =
             Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|absent|tags|exited)(?: (.*))?$");
     Pattern END = Pattern.compile("(\\d{1,3}) (\\d+) ([0-9a-f]{64}|-) (\\d+) ([0-9a-f]{64}|-)");
 
-    /** Reads the beginning of both streams. */
-    static LaunchReply of(byte[] out, byte[] err) {
+    /** @param cap how much of each of the job's streams the script prints, before the end of a longer one */
+    static LaunchReply of(byte[] out, byte[] err, int cap) {
         // ISO 8859-1 maps each byte to one character, so text offsets equal byte offsets
         String text = new String(out, StandardCharsets.ISO_8859_1);
         Matcher status = STATUS_LINE.matcher(text);
@@ -55,14 +55,14 @@ sealed interface LaunchReply {
                 // a full disk may leave the tags file empty; that gives an unknown tag, so the output is withheld
                 tags = List.of(String.valueOf(status.group(2)).split(" "));
             } else if (!status.group(1).equals("started") && !status.group(1).equals("attached")) {
-                return ofLastStatus(status, out, err, tags);
+                return ofLastStatus(status, out, err, cap, tags);
             }
             reply = new JobLaunched();
         }
         return reply;
     }
 
-    private static LaunchReply ofLastStatus(Matcher status, byte[] out, byte[] err, List<String> tags) {
+    private static LaunchReply ofLastStatus(Matcher status, byte[] out, byte[] err, int cap, List<String> tags) {
         String rest = status.group(2) == null ? "" : status.group(2);
         return switch (status.group(1)) {
             case "refused" ->
@@ -70,12 +70,12 @@ sealed interface LaunchReply {
             case "lost" -> new Lost();
             case "gone" -> new JobRemovedItself();
             case "absent" -> new JobAbsent();
-            case "exited" -> ended(rest, out, status.end() + 1, err, tags);
+            case "exited" -> ended(rest, out, status.end() + 1, err, cap, tags);
             default -> new JobLaunched();
         };
     }
 
-    private static LaunchReply ended(String words, byte[] out, int from, byte[] err, List<String> tags) {
+    private static LaunchReply ended(String words, byte[] out, int from, byte[] err, int cap, List<String> tags) {
         Matcher end = END.matcher(words);
         if (!end.matches()) {
             return new JobLaunched();
@@ -83,20 +83,35 @@ sealed interface LaunchReply {
         int start = Math.min(from, out.length);
         return new JobExited(
                 Integer.parseInt(end.group(1)),
-                output(out, start, Long.parseLong(end.group(2)), end.group(3)),
-                output(err, begin(err), Long.parseLong(end.group(4)), end.group(5)),
+                output(out, start, cap, Long.parseLong(end.group(2)), end.group(3)),
+                output(err, begin(err), cap, Long.parseLong(end.group(4)), end.group(5)),
                 tags);
     }
 
-    private static int begin(byte[] err) {
+    /** Returns where the job's own error output begins. */
+    static int begin(byte[] err) {
         int mark = new String(err, StandardCharsets.ISO_8859_1).indexOf(Scripts.START_MARKER);
         return mark < 0 ? 0 : mark + Scripts.START_MARKER.length();
     }
 
-    private static Output output(byte[] bytes, int from, long length, String sha256) {
-        byte[] kept = Arrays.copyOfRange(bytes, from, bytes.length);
+    private static Output output(byte[] bytes, int from, int cap, long length, String sha256) {
+        int to = Math.min(bytes.length, from + cap);
+        byte[] kept = Arrays.copyOfRange(bytes, from, to);
         boolean cut = kept.length < length;
         String text = StreamTally.text(kept, cut);
-        return new Output(text, length, cut ? sha256.replace("-", "") : Sha256.hex(kept), cut);
+        return cut
+                ? new Output(
+                        text,
+                        length,
+                        sha256.replace("-", ""),
+                        true,
+                        endText(Arrays.copyOfRange(bytes, to, bytes.length)))
+                : new Output(text, length, Sha256.hex(kept), false);
+    }
+
+    /** Decodes the last bytes of a stream without their first line, which may begin inside a character or a secret. */
+    static String endText(byte[] end) {
+        String text = new String(end, StandardCharsets.UTF_8);
+        return text.contains("\n") ? text.substring(text.indexOf('\n') + 1) : "";
     }
 }

@@ -10,13 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The shell scripts that the runner sends to a node.
  *
  * <p>The scripts are constants, and each variable part is quoted once. They write to no file outside {@code .quiesce}. A
  * node needs {@code sh env setsid ps awk mkdir rm mv cat dd head wc sha256sum sleep} for them, and {@code sudo} if
- * configured.
+ * configured. Without {@code tail}, it only shows no live output and no end of a long one.
  *
  * <p>Scripts, command lines and ids travel in the environment, never in the arguments of a lasting process. So {@code
  * pgrep -f} and {@code pkill -f} in a command line do not find the shells that run it.
@@ -32,6 +33,12 @@ final class Scripts {
 
     /** The start marker. Separates a command's output from any earlier output of the login shell or sudo. */
     static final String START_MARKER = "quiesce begins\n";
+
+    /** How much of the end of a truncated stream is fetched. */
+    static final int END_BYTES = 8 * 1024;
+
+    /** The longest time for which {@link #output} waits for a job to print. */
+    static final Duration OUTPUT_WAIT = Duration.ofSeconds(20);
 
     private static final String BEGIN = "echo quiesce begins; echo quiesce begins >&2; ";
 
@@ -85,7 +92,7 @@ final class Scripts {
             sleep 1 & s=$!; [ -z "$x" ] && wait $s || { x=1; kill $s; };
             kill -0 $$ || x=1; l=$x;
             for f in out err; do n=0; if [ -s "$d/$f" ]; then n=$(wc -c < "$d/$f"); fi;
-            if [ $n -gt $((16 * cap)) ]; then
+            if [ $n -gt $((16 * cap)) ]; then tail -c END_BYTES "$d/$f" > "$d/$f.end";
             c=0; if [ -f "$d/$f.cut" ]; then read c < "$d/$f.cut"; fi;
             echo $((c + n - cap)) > "$d/$f.cut" && m=$(dd bs=$cap seek=1 count=0 of="$d/$f" 2>&1);
             fi; done; done
@@ -116,6 +123,32 @@ final class Scripts {
             """)
             .replace("WATCH", WATCH)
             .replace("DISCARD", DISCARD);
+
+    // Prints the end of a stream that is longer than the cap. After a truncation, it may begin in the end that was
+    // saved.
+    private static final String ENDING = oneLine(
+            """
+            ending() { m=$(($(wc -c < "$d/$1") - cap));
+            if [ -f "$d/$1.cut" ] && [ $m -lt END_BYTES ]; then { cat "$d/$1.end"; tail -c $m "$d/$1"; } | tail -c END_BYTES;
+            else tail -c END_BYTES "$d/$1"; fi 2>&-; };
+            """);
+
+    // Waits until a job has printed more than the caller has seen, and prints the addition. It changes nothing.
+    private static final String OUTPUT = oneLine(
+                    """
+            set -- $QUIESCE_ARGS; d=.quiesce/$1; cap=$2; n=$5; LC_ALL=C; export LC_ALL; PATHS ENDING
+            size() { s=0; c=0; if [ -s "$d/$1" ]; then s=$(wc -c < "$d/$1"); fi;
+            if [ -s "$d/$1.cut" ]; then read c < "$d/$1.cut"; fi; echo $((s + c)); };
+            added() { if [ $3 -gt $cap ]; then ending $1;
+            elif [ $3 -gt $2 ]; then { tail -c +$(($2 + 1)) "$d/$1" | head -c $(($3 - $2)); } 2>&-; fi; };
+            while [ -d "$d" ] || exit 0; do
+            x=running; [ ! -s "$d/rc" ] || x=ended; o=$(size out); e=$(size err);
+            [ "$x $o $e" = "running $3 $4" ] && [ $n -gt 0 ] || break;
+            n=$((n - 1)); sleep 0.5 || sleep 1; done;
+            t=; if [ -f "$d/tags" ]; then read t < "$d/tags"; t=" ${t:--}"; fi;
+            echo "quiesce printed $x $o $e$t"; echo quiesce begins >&2; added out $3 $o; added err $4 $e >&2
+            """)
+            .replace("ENDING", ENDING);
 
     // Ends the launcher's wait when the time is up, or when the timer's sleep is killed. It sends URG, which is
     // harmless if the launcher has exited and its pid was reused. The timer closes both of its outputs, which would
@@ -174,9 +207,12 @@ final class Scripts {
             if [ $n -gt "$cap" ]; then h=$(sha256sum < "$d/$f"); h=${h%% *}; fi;
             if [ -f "$d/$f.cut" ]; then read c < "$d/$f.cut"; n=$((n + c)); h=; fi;
             t="$t $(($n)) ${h:--}"; done; echo "$t"; echo quiesce begins >&2;
-            if [ -s "$d/out" ]; then head -c "$cap" "$d/out"; fi;
-            if [ -s "$d/err" ]; then head -c "$cap" "$d/err" >&2; fi
+            ENDING
+            kept() { if [ -s "$d/$1" ]; then head -c "$cap" "$d/$1";
+            if [ -f "$d/$1.cut" ] || [ $(wc -c < "$d/$1") -gt "$cap" ]; then ending $1; fi; fi; };
+            kept out; kept err >&2
             """)
+            .replace("ENDING", ENDING)
             .replace("TIMER", TIMER)
             .replace("FIND", FIND);
 
@@ -236,13 +272,21 @@ final class Scripts {
         String prologue = "%sstart=%s; tags=%s; "
                 .formatted(
                         secrets.receiver(),
-                        secrets.missing().isEmpty() ? "1" : "",
+                        secrets.missing().isEmpty() && !command.job().isLaunched() ? "1" : "",
                         CommandLine.quote(String.join(" ", secrets.tags())));
         return AnyShell.line(
                 export("QUIESCE_LEADER", LEADER)
                         + export("QUIESCE_LINE", localized(command))
                         + script(prologue + LAUNCH, arguments),
                 sudo);
+    }
+
+    /** Builds a script that replies as soon as a job's streams have other lengths than these, or the job has ended. */
+    static String output(String id, int cap, long outBytes, long errBytes, boolean sudo) {
+        List<String> arguments = Stream.of(id, cap, outBytes, errBytes, 2 * OUTPUT_WAIT.toSeconds())
+                .map(String::valueOf)
+                .toList();
+        return AnyShell.line(script(OUTPUT, arguments), sudo);
     }
 
     /** Builds a script that ends all processes of one id, or the running commands of an id prefix, and prints how many remain. */
@@ -281,6 +325,7 @@ final class Scripts {
     private static String oneLine(String script) {
         return script.strip()
                 .replace("\n", " ")
+                .replace("END_BYTES", String.valueOf(END_BYTES))
                 .replace("PATHS", PATHS.strip())
                 .replace("RUN_AS_TOP", CommandLine.quote(RUN_AS_TOP));
     }

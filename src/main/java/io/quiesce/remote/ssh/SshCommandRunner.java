@@ -56,6 +56,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     private final SshSettings settings;
     private final Connections connections;
     private final JobRemovalQueue forgotten = new JobRemovalQueue();
+    private final OutputFollowers followers;
     private final Consumer<Set<String>> removed;
     private final BooleanSupplier maySendChanges;
 
@@ -92,6 +93,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         this.removed = removed;
         this.maySendChanges = maySendChanges;
         this.connections = new Connections(settings, this::removeForgotten, this::removeDueJobDirectories);
+        this.followers = new OutputFollowers(connections);
     }
 
     /**
@@ -186,6 +188,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
 
     @Override
     public void close() {
+        followers.stopAll();
         List<Future<Endpoint>> removals =
                 forgotten.all().stream().map(this::beginRemoval).toList();
         long end = System.nanoTime() + WAIT_FOR_REMOVALS.toNanos();
@@ -215,9 +218,18 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     /** Sends a request and waits for the reply. An interrupt ends the wait; its flag is restored after {@code meaning}. */
     private static CommandResult sendAndWait(
             Endpoint endpoint, Sender sender, Duration wait, Function<ExecReply, CommandResult> meaning) {
+        return sendAndWait(endpoint, sender, wait, exec -> {}, meaning);
+    }
+
+    private static CommandResult sendAndWait(
+            Endpoint endpoint,
+            Sender sender,
+            Duration wait,
+            Consumer<Exec> eachSecond,
+            Function<ExecReply, CommandResult> meaning) {
         ExecReply reply;
         try (Exec exec = sender.send()) {
-            reply = ExecReply.await(endpoint, exec, wait);
+            reply = ExecReply.await(endpoint, exec, wait, eachSecond);
         } catch (NotConnectedException e) {
             return e.result();
         } catch (InterruptedException e) {
@@ -240,26 +252,33 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         } catch (InterruptedException e) {
             return cancelled(endpoint);
         }
-        JobLaunch launch = new JobLaunch(command, sudo);
-        ExecRequest request = launch.request(settings.outputCapBytes(), batch.ids());
+        JobLaunch launch =
+                new JobLaunch(command, sudo, Math.min(settings.outputCapBytes(), SshSettings.JOB_OUTPUT_CAP_BYTES));
+        ExecRequest request = launch.request(batch.ids());
         Sender sender = () -> {
             Exec exec = connections.send(endpoint, request, command.deadline(), maySendChanges);
             // Never resend this removal, since the ids may be running again. Any leftovers are for stop().
             forgotten.markSent(batch);
             return exec;
         };
+        Consumer<Exec> followOutput = exec -> {
+            if (launch.statusOf(exec) instanceof LaunchReply.JobLaunched) {
+                followers.follow(endpoint, launch);
+            }
+        };
         try {
-            return sendAndWait(endpoint, sender, launch.longestWait(), reply -> finishLaunch(launch, batch, reply));
+            return sendAndWait(
+                    endpoint, sender, launch.longestWait(), followOutput, reply -> finishLaunch(launch, batch, reply));
         } finally {
             forgotten.putBack(batch, System.nanoTime());
         }
     }
 
     private CommandResult finishLaunch(JobLaunch launch, JobRemovalQueue.Batch batch, ExecReply reply) {
+        LaunchReply status = launch.statusOf(reply.exec());
         if (reply.interrupted()) {
-            return JobLaunch.stillRunning(reply);
+            return JobLaunch.stillRunning(status, reply);
         }
-        LaunchReply status = reply.launchReply();
         // the script removes the batch before it prints any status
         if (!(status instanceof LaunchReply.Silent)) {
             Set<String> gone = new HashSet<>(batch.ids());

@@ -11,6 +11,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlClient.BoundStatement;
+import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.StepContext;
 import java.time.Duration;
@@ -34,8 +35,10 @@ public final class HeldJobs {
 
     private final SqlClient database;
     private final Transcript transcript;
+    private final ChangeEntries entries;
 
-    public HeldJobs(JdbcClient jdbc, Transcript transcript) {
+    public HeldJobs(JdbcClient jdbc, Transcript transcript, ChangeEntries entries) {
+        this.entries = entries;
         this.database = new SqlClient(jdbc);
         this.transcript = transcript;
     }
@@ -47,13 +50,10 @@ public final class HeldJobs {
                 """
                 update command set job = :job, held = :held
                 where (job is null or held <> :held) and (outcome is null or outcome <> 'not started')
-                  and command_id = (
-                    select command_id from command
-                    where root_id = :root and work_id = :work and node = :node and kind = 'act' and line = :line
-                    order by no desc limit 1)""";
+                  and root_id = :root and command_id = :id and kind = 'act'""";
         transcript.write(() -> statement(sql, context, target, job)
                 .param("held", !hasEnded(result))
-                .param("line", change.line())
+                .param("id", context.jobId(target, change))
                 .update());
         return result;
     }
@@ -92,8 +92,14 @@ public final class HeldJobs {
     }
 
     void release(StepContext context, Target target, String job) {
-        String sql = "update command set held = false where root_id = :root and node = :node and job = :job";
-        transcript.write(() -> statement(sql, context, target, job).update());
+        String ofJob = " where root_id = :root and node = :node and job = :job";
+        transcript.write(() -> {
+            statement("select command_id from command" + ofJob, context, target, job)
+                    .set(String.class)
+                    .forEach(entries::closeAfterReboot);
+            statement("update command set held = false" + ofJob, context, target, job)
+                    .update();
+        });
     }
 
     /** Whether the copy that {@link #awaitEarlier} follows has this line. The values in a job's line can change. */
@@ -123,15 +129,17 @@ public final class HeldJobs {
     private Optional<Command> earlierCopy(StepContext context, Target target, String job, Duration deadline) {
         String sql =
                 """
-                select c.command_id, c.line from command c
+                select c.command_id, c.line, coalesce(c.name, 'Wait for an earlier change') as name from command c
                 where c.root_id = :root and c.node = :node and c.job = :job and c.kept = true
                   and c.work_id <> :work
                   and not exists (select 1 from work w where w.id = c.work_id and w.state in ('QUEUED', 'RUNNING'))
                   and (c.held = true
-                    or exists (select 1 from command o where o.command_id = c.command_id and o.work_id = :work))
+                    or exists (select 1 from command o left join reattachment r on r.command_no = o.no
+                        where o.command_id = c.command_id and (o.work_id = :work or r.work_id = :work)))
                 order by c.no desc limit 1""";
         return statement(sql, context, target, job)
-                .optional((row, index) -> Command.change(row.getString("command_id"), row.getString("line"), deadline));
+                .optional((row, index) -> Command.change(row.getString("command_id"), row.getString("line"), deadline)
+                        .describedAs(row.getString("name")));
     }
 
     private BoundStatement statement(String sql, StepContext context, Target target, String job) {

@@ -10,6 +10,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlTimes;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.StepContext;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,15 +32,19 @@ public final class SentChanges {
 
     private static final String SENT_BY_WORK =
             """
-            select no, command_id, sent_at, exit_code, outcome, own from (
-                select c.no, c.command_id, c.sent_at, c.exit_code, c.outcome, not exists (
-                    select 1 from command o
-                    where o.root_id = c.root_id and o.command_id = c.command_id and o.work_id <> c.work_id) as own
+            select no, command_id, sent_at, exit_code, answered, own from (
+                select c.no, c.command_id, c.exit_code, c.outcome,
+                    coalesce((select min(r.attached_at) from reattachment r
+                        where r.command_no = c.no and r.work_id = :work and c.work_id <> :work), c.sent_at) as sent_at,
+                    coalesce((select j.state <> 'SENT' from followed_job j where j.command_no = c.no),
+                        c.outcome in ('exited', 'timed out'), false) as answered,
+                    not exists (select 1 from command o
+                        where o.root_id = c.root_id and o.command_id = c.command_id and o.work_id <> :work) as own
                 from command c
-                where c.root_id = :root and c.work_id = :work and c.node = :node and c.kind = 'act'
-                  and c.command_id like :id) as sent
+                where c.root_id = :root and c.node = :node and c.kind = 'act' and c.command_id like :id and %s) as sent
             where not own or outcome is null or outcome <> 'not started'
-            order by no""";
+            order by no"""
+                    .formatted(Transcript.OF_WORK);
 
     private final HeldJobs held;
     private final SqlClient database;
@@ -152,7 +157,7 @@ public final class SentChanges {
                         : context.runner().run(target, command));
     }
 
-    /** Records that the change is over although its answer was lost, so that its job directory is removed as usual. */
+    /** Records that a reboot has ended the change although its answer was lost, so that its job directory is removed as usual. */
     public void release(StepContext context, Target target, Command change) {
         held.release(context, target, change.id());
     }
@@ -168,7 +173,7 @@ public final class SentChanges {
                         row.getString("command_id"),
                         row.getBoolean("own"),
                         SqlTimes.read(row, "sent_at"),
-                        List.of("exited", "timed out").contains(String.valueOf(row.getString("outcome"))),
+                        row.getBoolean("answered"),
                         row.getObject("exit_code", Integer.class)));
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.run.execution;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.database.TransientErrors;
+import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.engines.WorkSettings;
@@ -27,12 +28,14 @@ final class StepEndings {
     private final WorkSettings settings;
     private final Tokens tokens;
     private final Transcript transcript;
+    private final ChangeEntries changes;
 
-    StepEndings(WorkRows rows, WorkSettings settings, Tokens tokens, Transcript transcript) {
+    StepEndings(WorkRows rows, WorkSettings settings, Tokens tokens, Transcript transcript, ChangeEntries changes) {
         this.rows = rows;
         this.settings = settings;
         this.tokens = tokens;
         this.transcript = transcript;
+        this.changes = changes;
     }
 
     /** Postpones the work, or stores its final outcome, moves the token and lets the nodes remove its job files. */
@@ -47,6 +50,7 @@ final class StepEndings {
                 ? StoredOutcome.of(failed.learned(), failed.failure().masked())
                 : StoredOutcome.of((Outcome.Done) outcome, null);
         if (rows.end(item.id(), Json.write(kept))) {
+            changes.closeOfStep(item.id());
             tokens.move(item.id());
             runner.forgetJobs();
         }

@@ -1,7 +1,9 @@
 package io.quiesce.run.step;
 
+import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.FanOut;
+import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Origin;
@@ -55,6 +57,11 @@ public record StepContext(
     /** Returns a copy that sends its commands through another runner. */
     public StepContext with(CommandRunner other) {
         return new StepContext(runId, workId, step, person, inputs, round, since, other, services);
+    }
+
+    /** Returns the full id under which a change of this step runs on its node. */
+    public String jobId(Target target, Command change) {
+        return new Origin(runId, workId, step, person).jobId(target.node(), change.id());
     }
 
     /**

@@ -82,7 +82,8 @@ final class CheckRunner {
                 isHealth ? scope.cluster().rebootOf(node).health() : Optional.of(filled(order, placeholders, node));
         Map<Target, Command> commands = new HashMap<>();
         chosen.forEach(target -> lineOf.apply(target.node())
-                .ifPresent(line -> commands.put(target, Command.readOnly("check", line, deadline))));
+                .ifPresent(line -> commands.put(
+                        target, Command.readOnly("check", line, deadline).describedAs(name))));
         List<Target> targets = chosen.stream().filter(commands::containsKey).toList();
         Function<Target, CommandResult> ask =
                 target -> scripts.runner().run(target, Objects.requireNonNull(commands.get(target)));

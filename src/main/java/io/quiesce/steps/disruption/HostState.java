@@ -46,7 +46,9 @@ record HostState(String node, Optional<String> silence, Set<String> running, Opt
                 .filter(line -> withHealth)
                 .map(line -> runner.runProbe(
                         target,
-                        Command.readOnly("check", line, MayStopChecks.TIMEOUT).fromUser()))
+                        Command.readOnly("check", line, MayStopChecks.TIMEOUT)
+                                .describedAs("Check the host's health")
+                                .fromUser()))
                 .map(result -> new CheckOutput(RemainingHosts.HEALTH, scope.cluster()).read(node, node, result));
         return new HostState(node, Optional.empty(), running, health);
     }

@@ -74,7 +74,8 @@ final class MayStopScript {
 
     private Answer run(StepContext context, Script script, Collection<String> going, List<Target> candidates) {
         String line = FilledLine.of(script.name() + " {{node}}").fill(Map.of("node", List.copyOf(going)));
-        Command check = Command.readOnly("may-stop", line, MayStopChecks.TIMEOUT);
+        Command check = Command.readOnly("may-stop", line, MayStopChecks.TIMEOUT)
+                .describedAs("Check whether the host may stop");
         RunScripts sender = scripts.forStep(context, ScriptFiles.of(script.files()));
         Map<Target, CommandResult> answers = sender.firstAnswer(
                 line, candidates, target -> sender.runner().runProbe(target, check), CheckOutput::isAnswer);

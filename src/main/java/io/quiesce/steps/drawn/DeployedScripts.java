@@ -47,7 +47,7 @@ public final class DeployedScripts {
         return new RunScripts(context, scripts, () -> environment(context), values, stepName(context));
     }
 
-    /** Returns the name that the plan has for the step; empty if that is not clear. */
+    /** Returns the name that the plan has for the step, or a general one if that is not clear. */
     private String stepName(StepContext context) {
         List<String> names = diagrams.readForRun(context.runId()).actions().stream()
                 .filter(action -> action.element().equals(context.step()))
@@ -56,7 +56,7 @@ public final class DeployedScripts {
                 .map(DrawnAction::name)
                 .distinct()
                 .toList();
-        return names.size() == 1 ? names.get(0).replaceAll("\\s+", " ") : "";
+        return names.size() == 1 ? names.get(0).replaceAll("\\s+", " ") : "Run a command of the runbook";
     }
 
     private Map<String, String> environment(StepContext context) {

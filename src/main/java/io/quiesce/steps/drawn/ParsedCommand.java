@@ -158,7 +158,8 @@ public record ParsedCommand(
 
     /** @param when {@code before} or {@code after} */
     Command check(String when, String checkLine, Target about) {
-        return Command.readOnly("check-" + when + "-" + about.node(), filled(checkLine, about), CHECK_DEADLINE);
+        return Command.readOnly("check-" + when + "-" + about.node(), filled(checkLine, about), CHECK_DEADLINE)
+                .describedAs("Check " + about.node() + " " + when + " the command");
     }
 
     /** Returns the nodes where the command did not end as expected, each with the reason. */

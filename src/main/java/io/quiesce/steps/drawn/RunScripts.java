@@ -121,8 +121,7 @@ public final class RunScripts {
         Command whole = scripts.calledBy(command.line())
                 .map(script -> withTimeoutOf(script, command.withScript(call(script, target))))
                 .orElse(command);
-        boolean isUndescribed =
-                whole.kind().isChange() && whole.purpose().text().isEmpty();
+        boolean isUndescribed = whole.purpose().text().isEmpty();
         return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
     }
 

@@ -90,7 +90,9 @@ final class BmcProbe {
     }
 
     private static CommandResult askIdentity(Target target, CommandRunner runner) {
-        return runner.run(target, Command.readOnly("which-system", READ_IDENTITY, DEADLINE));
+        return runner.run(
+                target,
+                Command.readOnly("which-system", READ_IDENTITY, DEADLINE).describedAs("Read the machine's UUID"));
     }
 
     private NodeAndBmc ask(Target target, CommandRunner runner) {

@@ -95,7 +95,10 @@ final class HostProbe {
     private Reading<InspectedHost> inspect(Target target, String script, CommandRunner runner) {
         Instant before = Instant.now(clock);
         return Reading.of(
-                runner.runProbe(target, Command.readOnly("look-at-host", script, DEADLINE)),
+                runner.runProbe(
+                        target,
+                        Command.readOnly("look-at-host", script, DEADLINE)
+                                .describedAs("Check the host's identity, clock and programs")),
                 exited -> new Reading.Read<>(
                         parse(target.node(), Sections.read(WHAT, exited), before, Instant.now(clock))));
     }

@@ -80,7 +80,10 @@ public final class HostTools {
 
     private static Reading<List<Finding>> probe(Target target, CommandRunner runner, String script) {
         return Reading.readable(() -> Reading.of(
-                runner.run(target, Command.readOnly("host-tools", script, DEADLINE)),
+                runner.run(
+                        target,
+                        Command.readOnly("host-tools", script, DEADLINE)
+                                .describedAs("Check the programs and disk space that Quiesce needs")),
                 exited -> new Reading.Read<>(lacks(target.node(), Sections.read(WHAT, exited)))));
     }
 

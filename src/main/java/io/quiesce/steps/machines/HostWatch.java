@@ -53,8 +53,9 @@ public final class HostWatch {
 
     private static final String NO_RUN = "power-failure";
 
-    private static final Command UPTIME =
-            Command.readOnly("time-since-boot", "cat /proc/uptime", Duration.ofSeconds(10));
+    private static final Command UPTIME = Command.readOnly(
+                    "time-since-boot", "cat /proc/uptime", Duration.ofSeconds(10))
+            .describedAs("Read the uptime");
     private static final Pattern SECONDS = Pattern.compile("(?m)^(\\d{1,10})\\.(\\d\\d) [\\d.]+$");
 
     /** The tolerance for comparing boot times, which vary with the latency of the probe. */

@@ -22,11 +22,16 @@ final class MachineProbe {
     private MachineProbe() {}
 
     static Reading<SeenMachine> read(Target target, CommandRunner runner) {
-        return Reading.of(runner.runProbe(target, Command.readOnly("which-machine", SCRIPT, DEADLINE)), exited -> {
-            List<String> lines = exited.out().lines();
-            NodeMachine machine = new NodeMachine(target.node(), line(lines, 1), line(lines, 0));
-            return new Reading.Read<>(new SeenMachine(machine, line(lines, 2)));
-        });
+        return Reading.of(
+                runner.runProbe(
+                        target,
+                        Command.readOnly("which-machine", SCRIPT, DEADLINE)
+                                .describedAs("Check the machine's identity")),
+                exited -> {
+                    List<String> lines = exited.out().lines();
+                    NodeMachine machine = new NodeMachine(target.node(), line(lines, 1), line(lines, 0));
+                    return new Reading.Read<>(new SeenMachine(machine, line(lines, 2)));
+                });
     }
 
     private static String line(List<String> lines, int index) {

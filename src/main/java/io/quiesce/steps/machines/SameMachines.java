@@ -7,6 +7,7 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.remote.hosts.Reboot;
@@ -24,6 +25,7 @@ import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.openchanges.SentShutdowns;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /**
@@ -40,6 +42,7 @@ final class SameMachines implements MachineCheck {
     private final Plans plans;
     private final Transcript transcript;
     private final SentShutdowns shutdowns;
+    private final ChangeEntries entries;
 
     SameMachines(
             NodeMachines machines,
@@ -47,13 +50,15 @@ final class SameMachines implements MachineCheck {
             RebootDetector rebootDetector,
             Plans plans,
             Transcript transcript,
-            SentShutdowns shutdowns) {
+            SentShutdowns shutdowns,
+            ChangeEntries entries) {
         this.machines = machines;
         this.locks = locks;
         this.rebootDetector = rebootDetector;
         this.plans = plans;
         this.transcript = transcript;
         this.shutdowns = shutdowns;
+        this.entries = entries;
     }
 
     @Override
@@ -94,6 +99,26 @@ final class SameMachines implements MachineCheck {
             if (!command.kind().isChange()) {
                 return runner.run(target, command);
             }
+            // the answer to a reboot request is settled against the boot that got it
+            if (!RebootCommands.takesNodeDown(command) && entries.isLaunched(context.jobId(target, command))) {
+                return poll(target, command);
+            }
+            return afterProof(target, command, seen -> send(target, command, seen.bootId()));
+        }
+
+        /**
+         * A poll starts nothing, so it needs no proof. But another machine, or the same one after a reboot, would say
+         * that the job is gone.
+         */
+        private CommandResult poll(Target target, Command command) {
+            CommandResult result = runner.run(target, command);
+            if (result instanceof CommandResult.ConnectionLost lost && lost.hasEnded()) {
+                return afterProof(target, command, seen -> result);
+            }
+            return result;
+        }
+
+        private CommandResult afterProof(Target target, Command command, Function<SeenMachine, CommandResult> then) {
             begin(target.cluster());
             Reading<SeenMachine> reading = MachineProbe.read(target, runner);
             if (reading instanceof Reading.NotRead<SeenMachine> silent) {
@@ -106,7 +131,7 @@ final class SameMachines implements MachineCheck {
                     .or(() -> heldByAnotherRun(seen))
                     .or(() -> unexpectedReboot(target, seen, command.kind() == Command.Kind.LAST_ACT))
                     .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
-                    .orElseGet(() -> send(target, command, seen.bootId()));
+                    .orElseGet(() -> then.apply(seen));
         }
 
         private synchronized void begin(String cluster) {

@@ -8,7 +8,6 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.OpenChange;
-import io.quiesce.record.transcript.Origin;
 import io.quiesce.remote.hosts.RebootCommands;
 import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.remote.hosts.RunningJob.JobState;
@@ -66,8 +65,7 @@ final class PatchGuard implements MachineCheck {
             if (!command.kind().isChange() && !Power.isChange(command)) {
                 return context.runner().run(target, command);
             }
-            String id = new Origin(context.runId(), context.workId(), context.step(), context.person())
-                    .jobId(target.node(), command.id());
+            String id = context.jobId(target, command);
             List<OpenChange> open = changes.findOnNodes(target.cluster(), List.of(target.node()));
             List<String> patches = open.stream()
                     .filter(change -> change.is(OpenChange.PATCH))

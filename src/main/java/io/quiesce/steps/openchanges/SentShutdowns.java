@@ -9,7 +9,6 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.record.transcript.Origin;
 import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.Reboot;
 import io.quiesce.remote.hosts.RebootCommands;
@@ -75,8 +74,7 @@ public final class SentShutdowns {
                 .filter(entry -> entry.change().is(change.kind()))
                 .flatMap(entry -> SentRequests.of(entry).commands().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-        boolean isNew = commands.add(new Origin(context.runId(), context.workId(), context.step(), context.person())
-                .jobId(target.node(), request.id()));
+        boolean isNew = commands.add(context.jobId(target, request));
         // resending a reboot under the same id only polls the first job, which may report a late refusal
         boolean isPoll = isReboot && !isNew;
         if (!isPoll) {

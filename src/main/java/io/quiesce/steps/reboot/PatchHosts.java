@@ -273,7 +273,7 @@ final class PatchHosts implements Step {
 
     /** A package manager prints its error last. */
     private static String endOf(Exited exited) {
-        List<String> lines = Stream.concat(exited.out().lines().stream(), exited.err().lines().stream())
+        List<String> lines = Stream.concat(exited.out().lastLines().stream(), exited.err().lastLines().stream())
                 .toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
     }

@@ -38,7 +38,8 @@ public final class PresenceProbe {
 
     /** Returns the command that any node that is up answers with exit code 0. */
     public static Command command() {
-        return Command.readOnly("still-there", CommandLine.build("true"), DEADLINE);
+        return Command.readOnly("still-there", CommandLine.build("true"), DEADLINE)
+                .describedAs("Check whether the host answers");
     }
 
     /** @param targets at least one node */

@@ -84,6 +84,7 @@ final class OldRuns {
             "left_out_host",
             "waiting_run",
             "power_failure_run",
+            "followed_job",
             "command",
             "work",
             "read_only_run");

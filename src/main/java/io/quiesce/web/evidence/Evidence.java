@@ -43,7 +43,7 @@ public final class Evidence {
     private static final String COMMANDS =
             """
             select no, step, node, kind, line, input, person, sent_at, ended_at, outcome, exit_code,
-                coalesce(detail, '') as detail, (%s) as is_change, sentence, script_sha256, cancelled,
+                coalesce(detail, '') as detail, (%s) as is_change, name, sentence, script_sha256, cancelled,
                 (select w.instance_id from work w where w.id = c.work_id) as instance_id,
                 (select t.bytes from script_text t where t.sha256 = c.script_sha256) as script_bytes
             from command c"""
@@ -57,22 +57,21 @@ public final class Evidence {
     /** A batch of whole commands ends with the one that takes it past this size. */
     private static final long BYTES_AT_ONCE = 4 << 20;
 
-    /** Longer than any stored output. H2 rejects a length near the largest integer. */
-    private static final int ALL_CHARACTERS = 100_000_000;
-
     // each command matches exactly one of the following four conditions
     static final String FINE = "outcome = 'exited' and exit_code = 0";
 
     static final String ANSWERED = "(outcome = 'exited' and exit_code <> 0 or outcome = 'not started')";
-    static final String UNKNOWN = "outcome in ('timed out', 'connection lost')";
+    static final String UNKNOWN = "outcome in ('timed out', 'connection lost', 'still running')";
     static final String UNDERWAY = "outcome is null";
 
     private final SqlClient database;
+    private final CommandDetails details;
     private final BugReports reports;
     private final Decisions decisions;
 
     Evidence(JdbcClient jdbc, BugReports reports, Decisions decisions) {
         this.database = new SqlClient(jdbc);
+        this.details = new CommandDetails(jdbc);
         this.reports = reports;
         this.decisions = decisions;
     }
@@ -152,7 +151,7 @@ public final class Evidence {
                 .param("before", before)
                 .namedParams(query.parameters())
                 .list(commandRows(names));
-        return withOutputs(sent, FIRST_CHARACTERS);
+        return details.addTo(sent, FIRST_CHARACTERS);
     }
 
     /**
@@ -171,7 +170,7 @@ public final class Evidence {
         }
         List<ListedCommand> sent =
                 database.sql(COMMANDS + next, runId, after, count).list(commandRows(names));
-        return withOutputs(sent, ALL_CHARACTERS);
+        return details.addTo(sent, CommandDetails.ALL_CHARACTERS);
     }
 
     /** Returns these commands with the beginning of their output, in no particular order. */
@@ -182,18 +181,14 @@ public final class Evidence {
         List<ListedCommand> sent = database.sql(COMMANDS + " where no in (:numbers)")
                 .param("numbers", numbers)
                 .list(commandRows(names));
-        return withOutputs(sent, FIRST_CHARACTERS);
+        return details.addTo(sent, FIRST_CHARACTERS);
     }
 
-    private List<ListedCommand> withOutputs(List<ListedCommand> sent, int characters) {
-        if (sent.isEmpty()) {
-            return List.of();
-        }
-        List<Long> numbers = sent.stream().map(ListedCommand::no).toList();
-        Map<String, ListedOutput> outputs = outputs(numbers, characters);
-        return sent.stream()
-                .map(bare -> bare.withOutputs(outputs.get(bare.no() + " out"), outputs.get(bare.no() + " err")))
-                .toList();
+    /** Returns the changes that have not ended, the oldest first, with their latest output. */
+    public List<ListedCommand> runningChanges(String runId, int limit, UnaryOperator<String> names) {
+        String running = " where no in (select command_no from followed_job where root_id = ?) and outcome is null"
+                + " order by no fetch first ? rows only";
+        return details.addTo(database.sql(COMMANDS + running, runId, limit).list(commandRows(names)), FIRST_CHARACTERS);
     }
 
     /** Counts command outcomes per node and step. The tallies are ordered by their first command. */
@@ -238,6 +233,7 @@ public final class Evidence {
                 row.getString("kind"),
                 row.getBoolean("is_change"),
                 row.getString("line"),
+                row.getString("name"),
                 row.getString("sentence"),
                 input,
                 row.getString("person"),
@@ -249,7 +245,8 @@ public final class Evidence {
                 row.getBoolean("cancelled"),
                 row.getString("detail"),
                 null,
-                null);
+                null,
+                List.of());
     }
 
     private static @Nullable InputDigest inputDigest(ResultSet row, Map<String, InputDigest> known)
@@ -265,26 +262,6 @@ public final class Evidence {
     private static InputDigest digest(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return new InputDigest(bytes.length, Sha256.hex(bytes));
-    }
-
-    private Map<String, ListedOutput> outputs(List<Long> numbers, int characters) {
-        Map<String, ListedOutput> outputs = new HashMap<>();
-        String sql =
-                """
-                select command_no, stream, substring(text from 1 for %s) as beginning,
-                    char_length(text) as kept, bytes, sha256, repeats
-                from command_output
-                where command_no in (:numbers)"""
-                        .formatted(characters);
-        database.sql(sql).param("numbers", numbers).forEachRow(row -> {
-            // an exported file cannot fetch the lines that an output repeats
-            boolean offersRepeated = characters < ALL_CHARACTERS && row.getObject("repeats") != null;
-            boolean cut = row.getLong("kept") > characters || offersRepeated;
-            outputs.put(
-                    row.getLong("command_no") + " " + row.getString("stream"),
-                    new ListedOutput(row.getString("beginning"), row.getLong("bytes"), cut, row.getString("sha256")));
-        });
-        return outputs;
     }
 
     /** Returns the whole stored text of one output stream; empty if the run has no such output. */

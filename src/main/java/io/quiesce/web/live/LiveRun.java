@@ -1,5 +1,6 @@
 package io.quiesce.web.live;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.record.results.ResultSummary;
 import io.quiesce.web.control.RetainedLockReason;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param drainTimes when each drain was last sampled
  * @param results what the steps have proved, without the rows
  * @param commands the last commands, the newest first
+ * @param running the changes that have not ended, the oldest first. They may be older than the last commands
  * @param grid the command outcomes per node and step, ordered by their first command
  * @param spans the periods in which steps, tasks and called processes were active, ordered by start
  * @param leftOut the work that people decided to skip, force or accept as it is, the earliest first
@@ -70,6 +72,7 @@ public record LiveRun(
         Map<String, Instant> drainTimes,
         List<ResultSummary> results,
         List<ListedCommand> commands,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ListedCommand> running,
         long commandCount,
         List<CommandTally> grid,
         List<TimelineSpan> spans,
@@ -87,6 +90,7 @@ public record LiveRun(
         tasks = List.copyOf(tasks);
         drains = List.copyOf(drains);
         commands = List.copyOf(commands);
+        running = List.copyOf(running);
         grid = List.copyOf(grid);
         spans = List.copyOf(spans);
         leftOut = List.copyOf(leftOut);

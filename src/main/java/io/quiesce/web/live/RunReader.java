@@ -170,6 +170,9 @@ public final class RunReader {
                 evidence.drainTimes(runId),
                 results.findSummaries(runId),
                 evidence.commands(runId, CommandQuery.ALL, commands, NEWEST, progress.labels()),
+                run.isActive() && commands > 0
+                        ? evidence.runningChanges(runId, commands, progress.labels())
+                        : List.of(),
                 evidence.count(runId, CommandQuery.ALL),
                 evidence.grid(runId, progress.labels()),
                 progress.spans(),

@@ -8,6 +8,7 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.ChangeEnded;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,7 +27,8 @@ class MeasuredRunnerTest {
             .when("away")
             .isNotStarted(Reason.UNREACHABLE);
 
-    private final MeasuredRunner runner = new MeasuredRunner(nodes, registry);
+    private final CommandMetrics metrics = new CommandMetrics(registry);
+    private final MeasuredRunner runner = new MeasuredRunner(nodes, metrics);
 
     @Test
     void everyOutcomeIsThereBeforeTheFirstCommand() {
@@ -41,6 +43,17 @@ class MeasuredRunnerTest {
         runner.run(NODE, read("away"));
 
         assertThat(counts()).containsEntry("exited", 2L).containsEntry("not started", 1L);
+    }
+
+    @Test
+    void aChangeCountsOnceWhenItsEntryEndsAndNotAtEachPoll() {
+        Command patch = Command.change("patch", "true", Duration.ofSeconds(30));
+        runner.run(NODE, patch);
+        runner.run(NODE, patch);
+
+        metrics.changeEnded(new ChangeEnded("exited", Duration.ofSeconds(90)));
+
+        assertThat(counts()).containsEntry("exited", 1L).containsEntry("timed out", 0L);
     }
 
     private static Command read(String line) {

@@ -91,6 +91,16 @@ class SecretMaskTest {
     }
 
     @Test
+    void hidesTheRemainderOfASecretOnlyAtTheStart() {
+        mask.add("first-line\nsecond-line\nthird-line");
+
+        assertThat(mask.hideAtStart("second-line\nthird-line\nthird-line\n"))
+                .isEqualTo("[masked]\n[masked]\nthird-line\n");
+        assertThat(mask.hideAtStart("second-line\n")).isEqualTo("[masked]\n");
+        assertThat(mask.hideAtStart("a third-line\n")).isEqualTo("a third-line\n");
+    }
+
+    @Test
     void leavesAValueThatWouldBeFoundInOrdinaryText() {
         mask.add("admin");
 

@@ -31,8 +31,8 @@ class CancelledCommandTest {
     @CsvSource({"true, cancelled by Quiesce; its effect is unknown", "false, no answer within 1916 ms"})
     void anInterruptedWaitIsToldFromATimeoutAndBothLeaveTheEffectUnknown(boolean isInterrupted, String detail) {
         Origin origin = new Origin("run", "work", "Task_Poll", "olga");
-        Command poll = Command.change("poll", "poll", Duration.ofMinutes(30));
-        long number =
+        Command poll = Command.lastChange("poll", "poll", Duration.ofMinutes(30));
+        ChangeEntries.Call call =
                 transcript.recordSending(origin, NODE, poll, null, () -> true).orElseThrow();
 
         try {
@@ -40,13 +40,13 @@ class CancelledCommandTest {
                 Thread.currentThread().interrupt();
             }
             transcript.recordEnd(
-                    origin, NODE, poll, number, new TimedOut(Duration.ofMillis(1916), Output.EMPTY, Output.EMPTY, -1));
+                    origin, NODE, poll, call, new TimedOut(Duration.ofMillis(1916), Output.EMPTY, Output.EMPTY, -1));
         } finally {
             Thread.interrupted();
         }
 
         assertThat(TestRows.texts(jdbc, "select detail from command where cancelled = ?", isInterrupted))
                 .containsExactly(detail);
-        assertThat(transcript.findNodesWithOpenJobs("run")).containsExactly(NODE);
+        assertThat(transcript.powerOffRequests("run")).containsOnlyKeys("n");
     }
 }

@@ -95,7 +95,7 @@ class EvidenceIT {
     }
 
     @Test
-    void aReadThatComesAgainGetsANumberAndAnActKeepsItsId() {
+    void aReadThatComesAgainGetsANumberAndAnActKeepsItsEntry() {
         nodes.when("look").prints("").when("act").prints("");
         TranscribingRunner runner = runner("ids");
 
@@ -106,7 +106,7 @@ class EvidenceIT {
 
         assertThat(lines("ids"))
                 .extracting(line -> line.get("COMMAND_ID").toString().replaceFirst(".*\\.n1\\.", ""))
-                .containsExactly("read", "act", "read.2", "act");
+                .containsExactly("read", "act", "read.2");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
@@ -22,6 +23,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 class HostChangesTest {
 
+    private static final Target NODE = new Target("edge", "ed-1");
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final CommandResult DONE = new Exited(0, Output.of("what the host printed"), Output.EMPTY);
     private static final CommandResult UNREACHED = new NotStarted(Reason.BROKEN, "no connection");
@@ -31,13 +33,12 @@ class HostChangesTest {
     private final Transcript transcript =
             TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
 
+    private CommandRunner runner(CommandRunner hosts) {
+        return transcript.runner(hosts, new Origin("run", "work", "Task_Stop", "olga"), () -> true);
+    }
+
     private void send(Command command, CommandResult result) {
-        transcript
-                .runner(
-                        new ScriptedCommandRunner().when(command.line()).answers(result),
-                        new Origin("run", "work", "Task_Stop", "olga"),
-                        () -> true)
-                .run(new Target("edge", "ed-1"), command);
+        runner(new ScriptedCommandRunner().when(command.line()).answers(result)).run(NODE, command);
     }
 
     private List<AuditEntry> events() {
@@ -70,8 +71,10 @@ class HostChangesTest {
         send(halt, UNREACHED);
         send(halt, DONE);
         send(halt, DONE);
+        runner(new ScriptedCommandRunner()).forget(NODE, "halt");
+        send(halt, DONE);
 
-        assertThat(events()).extracting(event -> event.detail("command")).containsExactly("1", "4");
+        assertThat(events()).extracting(event -> event.detail("command")).containsExactly("1", "2");
     }
 
     @Test

@@ -12,7 +12,16 @@ public final class TranscriptsInMemory {
     private TranscriptsInMemory() {}
 
     public static Transcript transcript(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock) {
-        return new Transcript(jdbc, transactions, clock, AuditInMemory.log(jdbc, transactions, clock));
+        return new Transcript(
+                jdbc,
+                transactions,
+                clock,
+                AuditInMemory.log(jdbc, transactions, clock),
+                entries(jdbc, transactions, clock));
+    }
+
+    public static ChangeEntries entries(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock) {
+        return new ChangeEntries(jdbc, transactions, clock, event -> {});
     }
 
     /** Decisions begin no transaction of their own. */

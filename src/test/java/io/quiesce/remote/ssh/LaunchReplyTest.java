@@ -12,7 +12,7 @@ final class LaunchReplyTest {
     private static final String SHA = Output.of("ab\n").sha256();
 
     private static LaunchReply reply(String out, String err) {
-        return LaunchReply.of(out.getBytes(StandardCharsets.UTF_8), err.getBytes(StandardCharsets.UTF_8));
+        return LaunchReply.of(out.getBytes(StandardCharsets.UTF_8), err.getBytes(StandardCharsets.UTF_8), 1000);
     }
 
     @Test

@@ -42,13 +42,13 @@ class SecretLaunchTest {
             in.write(input.getBytes(UTF_8));
         }
         return LaunchReply.of(
-                shell.getInputStream().readAllBytes(), shell.getErrorStream().readAllBytes());
+                shell.getInputStream().readAllBytes(), shell.getErrorStream().readAllBytes(), 1000);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theValueArrivesButIsNeitherInTheLineNorInTheStoredInput(boolean sudo) throws Exception {
-        ExecRequest request = new JobLaunch(CHANGE, sudo).request(1000, Set.of());
+        ExecRequest request = new JobLaunch(CHANGE, sudo, 1000).request(Set.of());
 
         assertThat(launch(request, request.input()))
                 .isEqualTo(new LaunchReply.JobExited(0, Output.of(VALUE + "|input"), Output.EMPTY, List.of("ab12")));
@@ -58,7 +58,7 @@ class SecretLaunchTest {
 
     @Test
     void nothingStartsWithHalfAValue() throws Exception {
-        ExecRequest request = new JobLaunch(CHANGE.withInput(""), false).request(1000, Set.of());
+        ExecRequest request = new JobLaunch(CHANGE.withInput(""), false, 1000).request(Set.of());
 
         assertThat(launch(request, request.input().strip())).isEqualTo(new LaunchReply.Silent());
         assertThat(home.resolve(".quiesce")).doesNotExist();
@@ -67,7 +67,7 @@ class SecretLaunchTest {
     @Test
     void nothingStartsWithoutTheValue() throws Exception {
         CommandSecrets missing = new CommandSecrets(Map.of(), Set.of(), Set.of(), Optional.of("off"));
-        ExecRequest request = new JobLaunch(CHANGE.withSecrets(missing), false).request(1000, Set.of());
+        ExecRequest request = new JobLaunch(CHANGE.withSecrets(missing), false, 1000).request(Set.of());
 
         assertThat(launch(request, request.input())).isEqualTo(new LaunchReply.JobAbsent());
         assertThat(home.resolve(".quiesce")).isEmptyDirectory();

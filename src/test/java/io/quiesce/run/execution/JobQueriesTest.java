@@ -23,7 +23,7 @@ class JobQueriesTest extends StoreFixture {
     private static final Command STOP = Command.change("stop", "systemctl stop db", Duration.ofSeconds(1));
     private static final CommandResult STILL_RUNS = StepTries.STILL_RUNS;
 
-    private final HeldJobs held = new HeldJobs(jdbc, transcript);
+    private final HeldJobs held = new HeldJobs(jdbc, transcript, entries);
     private final SentChanges changes = new SentChanges(held, jdbc, clockAt(4));
 
     private StepContext attempt(String work, CommandResult answer) {

@@ -1,6 +1,8 @@
 package io.quiesce.run.lock;
 
+import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.plan.Plans;
 import java.time.Clock;
 import javax.sql.DataSource;
@@ -32,6 +34,10 @@ public final class BmcsInMemory {
 
     public Transcript transcript() {
         return transcript;
+    }
+
+    public ChangeEntries entries() {
+        return TranscriptsInMemory.entries(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
     }
 
     public JdbcClient jdbc() {

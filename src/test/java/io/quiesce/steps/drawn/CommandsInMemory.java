@@ -83,7 +83,10 @@ final class CommandsInMemory {
                 Instant.EPOCH,
                 runner,
                 ServicesForSteps.of(transcript, clock));
-        HeldJobs held = new HeldJobs(jdbc, transcript);
+        HeldJobs held = new HeldJobs(
+                jdbc,
+                transcript,
+                TranscriptsInMemory.entries(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC()));
         CommandRetries retries = new CommandRetries(values, held, decisions);
         ParsedCommand order = CommandInputParser.read(
                 context,

@@ -80,7 +80,8 @@ class SameMachinesTest {
                         run.rebootDetector,
                         run.kept.plans(),
                         run.kept.transcript(),
-                        run.shutdowns)
+                        run.shutdowns,
+                        run.kept.entries())
                 .guarded(run.context(since), step);
     }
 

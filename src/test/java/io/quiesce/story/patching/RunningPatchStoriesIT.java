@@ -13,6 +13,7 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedHosts;
 import io.quiesce.support.Part;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +83,54 @@ class RunningPatchStoriesIT extends SeriesStory<ScriptedHosts> {
         next.approve().endsAt("End_HostIsBack");
         assertThat(hosts.changes()).containsExactly("halt ledger", "patch db-1", "reboot db-1", "start ledger");
         assertThat(run.openChanges()).isEmpty();
+    }
+
+    private List<String> patchEntries(StoryRun run) {
+        return run.column(
+                "select coalesce(outcome, 'running') from command where root_id = ? and name = 'Patch the host'");
+    }
+
+    private StoryRun patchingFor(Duration duration) {
+        StoryRun run = start(RUNBOOK, Map.of("node", "db-1", "patch", true)).approve();
+        run.until("the patch", () -> !patchEntries(run).isEmpty());
+        time.pass(duration);
+        return run;
+    }
+
+    @Test
+    void aLongPatchIsOneEntryAndItsPollsSendNothingElse() {
+        StoryRun run = patchingFor(Duration.ofSeconds(5));
+        List<String> sent = run.column("select no from command where root_id = ?");
+        time.pass(Duration.ofSeconds(90));
+
+        assertThat(run.column("select no from command where root_id = ?")).isEqualTo(sent);
+        assertThat(run.page("live").at("/running/0/name").asText()).isEqualTo("Patch the host");
+        hangs.set(false);
+        run.endsAt("End_HostIsBack");
+        assertThat(patchEntries(run)).containsExactly("exited");
+    }
+
+    @Test
+    void aRetryContinuesTheEntryOfAPatchThatHasTimedOut() {
+        StoryRun run = timedOut();
+        assertThat(patchEntries(run)).containsExactly("timed out");
+
+        hangs.set(false);
+        run.failsAt(PATCH).answer("retry");
+
+        run.endsAt("End_HostIsBack");
+        assertThat(patchEntries(run)).containsExactly("exited");
+        assertThat(run.page("record.json").findValuesAsText("cause")).containsExactly("retry");
+    }
+
+    @Test
+    void thePatchOfAnAbortedRunIsRecordedAsStillRunning() {
+        StoryRun run = patchingFor(Duration.ofSeconds(5));
+
+        run.abort();
+
+        run.endsAt("End_RebootAborted");
+        assertThat(patchEntries(run)).containsExactly("still running");
     }
 
     @Test

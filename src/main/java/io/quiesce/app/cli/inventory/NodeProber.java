@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
 final class NodeProber {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final Command USER_ID = Command.readOnly("user-id", "id -u", DEADLINE);
+    private static final Command USER_ID =
+            Command.readOnly("user-id", "id -u", DEADLINE).describedAs("Check the login user");
 
     private final CommandRunner withoutSudo;
     private final CommandRunner asConfigured;

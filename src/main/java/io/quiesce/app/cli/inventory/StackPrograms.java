@@ -68,7 +68,9 @@ record StackPrograms(Stack stack, List<String> names, Status ifMissing) {
         }
         String script = HostTools.MISSING + CommandLine.build("missing", names);
         String line = stack.equals(Vxvm.STACK) ? VeritasPath.prependTo(script) : script;
-        CommandResult result = runner.run(target, Command.readOnly("stack-programs", line, DEADLINE));
+        CommandResult result = runner.run(
+                target,
+                Command.readOnly("stack-programs", line, DEADLINE).describedAs("Look for the stack's programs"));
         if (!(result instanceof Exited exited && exited.ok())) {
             return Probe.failed(SecretMask.KNOWN.hide(Reading.endingText(result)), NodeHealth.remedy(Reason.BROKEN));
         }

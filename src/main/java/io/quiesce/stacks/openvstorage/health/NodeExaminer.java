@@ -117,7 +117,9 @@ public final class NodeExaminer {
     public Reading<NodeBasics> basics(Target target, List<VPool> vpools) {
         Instant before = clock.instant();
         CommandResult result = runner.runProbe(
-                target, Command.readOnly("health-look", runner.probeTimeouts().scaleLimits(script()), DEADLINE));
+                target,
+                Command.readOnly("health-look", runner.probeTimeouts().scaleLimits(script()), DEADLINE)
+                        .describedAs("Check the node's health"));
         Instant after = clock.instant();
         Reading<NodeBasics> basics = Reading.of(result, exited -> new Read<>(parse(exited, before, after)));
         if (basics instanceof Read<NodeBasics> read && !read.value().facts().hasRole(OpenVStorage.BACKEND)) {
@@ -133,7 +135,9 @@ public final class NodeExaminer {
             String script = Sections.PRELUDE + runner.probeTimeouts().scaleLimits("section mount timeout -s KILL 10 ")
                     + CommandLine.build("mountpoint", vpool.mount()) + "\n" + Sections.END;
             CommandResult result = runner.runProbe(
-                    target, Command.readOnly(CommandLabel.build("mount", vpool.name()), script, MOUNT_DEADLINE));
+                    target,
+                    Command.readOnly(CommandLabel.build("mount", vpool.name()), script, MOUNT_DEADLINE)
+                            .describedAs("Check the mount of " + vpool.name()));
             if (result instanceof TimedOut) {
                 mounts.put(vpool.name(), MountStatus.STALE);
             } else if (result instanceof Exited exited) {

@@ -78,7 +78,8 @@ public final class Arakoon {
             return new Reading.Read<>(Map.of());
         }
         String script = runner.probeTimeouts().scaleLimits(script(clusters, node));
-        Command command = Command.readOnly("arakoon-members", script, PER_MEMBER.multipliedBy(clusters.size()));
+        Command command = Command.readOnly("arakoon-members", script, PER_MEMBER.multipliedBy(clusters.size()))
+                .describedAs("Check the members of Arakoon");
         return Reading.of(runner.runProbe(target, command), exited -> new Reading.Read<>(members(exited, clusters)));
     }
 

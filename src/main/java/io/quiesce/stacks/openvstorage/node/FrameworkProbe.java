@@ -86,8 +86,9 @@ public final class FrameworkProbe {
         if (node.era() == ReleaseEra.UNKNOWN || !node.isMaster()) {
             return node;
         }
-        Command command =
-                Command.readOnly("framework-look", runner.probeTimeouts().scaleLimits(script(node)), DEADLINE);
+        Command command = Command.readOnly(
+                        "framework-look", runner.probeTimeouts().scaleLimits(script(node)), DEADLINE)
+                .describedAs("Read the configuration of Open vStorage");
         UnreadableProbes probes = new UnreadableProbes();
         FrameworkConfiguration frameworkConfiguration = runner.runProbe(target, command) instanceof Exited exited
                 ? read(exited, node, probes)

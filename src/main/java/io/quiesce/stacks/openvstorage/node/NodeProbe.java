@@ -116,7 +116,8 @@ public final class NodeProbe {
     public Reading<NodeFacts> read(Target target) {
         String script = runner.probeTimeouts().scaleLimits(SCRIPT) + Sections.END;
         Instant before = clock.instant();
-        CommandResult result = runner.runProbe(target, Command.readOnly("node-look", script, DEADLINE));
+        CommandResult result = runner.runProbe(
+                target, Command.readOnly("node-look", script, DEADLINE).describedAs("Check the services and vPools"));
         Instant after = clock.instant();
         return Reading.of(result, exited -> new Reading.Read<>(facts(exited, before, after)));
     }

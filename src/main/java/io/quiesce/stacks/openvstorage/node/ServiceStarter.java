@@ -97,7 +97,10 @@ public final class ServiceStarter {
         String script = Sections.PRELUDE + "SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\nsection status "
                 + Daemons.statusCommand(service) + "\n" + Sections.END;
         Command command = Command.readOnly(
-                CommandLabel.build("status", service), runner.probeTimeouts().scaleLimits(script), PROBE_DEADLINE);
+                        CommandLabel.build("status", service),
+                        runner.probeTimeouts().scaleLimits(script),
+                        PROBE_DEADLINE)
+                .describedAs("Check the service " + service);
         return Reading.readable(() -> Reading.of(runner.runProbe(repair.target(), command), exited -> {
             Section status = Sections.read(WHAT, exited).get(WHAT, "status");
             return Daemons.status(service, status, exited);

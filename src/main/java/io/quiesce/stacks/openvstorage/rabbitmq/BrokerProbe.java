@@ -35,7 +35,11 @@ public final class BrokerProbe {
 
     private Reading<Optional<Duration>> uptime(Target node) {
         String script = Sections.PRELUDE + "section up cat /proc/uptime\n" + Sections.END;
-        return Reading.of(runner.runProbe(node, Command.readOnly("uptime", script, DEADLINE)), Reading.Read::new)
+        return Reading.of(
+                        runner.runProbe(
+                                node,
+                                Command.readOnly("uptime", script, DEADLINE).describedAs("Read the uptime")),
+                        Reading.Read::new)
                 .map(exited -> NodeProbe.uptime(Sections.read(WHAT, exited).get(WHAT, "up")));
     }
 }

@@ -50,7 +50,12 @@ public final class Queues {
     /** Takes a sample. The target should be a master, because only masters run RabbitMQ. */
     public Reading<QueueSample> sample(Target target) {
         String script = runner.probeTimeouts().scaleLimits(SCRIPT);
-        return Reading.of(runner.runProbe(target, Command.readOnly("rabbitmq-queues", script, DEADLINE)), Queues::read);
+        return Reading.of(
+                runner.runProbe(
+                        target,
+                        Command.readOnly("rabbitmq-queues", script, DEADLINE)
+                                .describedAs("List the queues of RabbitMQ")),
+                Queues::read);
     }
 
     /** Merges the simultaneous samples of several masters, keeping the greatest length of each queue. */

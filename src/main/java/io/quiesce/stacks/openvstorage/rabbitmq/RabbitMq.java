@@ -59,7 +59,11 @@ public final class RabbitMq {
     public Reading<RabbitState> status(Target target) {
         String script = runner.probeTimeouts().scaleLimits(SCRIPT);
         return Reading.of(
-                runner.runProbe(target, Command.readOnly("rabbitmq-status", script, DEADLINE)), RabbitMq::read);
+                runner.runProbe(
+                        target,
+                        Command.readOnly("rabbitmq-status", script, DEADLINE)
+                                .describedAs("Check the RabbitMQ cluster")),
+                RabbitMq::read);
     }
 
     static Reading<RabbitState> read(Exited exited) {

@@ -162,7 +162,7 @@ public final class Logs {
     private Reading<List<Section>> run(Target target, String id, String prelude, List<String> probes) {
         Duration deadline = Duration.ofSeconds(15L + (long) probes.size() * SECONDS);
         String script = runner.probeTimeouts().scaleLimits(prelude + String.join("", probes));
-        Command command = Command.readOnly(id, script + Sections.END, deadline);
+        Command command = Command.readOnly(id, script + Sections.END, deadline).describedAs("Read the logs");
         return Reading.readable(
                 () -> Reading.of(runner.runProbe(target, command), exited -> answers(exited, probes.size())));
     }

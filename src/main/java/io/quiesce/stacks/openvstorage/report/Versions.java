@@ -66,7 +66,9 @@ public final class Versions {
                 + "section packages " + CommandLine.build("packages", WANTED) + "\n"
                 + Sections.END;
         return Reading.readable(() -> Reading.of(
-                runner.runProbe(target, Command.readOnly("versions", script, DEADLINE)),
+                runner.runProbe(
+                        target,
+                        Command.readOnly("versions", script, DEADLINE).describedAs("Read the installed versions")),
                 exited -> new Read<>(installed(exited))));
     }
 

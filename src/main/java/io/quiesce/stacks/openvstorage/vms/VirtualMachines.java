@@ -134,7 +134,9 @@ public final class VirtualMachines {
                 + runner.probeTimeouts().scaleLimits(VIRSH + DiskDefinitions.FILTER + LIST)
                 + Sections.END;
         return Reading.of(
-                runner.runProbe(target, Command.readOnly("vm-list", script, LIST_DEADLINE)),
+                runner.runProbe(
+                        target,
+                        Command.readOnly("vm-list", script, LIST_DEADLINE).describedAs("List the virtual machines")),
                 VirtualMachines::parseListing);
     }
 

@@ -92,7 +92,7 @@ public final class Volumes {
 
     /** Lists all volumes that the node sees. Its own volumes come with their details and Quiesce's snapshots. */
     public Reading<VolumeReport> list(Target target, List<VPoolAccess> pools) {
-        return probe(target, "list", pools, Map.of("prefix", PREFIX));
+        return probe(target, "list", "List the volumes", pools, Map.of("prefix", PREFIX));
     }
 
     /**
@@ -102,7 +102,12 @@ public final class Volumes {
      */
     public Reading<VolumeReport> leftovers(Target target, List<VPoolAccess> pools, String prefix, Set<String> except) {
         String ours = checked(prefix, BEGINNING_OF_NAME);
-        return probe(target, "leftovers", pools, Map.of("prefix", ours, "except", new TreeSet<>(except)));
+        return probe(
+                target,
+                "leftovers",
+                "Look for leftover snapshots",
+                pools,
+                Map.of("prefix", ours, "except", new TreeSet<>(except)));
     }
 
     /** Makes the snapshot on each volume that the node owns, unless it exists. This change is safe to repeat. */
@@ -156,9 +161,11 @@ public final class Volumes {
     }
 
     private Reading<VolumeReport> probe(
-            Target target, String action, List<VPoolAccess> pools, Map<String, Object> request) {
+            Target target, String action, String name, List<VPoolAccess> pools, Map<String, Object> request) {
         return run(
-                target, Command.readOnly("volumes-" + action, line(action, pools, request), MAX_TIMEOUT.plus(MARGIN)));
+                target,
+                Command.readOnly("volumes-" + action, line(action, pools, request), MAX_TIMEOUT.plus(MARGIN))
+                        .describedAs(name));
     }
 
     private Command changeCommand(String action, List<VPoolAccess> pools, Map<String, Object> request) {

@@ -36,10 +36,11 @@ public final class GroupPrograms {
     /** Without an answer nothing is claimed, so every holder needs consent. */
     public static ResourceClaims read(CommandRunner runner, Target target) {
         Probes probes = new Probes(runner).add("programs", PROGRAM);
-        return Reading.readable(() -> Reading.of(probes.send(target, "group-programs"), exited -> {
-                    Section section = Probes.only(Sections.read(WHAT, exited), WHAT, "programs");
-                    return new Reading.Read<>(section.ok() ? parse(section.lines()) : ResourceClaims.NONE);
-                }))
+        return Reading.readable(() -> Reading.of(
+                        probes.send(target, "group-programs", "List the programs of the service groups"), exited -> {
+                            Section section = Probes.only(Sections.read(WHAT, exited), WHAT, "programs");
+                            return new Reading.Read<>(section.ok() ? parse(section.lines()) : ResourceClaims.NONE);
+                        }))
                 .asOptional()
                 .orElse(ResourceClaims.NONE);
     }

@@ -88,7 +88,7 @@ public final class MemberProbe {
     }
 
     private Reading<Member> read(Target target, boolean needsMonitor) {
-        CommandResult result = probes.send(target, "member-look");
+        CommandResult result = probes.send(target, "member-look", "Check the membership, volumes and mounts");
         return Reading.of(result, exited -> {
             Sections sections = Probes.withEmptyGroups(Sections.read(WHAT, exited));
             List<String> failures = probes.failures(sections, Set.of("nodestate", "nidmap", "mode"), Set.of());
@@ -103,7 +103,7 @@ public final class MemberProbe {
      * @throws io.quiesce.core.command.UnreadableOutputException if the answer has a form that is not known
      */
     public Reading<Membership> membership(Target target) {
-        CommandResult result = membershipProbe.send(target, "membership");
+        CommandResult result = membershipProbe.send(target, "membership", "Check the cluster membership");
         return Reading.of(result, this::membership);
     }
 
@@ -114,7 +114,7 @@ public final class MemberProbe {
      * @throws io.quiesce.core.command.UnreadableOutputException if an answer has a form that is not known
      */
     public Reading<Vcs> groups(Target target) {
-        CommandResult result = vcsProbes.send(target, "service-groups");
+        CommandResult result = vcsProbes.send(target, "service-groups", "List the service groups");
         return Reading.of(result, this::groups);
     }
 
@@ -140,7 +140,10 @@ public final class MemberProbe {
 
     /** Whether the node's last boot lies at least this far back; false if that cannot be read. */
     public boolean hasBeenUpFor(Target target, Duration time) {
-        return runner.run(target, Command.readOnly("time-since-boot", "cat /proc/uptime", SHORT))
+        return runner.run(
+                                target,
+                                Command.readOnly("time-since-boot", "cat /proc/uptime", SHORT)
+                                        .describedAs("Read the uptime"))
                         instanceof Exited exited
                 && exited.ok()
                 && UPTIME.matcher(exited.out().text())

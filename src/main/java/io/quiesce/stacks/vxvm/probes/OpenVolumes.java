@@ -87,7 +87,7 @@ public final class OpenVolumes {
      * @throws io.quiesce.core.command.UnreadableOutputException if an answer has a form that is not known
      */
     public Reading<VolumeUsage> read(Target target, Predicate<String> isPrivate) {
-        CommandResult result = probes.send(target, "open-volumes");
+        CommandResult result = probes.send(target, "open-volumes", "List the open volumes and their holders");
         return Reading.of(result, exited -> {
             Sections sections = Probes.withEmptyGroups(Sections.read(OpenAnswers.WHAT, exited));
             List<String> failures = probes.failures(sections, Set.of("nodestate", "mode"), Set.of("mounts"));

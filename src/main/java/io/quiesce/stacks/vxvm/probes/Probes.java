@@ -148,9 +148,10 @@ final class Probes {
     }
 
     /** Sends the script as one read-only command. */
-    CommandResult send(Target target, String label) {
+    CommandResult send(Target target, String label, String name) {
         String line = Sections.PRELUDE + BEGIN + (sideParts.isEmpty() ? "" : SIDE_ASK) + script + Sections.END;
-        return ProbeTimeouts.withSetting(runner.run(target, Command.readOnly(label, line, deadline())));
+        return ProbeTimeouts.withSetting(
+                runner.run(target, Command.readOnly(label, line, deadline()).describedAs(name)));
     }
 
     /** Leaves room for each side probe to time out once. */

@@ -40,7 +40,7 @@ public final class RecoveredBlocks {
      * @throws io.quiesce.core.command.UnreadableOutputException if an answer has a form that is not known
      */
     public Reading<Map<String, Long>> read(Target target) {
-        CommandResult result = probes.send(target, "recovered-blocks");
+        CommandResult result = probes.send(target, "recovered-blocks", "Check whether volumes were resynchronised");
         return Reading.of(result, this::blocks);
     }
 

@@ -55,7 +55,10 @@ public final class Mounts {
     /** Like {@link #isMounted}, for all cluster file systems of the node. */
     public Reading<List<String>> clusterPoints(Target on) {
         return Reading.of(
-                runner.runProbe(on, Command.readOnly("mounts", "cat " + MountTable.FILE, PROBE_DEADLINE)),
+                runner.runProbe(
+                        on,
+                        Command.readOnly("mounts", "cat " + MountTable.FILE, PROBE_DEADLINE)
+                                .describedAs("List the mounts")),
                 exited -> exited.ok()
                         ? new Reading.Read<>(MountTable.read(exited.out().lines()).rows().stream()
                                 .filter(row -> row.isCluster())

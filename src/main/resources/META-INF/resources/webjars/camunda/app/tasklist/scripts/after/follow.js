@@ -1,16 +1,18 @@
 // Keeps a person in Tasklist after a start or an answer. The run's next question opens by itself. While no task is open,
-// the pane shows the top of the run's page.
+// the pane shows the top of the run's page, and the changes that are running.
 
 import { showAnswer } from '../../../../../assets/runs/answer.js';
 import { fetchBar, showOpenQuestions } from '../../../../../assets/runs/bar.js';
-import { element, showText } from '../../../../../assets/runs/elements.js';
+import { CommandList, tickCommands } from '../../../../../assets/runs/commands.js';
+import { element, show, showText } from '../../../../../assets/runs/elements.js';
 import { fetchJson, RunSource } from '../../../../../assets/runs/source.js';
 import { loadStyle } from '../../../../../assets/runs/vendored.js';
 import { showAges } from '../../../../../assets/runs/words.js';
 
-const POLL_MILLIS = 1500;
+const POLL_MILLIS = 1000;
 // As often as Tasklist reloads its list.
 const SLOW_POLL_MILLIS = 10000;
+const MAX_CHANGES = 3;
 
 let followed = null;
 
@@ -53,6 +55,8 @@ class FollowedRun {
     this.link = element('p', {}, element('a', { href: this.source.address(), target: '_blank', rel: 'noopener',
       text: 'Open the run' }));
     this.host = element('div', { id: 'followed-run', class: 'q-run q-light' }, this.trouble, this.link);
+    this.running = element('section', { hidden: true });
+    this.changes = new CommandList(this.running, this.source, { unfoldsRunning: true });
   }
 
   // Goes on after the end of the run, because the state of its cluster and its cautions still change.
@@ -64,7 +68,7 @@ class FollowedRun {
       document.querySelector('.task-details .no-task')?.before(this.host);
     }
     try {
-      const live = await this.source.live({ commands: 0 });
+      const live = await this.source.live({ commands: MAX_CHANGES });
       this.isSettled = live.run.ended && live.kept !== 'cleaning' && !live.cluster.checking;
       this.showNext(live.run.ended ? [] : await fetchJson(this.source.address('questions')));
       await this.showBanner(live);
@@ -79,12 +83,15 @@ class FollowedRun {
   async showBanner(live) {
     if (!this.banner) {
       this.banner = topOf(await this.source.page());
-      this.banner.firstChild.after(this.link);
+      this.banner.firstChild.after(this.running, this.link);
       this.host.replaceChildren(this.trouble, this.banner);
     }
     if (this.host.isConnected) {
       showAnswer(live, {});
       showAges(this.host);
+      show(this.running, Boolean(live.running));
+      this.changes.replace(live.running ?? []);
+      tickCommands(this.running);
     }
   }
 

@@ -18,11 +18,11 @@ export default runTab({
     const addSection = title => host.appendChild(element('section', {}, element('h2', { text: title })));
     const diagram = new RunDiagram(addSection('Diagram'), source, { only: instance });
     const drain = new DrainView(addSection('Remaining'), source, showError);
-    const commands = new CommandList(addSection('Recent commands'), source);
+    const commands = new CommandList(addSection('Recent commands'), source, { unfoldsRunning: true });
     const stop = source.follow(async live => {
       diagram.update(live);
       await drain.update(live);
-      commands.replace(live.commands.slice(0, MAX_COMMANDS));
+      commands.replace([...live.commands.slice(0, MAX_COMMANDS), ...live.running ?? []]);
       showError(null);
     }, showError);
     return () => {

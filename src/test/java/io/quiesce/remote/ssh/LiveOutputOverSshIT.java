@@ -1,0 +1,138 @@
+package io.quiesce.remote.ssh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.ConnectionLost;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.TimedOut;
+import io.quiesce.core.command.CommandSecrets;
+import io.quiesce.core.command.Output;
+import io.quiesce.core.command.OutputListener;
+import io.quiesce.core.command.Target;
+import io.quiesce.remote.ssh.SshServerFixture.Server;
+import io.quiesce.support.Part;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A job prints in a real shell, and goes on when the test creates the file {@code go}. */
+@Tag(Part.STORIES)
+final class LiveOutputOverSshIT {
+
+    private static final Target NODE = SshServerFixture.target("n1");
+    private static final String WAIT = "; until [ -e go ]; do sleep 0.1; done; ";
+    private static final Duration POLL = Duration.ofSeconds(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private record Printed(Output out, Output err) {}
+
+    private final List<Printed> seen = new CopyOnWriteArrayList<>();
+    private final OutputListener listener = (out, err) -> seen.add(new Printed(out, err));
+
+    private SshServerFixture servers;
+    private Server server;
+    private SshCommandRunner runner;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        servers = new SshServerFixture(folder);
+        server = servers.start("n1");
+        runner = new SshCommandRunner(servers::find, SshSettings.DEFAULTS);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        runner.stop(NODE, "job");
+        runner.close();
+        servers.close();
+    }
+
+    private Command change(String line) {
+        return Command.change("job", line, POLL).withJob(new Command.Job(false, Optional.of(listener)));
+    }
+
+    private Printed pollUntilPrinted(Command change, long outBytes) {
+        await().atMost(PATIENCE).pollInSameThread().until(() -> {
+            assertThat(runner.run(NODE, change)).isInstanceOf(TimedOut.class);
+            return !seen.isEmpty() && latest().out().bytes() >= outBytes;
+        });
+        return latest();
+    }
+
+    private Printed latest() {
+        return seen.get(seen.size() - 1);
+    }
+
+    private void go() throws IOException {
+        Files.createFile(server.home.resolve("go"));
+    }
+
+    @Test
+    void bothStreamsArriveWhileTheJobRunsAndAlsoBetweenTwoPolls() throws IOException {
+        Command change = change("echo oops >&2; printf 'one\\ntw\\303'" + WAIT + "printf '\\266\\n'");
+
+        assertThat(pollUntilPrinted(change, 7).err().text()).isEqualTo("oops\n");
+        go();
+
+        await().atMost(PATIENCE).until(() -> latest().out().text().equals("one\ntwö\n"));
+        assertThat(runner.run(NODE, change)).isEqualTo(new Exited(0, Output.of("one\ntwö\n"), Output.of("oops\n")));
+    }
+
+    /** The node truncates its file at 16 MiB. */
+    @ParameterizedTest
+    @ValueSource(ints = {300_000, 3_000_000})
+    void theEndOfAFloodIsReadableWhileItRunsAndAfterwards(int lines) throws IOException {
+        Command change = change("seq " + lines + WAIT + "echo the error; exit 1");
+
+        pollUntilPrinted(change, 1 << 20);
+        await().atMost(PATIENCE).until(() -> latest().out().end().endsWith("\n" + lines + "\n"));
+        assertThat(latest().out().end().length()).isLessThanOrEqualTo(Scripts.END_BYTES);
+        go();
+
+        Output out = ((Exited) runner.run(NODE, change.withDeadline(PATIENCE))).out();
+        assertThat(out.text()).startsWith("1\n2\n").hasSize(1 << 20);
+        assertThat(out.end()).endsWith(lines + "\nthe error\n");
+    }
+
+    @Test
+    void theOutputIsWithheldFromAnEngineThatCannotMaskTheJobsSecret() {
+        CommandSecrets secret =
+                new CommandSecrets(Map.of("KEY", "hunter22"), Set.of("ab12"), Set.of("ab12"), Optional.empty());
+        Command change = change("echo $QUIESCE_SECRET_KEY" + WAIT + "true");
+        pollUntilPrinted(change.withSecrets(secret), 1);
+        runner.close();
+        runner = new SshCommandRunner(servers::find, SshSettings.DEFAULTS);
+        seen.clear();
+
+        runner.run(NODE, change.withDeadline(POLL.multipliedBy(2)));
+
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
+    void aPollNeverStartsAJobWhoseDirectoryIsGone() {
+        Command poll = change("touch started").withJob(new Command.Job(true, Optional.empty()));
+
+        CommandResult result = runner.run(NODE, poll.withDeadline(PATIENCE));
+
+        assertThat(result).isInstanceOfSatisfying(ConnectionLost.class, lost -> assertThat(lost.hasEnded())
+                .isTrue());
+        assertThat(server.home.resolve("started")).doesNotExist();
+    }
+}
