@@ -7,7 +7,7 @@ _quiesce() {
   local start="--reason --node --set $server"
 
   if ((COMP_CWORD == 1)); then
-    words='lab init check lint diagram inventory verify database status runs plan run follow answer abort support-bundle'
+    words='lab init check lint diagram inventory verify database status runs plan run follow logs answer abort support-bundle'
     [[ $current == -* ]] && words='--help --version --inventory'
   elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == inventory ]]; then
     words='import keyscan'
@@ -31,6 +31,7 @@ _quiesce() {
       'plan '*) words="--run --scripts $start" ;;
       'run '*) words="--no-wait $start" ;;
       'follow '*) words="--no-wait $server" ;;
+      'logs '*) words="--follow --node $server" ;;
       'answer '*) words="--task --plan --comment --set $server" ;;
       'abort '*) words="--reason $server" ;;
       'support-bundle '*) words="--output --own-commands $server" ;;

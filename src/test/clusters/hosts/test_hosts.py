@@ -1,16 +1,18 @@
 """The runbooks of plain hosts. README.md says what each test shows."""
 import json
 import re
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date, timedelta
 
-from harness import Node, Quiesce, Run, expect, power_off, wait_for
+from harness import Node, Quiesce, Run, expect, power_off, say, wait_for
 
 from .cluster import HALT, flag, is_in_dpkg
 from .judge import HostsTest
 
 FAILURE = "Task_ResolveFailure"
+STEP = re.compile(r"^step (\d+) at ([\d.]+)", re.MULTILINE)
 
 
 def report_power(quiesce: Quiesce, cluster: str, event: str) -> None:
@@ -59,6 +61,32 @@ class Runbooks(HostsTest):
             self.assert_asks(run, about="dpkg returned an error")
         self.retry(run)
 
+        self.judge_reboots([node])
+        self.judge_patch([node])
+
+    def test_long_patch(self) -> None:
+        node, quiesce = self.cluster.node("web-2"), self.quiesce()
+        self.cluster.publish_update()
+        delays: dict[int, float] = {}
+
+        def has_printed(step: int) -> bool:
+            for change in quiesce.operator.get(f"runs/{run.id}/changes")["changes"]:
+                for number, printed in STEP.findall(change["out"]["text"]):
+                    delays.setdefault(int(number), time.time() - float(printed))
+            return step in delays
+
+        with flag(node, "slow-dpkg"):
+            run = self.start("hosts-reboot-host", node=node.name, patch=True)
+            run.follow(until=lambda: has_printed(60))
+            say(f"the first 60 lines were readable after at most {max(delays.values()):.1f} s")
+            quiesce.host.run("systemctl kill --signal KILL quiesce; systemctl restart quiesce")
+            quiesce.wait_until_ready()
+            run.follow(until=lambda: has_printed(170))
+            run.finish()
+
+        (patch,) = (command for command in run.record()["commands"] if command["step"] == "Task_PatchHosts" and command["change"])
+        self.assertEqual((patch["exit"], [each["cause"] for each in patch["reattached"]]), (0, ["engine"]))
+        self.assertEqual([int(number) for number, _ in STEP.findall(patch["out"]["text"])], list(range(1, 181)))
         self.judge_reboots([node])
         self.judge_patch([node])
 

@@ -50,6 +50,10 @@ def upgrade():
         return
     print("1 upgraded, 1 newly installed, 0 to remove and 0 not upgraded.", flush=True)
     time.sleep(node_state.imposed(UPGRADE_SECONDS))
+    long_patch = node_state.fault("long-patch")
+    for number in range(1, 1 if long_patch is None else int(long_patch.get("packages", 90)) + 1):
+        print("Unpacking package-%d ..." % number, flush=True)
+        time.sleep(1)
     release = newer_release()
     node_state.write_text(NEXT_RELEASE, release + "\n")
     node_state.write_text(node_state.ROOT + "/var/run/reboot-required", "*** System restart required ***\n")

@@ -31,8 +31,17 @@ public final class LabHosts {
     }
 
     public LabHosts(int port, String cluster) {
-        this.anonymous = new Desk(port, "");
+        this(new Desk(port, ""), cluster);
+    }
+
+    private LabHosts(Desk anonymous, String cluster) {
+        this.anonymous = anonymous;
         this.cluster = cluster;
+    }
+
+    /** Returns the hosts of another cluster of the same lab. */
+    public LabHosts of(String otherCluster) {
+        return new LabHosts(anonymous, otherCluster);
     }
 
     /** Something that really changed on a node. */

@@ -29,7 +29,7 @@ enum Lane {
                     + "/task/[^/]+/(submit-form|complete|claim)");
 
     private static final Pattern EXPORTS = Pattern.compile(
-            "/(runs\\.csv|audit\\.(csv|json)|audit/export\\.zip|runbooks/[^/]+/download|runs/[^/]+/(record\\.(html|json)|reports/.+)"
+            "/(runs\\.csv|audit\\.(csv|json)|audit/export\\.zip|runbooks/[^/]+/download|runs/[^/]+/(record\\.(html|json)|log\\.txt|reports/.+)"
                     + "|(api/v1/)?runs/[^/]+/support-bundle\\.json)");
     private static final Pattern SEARCHES =
             Pattern.compile("/(audit|(api/v1/)?runs|runs/[^/]+/commands)|" + ENGINE + "/history/.*");

@@ -5,6 +5,7 @@ import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.client.AbortCommand;
 import io.quiesce.app.cli.client.AnswerCommand;
 import io.quiesce.app.cli.client.FollowCommand;
+import io.quiesce.app.cli.client.LogsCommand;
 import io.quiesce.app.cli.client.PlanCommand;
 import io.quiesce.app.cli.client.RunCommand;
 import io.quiesce.app.cli.client.RunsCommand;
@@ -48,6 +49,7 @@ public final class Commands {
         BY_NAME.put("plan", () -> PlanCommand.class);
         BY_NAME.put("run", () -> RunCommand.class);
         BY_NAME.put("follow", () -> FollowCommand.class);
+        BY_NAME.put("logs", () -> LogsCommand.class);
         BY_NAME.put("answer", () -> AnswerCommand.class);
         BY_NAME.put("abort", () -> AbortCommand.class);
         BY_NAME.put("support-bundle", () -> SupportBundleCommand.class);

@@ -16,6 +16,7 @@ public final class Routes {
     public static final String RUNS = ROOT + "/runs";
     public static final String RUN = RUNS + "/{runId}";
     public static final String PLAN = RUN + "/plan";
+    public static final String CHANGES = RUN + "/changes";
     public static final String QUESTIONS = RUN + "/questions";
     public static final String QUESTION = QUESTIONS + "/{taskId}";
     public static final String SUPPORT_BUNDLE = RUN + "/support-bundle.json";

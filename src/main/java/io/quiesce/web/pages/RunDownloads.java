@@ -1,8 +1,10 @@
 package io.quiesce.web.pages;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.api.ChangeLog;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.web.evidence.Evidence;
+import io.quiesce.web.evidence.RunChanges;
 import io.quiesce.web.export.ReportFiles;
 import io.quiesce.web.export.ReportFiles.ReportFormat;
 import io.quiesce.web.export.RunExport;
@@ -13,9 +15,11 @@ import io.quiesce.web.history.RunList;
 import io.quiesce.web.live.WholePlans;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.http.CacheControl;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
@@ -43,6 +47,7 @@ final class RunDownloads {
     private final RunExportReader exports;
     private final RunExportWriter writer;
     private final WholePlans plans;
+    private final RunChanges changes;
 
     RunDownloads(
             RunList runs,
@@ -50,13 +55,15 @@ final class RunDownloads {
             ReportFiles reports,
             RunExportReader exports,
             RunExportWriter writer,
-            WholePlans plans) {
+            WholePlans plans,
+            RunChanges changes) {
         this.runs = runs;
         this.evidence = evidence;
         this.reports = reports;
         this.exports = exports;
         this.writer = writer;
         this.plans = plans;
+        this.changes = changes;
     }
 
     /** The diagram of a process that this run used, in the version that it used. */
@@ -93,6 +100,14 @@ final class RunDownloads {
     void recordAsJson(@PathVariable String runId, HttpServletResponse response) throws IOException {
         RunExport export = beginDownload(runId, response, MediaType.APPLICATION_JSON);
         writer.writeJson(export, response.getWriter());
+    }
+
+    /** The changes of a run with their output, as {@code quiesce logs} prints them. */
+    @GetMapping("/runs/{runId}/log.txt")
+    void log(@PathVariable String runId, HttpServletResponse response) throws IOException {
+        beginDownload(runs.find(runId).orElseThrow(() -> runs.unknown(runId)), response, MediaType.TEXT_PLAIN, "txt");
+        PrintWriter out = response.getWriter();
+        new ChangeLog(line -> out.append(line).append('\n')).addAll(after -> changes.find(runId, "", after, Set.of()));
     }
 
     /** Returns a command's standard input as plain text. */
@@ -144,13 +159,16 @@ final class RunDownloads {
     /** Reads the record of a run and sets the headers of its download. */
     private RunExport beginDownload(String runId, HttpServletResponse response, MediaType type) {
         RunExport export = exports.read(runId).orElseThrow(() -> runs.unknown(runId));
+        beginDownload(export.run().run(), response, type, type.getSubtype());
+        return export;
+    }
+
+    private static void beginDownload(RunFacts run, HttpServletResponse response, MediaType type, String extension) {
         SANDBOX_HEADERS.forEach(response::setHeader);
         response.setContentType(type.toString());
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
-        RunFacts run = export.run().run();
-        String name = "%s-%s-%s.%s".formatted(run.runbook().key(), run.cluster(), run.id(), type.getSubtype());
+        String name = "%s-%s-%s.%s".formatted(run.runbook().key(), run.cluster(), run.id(), extension);
         response.setHeader(HttpHeaders.CONTENT_DISPOSITION, attachment(name));
-        return export;
     }
 
     private static String attachment(String name) {

@@ -19,6 +19,7 @@ class LaneTest {
         "GET, /runs.csv, 0, ORDINARY EXPORT",
         "GET, /audit/export.zip, 0, ORDINARY EXPORT",
         "GET, /runs/1/record.html, 0, ORDINARY EXPORT",
+        "GET, /runs/1/log.txt, 0, ORDINARY EXPORT",
         "GET, /audit, 0, ORDINARY SEARCH",
         "POST, /engine-rest/history/process-instance, 20000, ORDINARY LARGE_BODY SEARCH",
         "POST, /api/v1/runs, 100, ORDINARY",

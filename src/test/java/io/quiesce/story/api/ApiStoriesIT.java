@@ -266,7 +266,7 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
         StartRequest series = new StartRequest("hosts-rolling-reboot", "hosts", REASON, null);
         String run = api.send("post", Routes.RUNS, series).body().path("id").asText();
         Question approval = question(Routes.RUNS + "/" + run);
-        Stream.of(Routes.RUNS, Routes.RUN, Routes.PLAN, Routes.QUESTIONS, Routes.SUPPORT_BUNDLE)
+        Stream.of(Routes.RUNS, Routes.RUN, Routes.PLAN, Routes.CHANGES, Routes.QUESTIONS, Routes.SUPPORT_BUNDLE)
                 .forEach(route -> api.send("get", route, null, run));
         api.send("post", Routes.RUNS, series);
         api.send(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.app.cli.CliException;
 import io.quiesce.core.api.AbortRequest;
 import io.quiesce.core.api.AnswerRequest;
+import io.quiesce.core.api.ChangePage;
 import io.quiesce.core.api.ClusterEntry;
 import io.quiesce.core.api.Plan;
 import io.quiesce.core.api.Question;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -105,6 +107,12 @@ final class QuiesceClient {
 
     Plan plan(String runId) {
         return get(path(Routes.PLAN, runId), Plan.class);
+    }
+
+    ChangePage changes(String runId, String node, long after, Set<Long> also) {
+        String numbers = also.stream().map(String::valueOf).collect(Collectors.joining(","));
+        String query = "?node=%s&after=%d&also=%s".formatted(encoded(node), after, numbers);
+        return get(path(Routes.CHANGES, runId) + query, ChangePage.class);
     }
 
     /** Returns raw JSON, so that the fields of a newer server are kept. */

@@ -9,8 +9,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quiesce.app.cli.Session;
 import io.quiesce.app.cli.client.ScriptedServer.Reply;
+import io.quiesce.core.api.ChangePage;
 import io.quiesce.core.api.HoldEntry;
 import io.quiesce.core.api.Receipt;
+import io.quiesce.core.api.RunChange;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunStatus;
 import io.quiesce.core.basics.Json;
@@ -186,6 +188,41 @@ class ExpectedOutputTest {
         call("abort r1 --reason mistake");
 
         assertScreen("questions");
+    }
+
+    @Test
+    void logs() throws IOException {
+        RunChange begun = patch(RunChange.RUNNING, 0, "Reading lists\r\nUnpacking 10%\rUnpacking 100%\n");
+        RunChange further = patch(RunChange.RUNNING, 3, "four\n\u001b[2Jfive\n");
+        RunChange ended = patch(RunChange.EXITED, 0, "Reading lists\nUnpacking\nthree\nfour\nfive\nsix");
+        server.on("GET /runs/r1", Bodies.run(RunStatus.running), Bodies.run(RunStatus.running), Bodies.run(done));
+        server.on("GET /runs/r1/changes", page(begun), page(further), page(ended), page(ended), page());
+
+        call("logs r1 --follow");
+        call("logs r1");
+        call("logs r1 --node db-9");
+
+        assertScreen("logs");
+    }
+
+    private static RunChange patch(String state, int firstLine, String out) {
+        boolean hasEnded = state.equals(RunChange.EXITED);
+        return new RunChange(
+                7,
+                "r1",
+                "db-1",
+                "Patch the host",
+                Instant.EPOCH,
+                hasEnded ? Instant.EPOCH.plusSeconds(90) : null,
+                state,
+                hasEnded ? 100 : null,
+                "",
+                new RunChange.Lines(firstLine, out, false),
+                new RunChange.Lines(0, hasEnded ? "E: dpkg was interrupted\n" : "", false));
+    }
+
+    private static ChangePage page(RunChange... changes) {
+        return new ChangePage(List.of(changes), false);
     }
 
     private static ObjectNode tree(Object body) {
