@@ -37,6 +37,8 @@ final class Exec implements AutoCloseable {
     private final @Nullable String failure;
     private boolean interrupted;
     private boolean closed;
+    private long lastLength = -1;
+    private long quietSince;
 
     Exec(EndpointPool pool, Session session, ExecRequest request, OutputBudget budget, Executor background) {
         this.pool = pool;
@@ -105,8 +107,6 @@ final class Exec implements AutoCloseable {
 
     private ExecEnding poll(Session.Command running, StreamTally stdout, StreamTally stderr, long deadline)
             throws InterruptedException {
-        long lastLength = -1;
-        long quietSince = 0;
         while (true) {
             long now = System.nanoTime();
             boolean streamsEnded = stdout.ended() && stderr.ended();
