@@ -127,14 +127,14 @@ final class DrawnCheck implements RepeatedChecks {
     }
 
     /**
-     * Returns the checks whose warnings count as accepted, normally those of the approved plan. If a host has died
-     * during a {@code go-on} shutdown, new warnings of these checks are accepted too, unless they are about data. The
-     * policy would have accepted them if the host had died before the plan was made.
+     * Returns the checks whose warnings count as accepted, normally those of the approved plan. A {@code go-on}
+     * shutdown also accepts the new warnings of these checks that are passing, or that follow the death of a host, unless
+     * they are about data. The policy would have accepted them if they had come before the plan was made.
      */
     private List<RecordedCheck> accepted(StepContext context, RecordedCheck now, List<RecordedCheck> approved) {
         if (now.obstacles(approved).isEmpty()
-                || participants.forRun(context.runId()).absentFor(Absence.LOST).isEmpty()
                 || !battery.hasGoOnPolicy(context.runId())
+                || !(hasLostHost(context) || warnings.find(context).mayPass(now, now.sameAmong(approved)))
                 || approved.stream().noneMatch(now::isSameCheck)
                 || !now.obstacles(List.of(now)).isEmpty()
                 || now.runsAnyOf(warnings.find(context).dataChecks())) {
@@ -143,6 +143,10 @@ final class DrawnCheck implements RepeatedChecks {
         context.note(Finding.abridged("Accepted, as was approved in advance: "
                 + Finding.sentences(now.findings(), now.findings().size())));
         return List.of(now);
+    }
+
+    private boolean hasLostHost(StepContext context) {
+        return !participants.forRun(context.runId()).absentFor(Absence.LOST).isEmpty();
     }
 
     @Override
