@@ -68,10 +68,10 @@ class Leftovers(CephTest):
 
         with leftovers.flag(ceph, "nodown"):
             ceph.gravel.disk.write("/root/patched", "")
-            run.follow(lambda: ceph.gravel.power_since(since), may_ask=["Task_ResolveFailure"])
+            run.follow(lambda: ceph.gravel.power_since(since))
             self.assert_power([ceph.gravel], since, [])
-            self.assertIn("nodown", str(run.questions()))
-        run.follow(answers={"Task_ResolveFailure": "retry"})
+            self.assertEqual(run.detail()["run"]["outcome"], "End_HostWasNotRebooted")
+            self.assertIn("nodown", run.detail()["headline"])
 
         self.judge_whole()
 
