@@ -49,7 +49,7 @@ public record WarningKinds(Set<String> tolerated, Set<String> passing, List<Stri
         List<CheckResult.Item> left = result.objects().stream()
                 .filter(object -> !tolerated.contains(object.name()))
                 .toList();
-        if (!namesItsCauses(result) || left.equals(result.objects()) || RecordedCheck.runsAnyOf(command, dataChecks)) {
+        if (!namesItsCauses(result) || RecordedCheck.runsAnyOf(command, dataChecks)) {
             return result;
         }
         if (!left.isEmpty()) {
