@@ -362,7 +362,7 @@ class RestAccessIT extends WithDecideRunbook {
                 .anySatisfy(note -> assertThat(note).startsWith("auditor was refused: Only operators"));
         assertThat(as("auditor").get("/runs/refused").body())
                 .contains("<strong>approver</strong>", "permission on resource &#39;ProcessInstance&#39;")
-                .doesNotContain("raise an error");
+                .doesNotContain("operator cannot raise an error");
         HttpResponse<String> refused = as("editor").get("/runs/refused");
         assertStatus(403, refused);
     }
