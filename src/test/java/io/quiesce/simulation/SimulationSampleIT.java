@@ -51,6 +51,7 @@ class SimulationSampleIT extends Simulation {
             "hosts+3+batches/patch-if-needed/Task_RebootHosts-1/peer-dies/db-2",
             "vxvm/series/Task_SurveyMemberForReboot-2/application-crashes-after-its-turn/vb-2",
             "ceph/seed/4",
+            "ovs/reboot/Task_StartVirtualMachines-1/command-stalls/ovs-m1/skip/insist",
             "site/seed/50",
             "site/seed/66",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");

@@ -6,6 +6,7 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
@@ -56,6 +57,17 @@ public final class HeldJobs {
                 .param("id", context.jobId(target, change))
                 .update());
         return result;
+    }
+
+    /**
+     * Returns a runner that holds each change, for a step that may send one again while an earlier copy runs. A change
+     * that hangs is then named at the end of the run, and keeps its node from going down.
+     */
+    public CommandRunner runner(StepContext context) {
+        return context.runner()
+                .sendingThrough((target, command) -> command.kind().isChange()
+                        ? run(context, target, command.id(), command)
+                        : context.runner().run(target, command));
     }
 
     /**

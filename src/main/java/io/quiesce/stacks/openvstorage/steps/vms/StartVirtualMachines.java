@@ -3,6 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.vms;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_STARTED;
 
 import io.quiesce.core.facts.NodeScope;
+import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -31,13 +32,19 @@ final class StartVirtualMachines implements Step {
     private final ShutdownRecords records;
     private final VPoolWrites writes;
     private final ChangesInEffect changes;
+    private final HeldJobs held;
 
     StartVirtualMachines(
-            PresenceProbe presenceProbe, ShutdownRecords records, VPoolWrites writes, ChangesInEffect changes) {
+            PresenceProbe presenceProbe,
+            ShutdownRecords records,
+            VPoolWrites writes,
+            ChangesInEffect changes,
+            HeldJobs held) {
         this.presenceProbe = presenceProbe;
         this.records = records;
         this.writes = writes;
         this.changes = changes;
+        this.held = held;
     }
 
     @Override
@@ -46,7 +53,7 @@ final class StartVirtualMachines implements Step {
         if (machines.isEmpty()) {
             return Outcome.done();
         }
-        VirtualMachines libvirt = new VirtualMachines(context.runner());
+        VirtualMachines libvirt = new VirtualMachines(held.runner(context));
         VPoolGuard vpools = new VPoolGuard(context, writes);
         GuestsToRestart.Attempt attempt = machines.start(
                 libvirt, context.fanOut(), nodes -> presenceProbe.ask(nodes, context.runner()), vpools::holdBack);
