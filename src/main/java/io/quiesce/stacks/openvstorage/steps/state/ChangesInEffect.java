@@ -5,6 +5,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.record.transcript.FlushedVolumes;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
@@ -47,10 +48,12 @@ public final class ChangesInEffect {
 
     private final OpenChanges changes;
     private final FlushedVolumes flushed;
+    private final Transcript transcript;
 
-    public ChangesInEffect(OpenChanges changes, FlushedVolumes flushed) {
+    public ChangesInEffect(OpenChanges changes, FlushedVolumes flushed, Transcript transcript) {
         this.changes = changes;
         this.flushed = flushed;
+        this.transcript = transcript;
     }
 
     /** Opens a change for each guest. Call it before the guests are asked to shut down. */
@@ -91,12 +94,23 @@ public final class ChangesInEffect {
         close(
                 context,
                 entry -> isBack.test(entry.change())
+                        && !isRequestPending(context, entry)
                         && (!entry.change().detail().equals(ASKED) || isOlder(entry, GUEST_SHUTDOWN_TIMEOUT, context)));
     }
 
     /** Like {@link #closeGuests}, after this run has started them. */
     public void closeStartedGuests(StepContext context, Map<Target, Reading<MachineListing>> listings) {
-        changes.closeIf(context, isBack(listings));
+        Predicate<OpenChange> isBack = isBack(listings);
+        close(context, entry -> isBack.test(entry.change()) && !isRequestPending(context, entry));
+    }
+
+    /** A request of this run that hangs may still shut its guest down. */
+    private boolean isRequestPending(StepContext context, OpenChanges.Entry entry) {
+        return entry.change().detail().equals(ASKED)
+                && transcript
+                        .findNodesWithOpenJobs(context.runId())
+                        .contains(new Target(
+                                context.lock().cluster(), entry.change().node()));
     }
 
     /** Whether a guest runs, has moved to another node, or was deleted. A node that could not be read proves nothing. */

@@ -136,7 +136,7 @@ class DestroyVirtualMachinesTest {
     private Outcome destroy() {
         GuestsOfPlan guests = new GuestsOfPlan(
                 new SpareNodes(),
-                new ChangesInEffect(openChanges, null),
+                new ChangesInEffect(openChanges, null, null),
                 ParticipantsFixture.of(locks.leases(), decisions),
                 new EngineHost());
         StepServices services = new StepServices(locks.leases(), null, check, null, new FanOut(Runnable::run, 1), null);
