@@ -2,13 +2,16 @@ package io.quiesce.steps.switching;
 
 import static io.quiesce.steps.support.StepFailureReason.SHUTDOWN_NOT_REQUESTED;
 
+import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.BlockerProbe;
+import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.PowerOff;
 import io.quiesce.remote.hosts.PowerOff.PowerOffAnswer;
 import io.quiesce.run.step.Failure;
@@ -81,12 +84,13 @@ public final class HostShutdownRequest {
             Map<Target, String> machineIds,
             String skipping,
             Map<Target, String> busy) {
-        PowerOff powerOff = new PowerOff(context.runner());
         Set<String> askedBefore = transcript.powerOffRequests(context.runId()).keySet();
         Map<Target, String> refused = new TreeMap<>();
         Set<Target> silent = new TreeSet<>();
         context.fanOut()
-                .runOnEach(machineIds.keySet(), target -> ask(powerOff, target, machineIds.getOrDefault(target, "")))
+                .runOnEach(
+                        machineIds.keySet(),
+                        target -> ask(context.runner(), target, machineIds.getOrDefault(target, "")))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<PowerOffAnswer> lost && Sighting.mayBeOff(lost.result())) {
                         silent.add(target);
@@ -109,13 +113,32 @@ public final class HostShutdownRequest {
                         .withUnclear(unheard.unclearNodes()));
     }
 
-    private Reading<PowerOffAnswer> ask(PowerOff powerOff, Target target, String machineId) {
+    private Reading<PowerOffAnswer> ask(CommandRunner runner, Target target, String machineId) {
         if (machineId.isEmpty()) {
             return notAsked("the plan does not say which machine it is, so it is not shut down");
         }
         return engineHost.ids().contains(machineId)
                 ? notAsked("Quiesce itself runs on it, so it is not shut down")
-                : powerOff.request(target, machineId);
+                : request(runner, target, machineId);
+    }
+
+    /**
+     * Sends a request once more if its connection broke and the node is not going down. On battery, nobody would be there
+     * to retry.
+     */
+    private static Reading<PowerOffAnswer> request(CommandRunner runner, Target target, String machineId) {
+        PowerOff powerOff = new PowerOff(runner);
+        Reading<PowerOffAnswer> first = powerOff.request(target, machineId);
+        boolean mayBeLost = first instanceof Reading.NotRead<PowerOffAnswer> unknown
+                && unknown.result() instanceof CommandResult.ConnectionLost lost
+                && !lost.hasEnded()
+                && Boot.read(target, runner)
+                        .asOptional()
+                        .filter(Boot::isFinished)
+                        .isPresent();
+        return mayBeLost && powerOff.request(target, machineId) instanceof Reading.Read<PowerOffAnswer> second
+                ? second
+                : first;
     }
 
     private static Reading<PowerOffAnswer> notAsked(String why) {
