@@ -126,9 +126,11 @@ final class VeritasModel implements Model {
         List<Hazard> hazards = new ArrayList<>();
         if (hosts.has(node, Fault.JOURNAL_HELD)
                 || hosts.has(node, Fault.KERNEL_OPENER)
-                || !mountsOfCvm().containsAll(hosts.mountsOn(node))
-                || (node.equals(HOME) && hosts.runs(BATCH))) {
+                || !mountsOfCvm().containsAll(hosts.mountsOn(node))) {
             hazards.add(new Hazard("a shared volume is open", node, Excuse.NONE));
+        }
+        if (node.equals(HOME) && hosts.runs(BATCH)) {
+            hazards.add(new Hazard("a shared volume is open", "batchd", Excuse.SHOWN));
         }
         if (hosts.anyHas(Fault.OTHER_RECONFIGURATION) || hosts.has(node, Fault.FENCING)) {
             hazards.add(new Hazard("the membership is changing", node, Excuse.NONE));

@@ -79,7 +79,7 @@ public final class Timeline {
             if ((next.isEmpty() && !hasWork) || clock.instant().isAfter(horizon)) {
                 return false;
             }
-            if (next.isEmpty()) {
+            if (hasWork) {
                 continue;
             }
             Duration twice =
