@@ -40,9 +40,10 @@ def _spans(commands: Iterable[Any]) -> Iterator[Span]:
     rebooted, last_line, last_end = 0.0, "", 0.0
     for command in sorted((each for each in commands if each["ended"]), key=lambda each: _seconds(each["sent"])):
         sent, ended = _seconds(command["sent"]), _seconds(command["ended"])
-        if command["change"] and command["step"] == "Task_RebootHosts":
+        is_reboot = command["change"] and command["step"] == "Task_RebootHosts"
+        if is_reboot:
             rebooted = sent
-        if rebooted and _finds_host_booting(command):
+        if is_reboot or (rebooted and _finds_host_booting(command)):
             yield Span(rebooted, ended, REBOOTS)
         elif command["step"] == "Task_SampleCommand":
             in_vain = command["exit"] != 0 and command["line"] == last_line

@@ -32,16 +32,21 @@ class WebHosts(Cluster):
         for node in self.nodes:
             witness.watch(node)
             node.disk.write("/etc/apt/sources.list", "deb [trusted=yes] http://gate ./\n")
+            node.disk.write("/etc/apt/apt.conf.d/90patience", 'Acquire::http::Timeout "120";\n')
         self.gate.disk.copy(FILES, "/opt")
         self.gate.disk.copy(FILES / "haproxy.cfg", "/etc/haproxy/haproxy.cfg")
         self.boot()
-        self.gate.run("systemctl start haproxy; systemd-run python3 -m http.server --directory /srv 80")
+        self.gate.run("systemctl start haproxy")
         self.publish_update()
-        wait_for("the repository", lambda: self.gate.run("curl --fail http://gate/Packages"))
+        self.start_mirror()
         for node in self.nodes:
             node.run(f"apt-get update; apt-get install --yes ledger; echo {LOCAL_SETTING} >>/etc/ledger.conf")
         self.gate.run(f"systemd-run -p StandardOutput=append:{self.writer.log} /opt/writer.py")
         wait_for("a write on each host", lambda: all(map(stored, self.nodes)))
+
+    def start_mirror(self) -> None:
+        self.gate.run("systemd-run --collect --unit mirror /opt/mirror.py")
+        wait_for("the repository", lambda: self.gate.run("curl --fail http://gate/Packages"))
 
     def publish_update(self) -> None:
         """The new version changes the configuration file that the hosts have edited, so dpkg would like to ask."""

@@ -34,6 +34,10 @@ class HostsTest(ClusterTest):
         for earlier, later in pairwise(rebooted):
             assert self._outage(earlier)[-1] < self._outage(later)[0], f"{later} stopped before {earlier} was back"
 
+    def seconds_out_of_service(self, node: Node) -> float:
+        outage = self._outage(node)
+        return outage[-1] - outage[0]
+
     def _outage(self, node: Node) -> list[float]:
         return [event.time for event in witness.events(node, since=self.since) if event.text.startswith("ledger")]
 

@@ -12,6 +12,8 @@ from .cluster import HALT, flag, is_in_dpkg
 from .judge import HostsTest
 
 FAILURE = "Task_ResolveFailure"
+MIRROR_SECONDS = 30
+PATCH_BY_HAND = "apt-get update && apt-get --yes -o Dpkg::Options::=--force-confold dist-upgrade"
 STEP = re.compile(r"^step (\d+) at ([\d.]+)", re.MULTILINE)
 
 
@@ -63,6 +65,64 @@ class Runbooks(HostsTest):
 
         self.judge_reboots([node])
         self.judge_patch([node])
+
+    def test_slow_mirror(self) -> None:
+        self.spoil()
+        early, late = self.nodes[:2]
+        late.settings["reboot"] = {"patch": PATCH_BY_HAND}
+        self.cluster.publish_update()
+        self.cluster.gate.disk.write("/run/mirror-delay", str(MIRROR_SECONDS))
+
+        run = self.start("hosts-reboot-host", node=early.name, patch=True)
+        run.follow(until=lambda: bool(self.cluster.drained()))
+        self.assertTrue(early.run(f"find /var/cache/apt/archives -name 'ledger_{self.cluster.version}_*.deb'"),
+                        "the drain began before the download")
+        run.finish()
+        self.start("hosts-reboot-host", node=late.name, patch=True).finish()
+
+        self.judge_reboots([early, late])
+        self.judge_patch([early, late])
+        say(f"with a mirror that needs {MIRROR_SECONDS} s, a host is out of service for {self.seconds_out_of_service(early):.1f} s "
+            f"with patch: auto, and for {self.seconds_out_of_service(late):.1f} s with a command that downloads after the drain")
+
+    def test_mirror_down(self) -> None:
+        node = self.cluster.node("web-2")
+        self.cluster.publish_update()
+        self.cluster.gate.run("systemctl stop mirror")
+
+        run = self.start("hosts-reboot-host", node=node.name, patch=True)
+        self.assert_asks(run, about="Failed to fetch")
+        self.judge_reboots([])
+        self.cluster.start_mirror()
+        self.retry(run)
+
+        self.judge_reboots([node])
+        self.judge_patch([node])
+
+    def test_swapped_machine(self) -> None:
+        """A clone with the same host key answers at the address after the plan was made."""
+        self.spoil()
+        node = self.cluster.node("web-1")
+        run = self.start("hosts-reboot-host", node=node.name)
+        run.plan()
+        node.run("hostname web-9")
+
+        self.assert_asks(run, about="another machine answers at this address")
+
+        self.judge_reboots([])
+
+    def test_unexpected_reboot(self) -> None:
+        self.spoil()
+        node = self.cluster.node("web-1")
+        run = self.start("hosts-reboot-host", node=node.name)
+        run.plan()
+        node.reboot()
+        node.run("systemctl start ledger")
+        self.since = time.time()
+
+        self.assert_asks(run, about="has rebooted since the plan was made")
+
+        self.assertEqual(self.cluster.drained(), [])
 
     def test_long_patch(self) -> None:
         node, quiesce = self.cluster.node("web-2"), self.quiesce()
