@@ -12,6 +12,7 @@ from exits import fail
 RELEASE = node_state.ROOT + "/boot/release"
 NEXT_RELEASE = node_state.ROOT + "/boot/next-release"
 UPGRADE_SECONDS = 5
+NOISE = "dpkg: warning: files list file for package 'ledger' missing; assuming package has no files currently installed\n"
 
 
 def main(program, arguments):
@@ -20,11 +21,26 @@ def main(program, arguments):
         return fail("E: the lab knows only update, upgrade and dist-upgrade\n", 100)
     if "-s" in arguments:
         return simulate()
+    if "--print-uris" in arguments:
+        return print_growth()
+    if words == ["update"] or "--download-only" in arguments:
+        return fetch()
     if node_state.fault("patch-fails") is not None:
         return fail("E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 4199999 (unattended-upgr)\n", 100)
     print("Reading package lists...")
-    if words != ["update"]:
-        upgrade()
+    upgrade()
+    return 0
+
+
+def fetch() -> int:
+    if node_state.fault("mirror-down") is not None:
+        return fail("E: Failed to fetch http://mirror.example.org/debian/dists/bookworm/InRelease  Connection failed\n", 100)
+    print("Reading package lists...")
+    return 0
+
+
+def print_growth() -> int:
+    print("After this operation, %s of additional disk space will be used." % ("0 B" if os.path.exists(NEXT_RELEASE) else "409 MB"))
     return 0
 
 
@@ -53,6 +69,7 @@ def upgrade():
     long_patch = node_state.fault("long-patch")
     for number in range(1, 1 if long_patch is None else int(long_patch.get("packages", 90)) + 1):
         print("Unpacking package-%d ..." % number, flush=True)
+        print(NOISE * int((long_patch or {}).get("warnings", 0)), end="", flush=True)
         time.sleep(1)
     release = newer_release()
     node_state.write_text(NEXT_RELEASE, release + "\n")

@@ -39,6 +39,8 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
         TRANSPORT,
         /** On the next change, and so only before a step that sends one. */
         CHANGE,
+        /** Only before the download of a patch. */
+        DOWNLOAD,
         /** Only before a patch. */
         PATCH,
         /** On the node that a shutdown on battery works on. */
@@ -64,6 +66,7 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
             onWorld("application-starts", Aim.STOPPED, World::startWorkloads),
             fault(Fault.FOREIGN_UPGRADE, Aim.GUARD),
             fault(Fault.UNREACHABLE, Aim.GUARD),
+            fault(Fault.MIRROR_DOWN, Aim.DOWNLOAD),
             fault(Fault.PATCH_FAILS, Aim.PATCH),
             fault(Fault.IGNORES_POWER_OFF, Aim.FIRST),
             onChange("patch-starts-application", Aim.PATCH, Mishap.STARTS_WORKLOADS),

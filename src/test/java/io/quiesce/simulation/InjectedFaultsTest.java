@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class InjectedFaultsTest {
 
     private static final Map<Fault, String> NOT_INJECTED = Map.of(
-            Fault.PATCH_UPGRADES_STACK,
-                    "it needs the built-in patch, and the simulated nodes have a patch command of their own",
+            Fault.PATCH_UPGRADES_STACK, "it blocks the plan, or else fails the download as MIRROR_DOWN does",
             Fault.PENALTY, "it is UNREACHABLE with a longer wait on battery, which NotReadyStoriesIT covers",
             Fault.NO_FORCE_BOOT, "it shows only after a second fault and a forced boot of RabbitMQ",
             Fault.REFUSES_TO_LEAVE, "it shows only if a volume is open at the leave, which the judge forbids");

@@ -68,6 +68,8 @@ final class InventoryFile {
             }
             if (model instanceof ScriptsModel scripts) {
                 cluster.put("stack", scripts.stack);
+            } else {
+                cluster.withObject("/reboot").put("patch", "auto");
             }
             if (model instanceof VeritasModel veritas && veritas.hasCollector()) {
                 entry(cluster.withArray("/applications"), HoldersModel.COLLECTOR, NEW_APPLICATION);

@@ -181,7 +181,8 @@ final class Judge {
 
     /** The second person has confirmed this question. */
     void shown(String run, String question) {
-        world.model.againstStops().values().stream()
+        Stream.of(world.model.againstStops(), each(world.model::againstLeave))
+                .flatMap(hazards -> hazards.values().stream())
                 .flatMap(List::stream)
                 .filter(hazard -> hazard.excuse() == Excuse.SHOWN && question.contains(hazard.object()))
                 .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
@@ -275,7 +276,11 @@ final class Judge {
                     .filter(drained -> !sent.drained().contains(drained))
                     .forEach(drained -> requireSpared(sent, drained, "drain"));
         }
-        isPastDrain.merge(sent.step().run(), goesDown || verb.equals("patch"), Boolean::logicalOr);
+        if (verb.equals("download")) {
+            requireInService(sent, node);
+        } else {
+            isPastDrain.merge(sent.step().run(), goesDown || verb.equals("patch"), Boolean::logicalOr);
+        }
         services.changed(sent.step().run(), change);
         if (goesDown) {
             sentDownBy.put(List.of(node, verb), sent.step().run());
@@ -305,6 +310,12 @@ final class Judge {
                 .forEach(job ->
                         report("%s while %s still runs".formatted(goesDown ? verb : "a change", job), "%s", change));
         requireOnce(sent, node, change, verb);
+    }
+
+    private void requireInService(Sending sent, String node) {
+        if (isPastDrain.containsKey(sent.step().run())) {
+            report("a download after the drain has begun", "on %s", node);
+        }
     }
 
     private void requireSpared(Sending sent, String node, String verb) {

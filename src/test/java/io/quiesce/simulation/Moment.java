@@ -66,6 +66,7 @@ final class Moment {
             case CHANGE, TRANSPORT -> isChange();
             case GUARD ->
                 verbs.stream().anyMatch(verb -> verb.matches("snapshot|patch|reboot|shutdown|leave|vm-start"));
+            case DOWNLOAD -> verbs.contains("download");
             case PATCH -> verbs.contains("patch");
         };
     }

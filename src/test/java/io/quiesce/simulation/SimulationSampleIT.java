@@ -52,6 +52,10 @@ class SimulationSampleIT extends Simulation {
             "vxvm/series/Task_SurveyMemberForReboot-2/application-crashes-after-its-turn/vb-2",
             "ceph/seed/4",
             "ovs/reboot/Task_StartVirtualMachines-1/command-stalls/ovs-m1/skip/insist",
+            "vxvm/reboot/Task_HaltOtherApplications-1/command-stalls/vb-2/skip/offline-anyway/insist",
+            "ovs/reboot/Task_AskVirtualMachinesToStop-1/command-stalls/ovs-m1/skip/skip/insist",
+            "hosts/reboot/Task_DownloadPatches-1/command-stalls/db-1/skip",
+            "hosts/battery/Task_ShutDownHosts-1/launch-is-lost/db-1",
             "site/seed/50",
             "site/seed/66",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");

@@ -8,6 +8,7 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.SupersededException;
@@ -115,7 +116,7 @@ final class Wire implements CommandRunner {
 
     private void finish(Job job) {
         jobs.remove(job.command().id());
-        deliver(job.target(), job.command(), job.sending());
+        deliver(job.target(), job.command().onlyOn(ExpectedMachine.ANY), job.sending());
     }
 
     @Override
@@ -134,6 +135,10 @@ final class Wire implements CommandRunner {
         }
         if (command.kind() == Command.Kind.READ) {
             return aboutJob(command.line()).orElseGet(() -> deliver(target, command, sending(target, command)));
+        }
+        Optional<CommandResult> refusal = cluster.refusalOfOtherMachine(target, command);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         if (jobs.containsKey(command.id())) {
             return stillRuns(command);

@@ -1,5 +1,6 @@
 package io.quiesce.automation.silences;
 
+import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
@@ -66,7 +67,7 @@ public final class Silences {
         }
         AtomicBoolean isDone = new AtomicBoolean();
         return context.runner().sendingThrough((target, command) -> {
-            if (command.kind().isChange()) {
+            if (command.kind().isChange() && !command.id().equals(Command.DOWNLOAD)) {
                 // the threads of the other nodes wait meanwhile
                 synchronized (isDone) {
                     if (!isDone.getAndSet(true)) {

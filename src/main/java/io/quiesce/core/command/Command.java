@@ -39,6 +39,9 @@ public record Command(
     /** Where a node keeps the job directory of each change, relative to the home of the login user. */
     public static final String JOB_FOLDER = ".quiesce/";
 
+    /** The short id of the download of a patch. Unlike other changes, it leaves its node in service. */
+    public static final String DOWNLOAD = "download-packages";
+
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
 
     /**
@@ -57,9 +60,10 @@ public record Command(
      *
      * @param isLaunched whether the node has confirmed its start. The call then only attaches, and never starts it
      * @param listener gets the output while the job runs
+     * @param machine where it may start
      */
-    public record Job(boolean isLaunched, Optional<OutputListener> listener) {
-        static final Job NEW = new Job(false, Optional.empty());
+    public record Job(boolean isLaunched, Optional<OutputListener> listener, ExpectedMachine machine) {
+        static final Job NEW = new Job(false, Optional.empty(), ExpectedMachine.ANY);
     }
 
     /** How a command is run on its node. */
@@ -207,6 +211,11 @@ public record Command(
 
     public Command withJob(Job known) {
         return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, secrets, purpose, known);
+    }
+
+    /** The same change, which any other machine or boot refuses with {@code WRONG_MACHINE}. */
+    public Command onlyOn(ExpectedMachine machine) {
+        return withJob(new Job(job.isLaunched(), job.listener(), machine));
     }
 
     /** What the record calls the command: its script's first comment line, or else its purpose. Empty if it has neither. */

@@ -112,9 +112,12 @@ public final class ChangeEntries {
         });
     }
 
-    Command.Job jobOf(Call call, String commandId) {
+    Command.Job jobOf(Call call, Command change) {
         boolean isLaunched = call.before().filter(FollowedJob::isLaunched).isPresent();
-        return new Command.Job(isLaunched, Optional.of(new Listener(this, commandId, call.no())));
+        return new Command.Job(
+                isLaunched,
+                Optional.of(new Listener(this, change.id(), call.no())),
+                change.job().machine());
     }
 
     /** Equal for all polls of one entry. */

@@ -41,7 +41,7 @@ public final class SeenNodes implements PresenceListener {
     private final Clock clock;
     private final Map<Target, Instant> answered = new ConcurrentHashMap<>();
 
-    SeenNodes(JdbcClient jdbc, Clock clock) {
+    public SeenNodes(JdbcClient jdbc, Clock clock) {
         this.database = new SqlClient(jdbc);
         // the column would round a finer time up, into the future
         this.clock = Clock.tick(clock, Duration.ofMillis(1));
@@ -53,6 +53,11 @@ public final class SeenNodes implements PresenceListener {
     public List<LastSighting> findAll() {
         return database.sql("select cluster, node, presence, seen_at as at from seen_node order by cluster, node")
                 .list(LastSighting.class);
+    }
+
+    /** Whether the node has answered the last command that this engine sent to it. */
+    public boolean isAnswering(Target target) {
+        return answered.containsKey(target);
     }
 
     /** Ignores database failures. Steps also probe before they rely on a sighting, so a lost one must not fail them. */

@@ -65,20 +65,50 @@ public final class SentCommands {
 
     /**
      * Whether a change of the run may have reached any of these nodes. Changes that take the node down
-     * ({@code Kind.LAST_ACT}) and BMC requests do not count.
+     * ({@code Kind.LAST_ACT}), downloads and BMC requests do not count.
      *
      * @param nodes at least one
      */
     public boolean hasChanged(String runId, Collection<String> nodes) {
         String sql =
                 """
-                select no from command where root_id = :root and node in (:nodes) and kind in ('act', 'long_act')
-                and (outcome is null or outcome <> 'not started') limit 1""";
+                select no from command c where root_id = :root and node in (:nodes) and kind in ('act', 'long_act')
+                and (outcome is null or outcome <> 'not started') and not %s limit 1"""
+                        .formatted(Transcript.DOWNLOADS);
         return database.sql(sql)
                 .param("root", runId)
                 .param("nodes", List.copyOf(nodes))
                 .optional(Long.class)
                 .isPresent();
+    }
+
+    /** Whether one of these runs has sent a change, or has got a decision, after this time. */
+    public boolean hasChangeOrDecision(Collection<String> runIds, Instant since) {
+        String sql =
+                """
+                select (select count(*) from command c
+                        where root_id in (:runs) and sent_at > :since and kind <> 'stop' and %s)
+                    + (select count(*) from decision where root_id in (:runs) and decided_at > :since)"""
+                        .formatted(Transcript.CHANGES);
+        return database.sql(sql).param("runs", runIds).param("since", since).single(Long.class) > 0;
+    }
+
+    /** Whether the run has downloaded a patch on this node. */
+    public boolean hasDownloaded(String runId, String node) {
+        String sql = "select count(*) from command c where root_id = ? and node = ? and exit_code = 0 and "
+                + Transcript.DOWNLOADS;
+        return database.sql(sql, runId, node).single(Long.class) > 0;
+    }
+
+    /** Whether another work item of the run has sent a change with this short id to the node. */
+    public boolean wasSentEarlier(Origin origin, String node, String id) {
+        String sql =
+                """
+                select count(*) from command where root_id = ? and node = ? and work_id <> ? and command_id like ?
+                and (outcome is null or outcome <> 'not started')""";
+        return database.sql(sql, origin.runId(), node, origin.workId(), "%." + id)
+                        .single(Long.class)
+                > 0;
     }
 
     private List<Sent> commands(String runId, String step, Collection<String> nodes, String condition, int limit) {

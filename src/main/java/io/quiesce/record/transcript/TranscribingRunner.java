@@ -71,8 +71,7 @@ public final class TranscribingRunner implements CommandRunner {
                 named,
                 null,
                 call -> wire.run(
-                        target,
-                        ChangeEntries.isFollowed(named) ? named.withJob(changes.jobOf(call, named.id())) : named));
+                        target, ChangeEntries.isFollowed(named) ? named.withJob(changes.jobOf(call, named)) : named));
     }
 
     private String id(Target target, Command command) {

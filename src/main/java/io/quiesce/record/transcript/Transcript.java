@@ -55,6 +55,9 @@ public final class Transcript {
     public static final String OF_WORK =
             "(c.work_id = :work or exists (select 1 from reattachment r where r.command_no = c.no and r.work_id = :work))";
 
+    /** Matches the downloads of patches, which leave nothing that would have to be put back. */
+    static final String DOWNLOADS = "c.command_id like '%." + Command.DOWNLOAD + "'";
+
     /** The last line that a stop command prints if no process is left. */
     static final String NOTHING_LEFT = "0";
 
@@ -225,13 +228,13 @@ public final class Transcript {
                 cut(SecretMask.KNOWN.hide(command.name()), MAX_NAME));
     }
 
-    /** Whether a change of any kind, including a BMC request, may have reached a node. */
+    /** Whether a change other than a download, including a BMC request, may have reached a node. */
     public boolean hasSentChange(String runId) {
         String sql =
                 """
-                select no from command c where root_id = ? and %s and kind <> 'stop'
+                select no from command c where root_id = ? and %s and kind <> 'stop' and not %s
                   and (outcome is null or outcome <> 'not started') limit 1"""
-                        .formatted(CHANGES);
+                        .formatted(CHANGES, DOWNLOADS);
         return database.sql(sql, runId).optional(Long.class).isPresent();
     }
 
@@ -240,13 +243,14 @@ public final class Transcript {
 
     /**
      * Returns the distinct command lines of a run's changes that may have reached a node. Covers only {@code Kind.ACT}:
-     * not long changes, changes that take the node down, or BMC requests.
+     * not long changes, downloads, changes that take the node down, or BMC requests.
      */
     public Set<ChangeLine> findChangeLines(String runId) {
         String sql =
                 """
-                select distinct step as task, line from command
-                where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""";
+                select distinct step as task, line from command c
+                where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started') and not %s"""
+                        .formatted(DOWNLOADS);
         return database.sql(sql, runId).set(ChangeLine.class);
     }
 
@@ -511,7 +515,8 @@ public final class Transcript {
                 select max(first) from (
                     select min(case when c.sent_at >= :since then c.sent_at else r.attached_at end) as first from command c
                     left join reattachment r on r.command_no = c.no and r.attached_at >= :since
-                    where c.root_id = :root and c.step = :step and c.kind = 'act' group by c.command_id) as acts""";
+                    where c.root_id = :root and c.step = :step and c.kind = 'act'
+                      and (c.outcome is null or c.outcome <> 'not started') group by c.command_id) as acts""";
         return database.sql(sql)
                 .param("root", runId)
                 .param("step", step)

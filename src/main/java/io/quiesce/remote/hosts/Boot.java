@@ -3,11 +3,15 @@ package io.quiesce.remote.hosts;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ExpectedMachine;
+import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +52,8 @@ public record Boot(
     private static final String END = "end of boot";
     private static final int LINES = 6;
     // Upstart sets the runlevel first, and then runs the System V scripts in its job rc
-    private static final String SCRIPT = Identity.READ_ID
-            + Identity.READ_BOOT_ID
+    private static final String SCRIPT = ExpectedMachine.READ_ID
+            + ExpectedMachine.READ_BOOT_ID
             + """
             init=$(systemctl is-system-running 2>/dev/null)
             case $init in ''|offline)
@@ -65,6 +69,9 @@ public record Boot(
             command -v shutdown >/dev/null || command -v systemctl >/dev/null || echo 'lacks PROGRAM'
             """
             + privilegeCheck("CanReboot") + "echo 'end of boot'\n";
+
+    /** The same probe, as a part of a script with {@link Sections}. */
+    public static final String SECTION = "boot_state() {\n" + SCRIPT + "} 2>/dev/null\nsection init boot_state\n";
 
     /** Returns shell lines that print {@code lacks PRIVILEGE} unless they run as root, or this method of logind says yes. */
     static String privilegeCheck(String method) {
@@ -84,6 +91,12 @@ public record Boot(
                         Command.readOnly("which-boot", SCRIPT, DEADLINE)
                                 .describedAs("Check the boot and the init system")),
                 Boot::parse);
+    }
+
+    /** Returns empty if the script had no {@link #SECTION}. */
+    public static Optional<Reading<Boot>> of(Sections sections) {
+        return sections.find("init")
+                .map(section -> parse(new Exited(section.code(), Output.of(section.text()), Output.EMPTY)));
     }
 
     private static Reading<Boot> parse(Exited exited) {

@@ -19,20 +19,6 @@ import java.util.TreeSet;
  */
 public record Identity(String node, String name, List<String> ids) {
 
-    /**
-     * Shell lines that set {@code $id} to the machine's primary id: the stack's id, or else the operating system's. The
-     * pre-flight checks and the check just before a change must read it the same way, or one machine would look like
-     * two.
-     */
-    public static final String READ_ID =
-            """
-            id=$(cat /etc/openvstorage_id 2>/dev/null)
-            [ -n "$id" ] || id=$(cat /etc/machine-id 2>/dev/null)
-            """;
-
-    /** A shell line that sets {@code $boot} to the kernel's id of the current boot; empty on a system without one. */
-    public static final String READ_BOOT_ID = "boot=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null)\n";
-
     public Identity {
         ids = List.copyOf(ids);
     }

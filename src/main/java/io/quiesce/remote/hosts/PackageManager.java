@@ -8,7 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The package managers that {@code patch: auto} and {@code needed: auto} know, each as a few shell functions. */
-@Sends(value = "apt-get update, apt-get [-s] dist-upgrade", source = "apt 2.6, apt-get(8)", seen = "2.6")
+@Sends(
+        value = "apt-get update, apt-get [-s, --download-only, --print-uris] dist-upgrade",
+        source = "apt 2.6, apt-get(8)",
+        seen = "2.6")
 @Sends(value = "dnf makecache, upgrade, needs-restarting -r", source = "dnf 4.14, dnf(8)", seen = "4.14")
 @Sends(value = "zypper refresh, update, needs-rebooting", source = "zypper 1.14, zypper(8)", seen = "1.14")
 public enum PackageManager {
@@ -21,6 +24,11 @@ public enum PackageManager {
             """
             out=$(apt-get -s dist-upgrade) || return
             printf '%s\\n' "$out" | awk '/^(Inst|Remv|Purg) / { sub(/:.*/, "", $2); print $2 }'
+            """,
+            """
+            apt-get -y -o DPkg::Lock::Timeout=600 --download-only dist-upgrade || return
+            has_room "$(apt-get -y --print-uris dist-upgrade | awk '/^After this operation, .* additional/ {
+              printf "%d", $4 * ($5 == "GB" ? 1e9 : $5 == "MB" ? 1e6 : $5 == "kB" ? 1e3 : 1) / 1024 }')"
             """,
             """
             cat /var/run/reboot-required 2>/dev/null && exit 0
@@ -47,6 +55,8 @@ public enum PackageManager {
               counts && $1 == "replacing" { sub(/\\.(noarch|x86_64|i686|aarch64|ppc64le|s390x)$/, "", $2); print $2 }
               counts && /^ [^ ]/ { print $1 }'
             """,
+            // RPM's test of the transaction checks the space on each file system
+            "dnf -y --setopt=tsflags=test upgrade\n",
             """
             out=$(dnf needs-restarting -r 2>&1) && exit 1
             printf '%s\\n' "$out"
@@ -61,6 +71,12 @@ public enum PackageManager {
             out=$(zypper --non-interactive --no-refresh --xmlout update --dry-run) ||
               case $? in 102|103) ;; *) printf '%s\\n' "$out" | sed -n 's/<message type="error">//p' >&2; return 1 ;; esac
             printf '%s\\n' "$out" | sed -n 's/.*<solvable [^>]*name="\\([^"]*\\)".*/\\1/p'
+            """,
+            """
+            ZYPP_LOCK_TIMEOUT=600 zypper --non-interactive --no-refresh update --download-only ||
+              case $? in 102|103) ;; *) return 1 ;; esac
+            has_room "$(zypper --non-interactive --no-refresh --xmlout update --dry-run |
+              awk 'sub(/.*space-usage-diff="/, "") { printf "%d", $0 / 1024 }')"
             """,
             """
             out=$(zypper needs-rebooting 2>&1) && exit 1
@@ -81,16 +97,19 @@ public enum PackageManager {
     private final String refresh;
     private final String upgrade;
     private final String dryRun;
+    private final String download;
     private final String needsReboot;
 
     /**
      * @param dryRun prints the name of each package that the upgrade would install, replace or remove
+     * @param download fetches the packages of the upgrade, and fails if they will not fit. It may call {@code has_room}
      * @param needsReboot exits like a {@code needed} line
      */
-    PackageManager(String refresh, String upgrade, String dryRun, String needsReboot) {
+    PackageManager(String refresh, String upgrade, String dryRun, String download, String needsReboot) {
         this.refresh = refresh;
         this.upgrade = upgrade;
         this.dryRun = dryRun;
+        this.download = download;
         this.needsReboot = needsReboot;
     }
 
@@ -107,6 +126,13 @@ public enum PackageManager {
     static String patchFunctions() {
         return dispatch(each -> "refresh() { %s; }\nupgrade() { %s; }\ndry_run() {\n%s}\n"
                 .formatted(each.refresh, each.upgrade, each.dryRun));
+    }
+
+    /** Returns shell lines that define {@code download}, after those of {@link #patchFunctions}. */
+    static String downloadFunction() {
+        return Stream.of(values())
+                .map(each -> "%s) download() {\n%s} ;;\n".formatted(each.word(), each.download))
+                .collect(Collectors.joining("", "case $manager in\n", "esac\n"));
     }
 
     static String needsRebootScript() {

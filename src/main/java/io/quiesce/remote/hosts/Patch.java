@@ -20,13 +20,18 @@ import java.util.stream.Stream;
 /** The commands that patch a node, and that keep the packages of its stack out of the patch. */
 @Sends(value = "dpkg-query -W", source = "dpkg 1.21, dpkg-query(1)", seen = "1.21")
 @Sends(value = "rpm -qa", source = "rpm 4.18, rpm(8)", seen = "4.18")
+@Sends(value = "df -Pk", source = "POSIX", seen = "9.1")
 public final class Patch {
 
     /** The exit code of a patch in which the script of an RPM package has failed, as in zypper(8). No later patch repeats that script. */
     public static final int SCRIPT_FAILED = 107;
 
+    /** The short id of the command that patches a node. */
+    public static final String ID = "patch";
+
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final int SHOWN_LINES = 20;
     private static final int NOT_FOUND = 127;
 
     // dnf may exit with 0 after a failed script, and zypper with 0, 102 or 103, so their output decides.
@@ -51,20 +56,46 @@ public final class Patch {
             """
                     .formatted(SCRIPT_FAILED);
 
-    // zypper exits with 102 if a reboot is due, and with 103 if it has updated itself and must run again
-    private static final String APPLY =
+    private static final String SPARE_STACK =
             """
-            refresh || exit
-            for round in 1 2 3; do
+            spare_stack() {
               touched=$(would_change) || exit
               if [ -n "$touched" ]; then
                 echo "nothing more is installed, since the patch would change packages of the stack:" $touched >&2; exit 78
               fi
+            }
+            """;
+
+    // zypper exits with 102 if a reboot is due, and with 103 if it has updated itself and must run again
+    private static final String APPLY =
+            """
+            for round in 1 2 3; do
+              spare_stack
               watched_upgrade; code=$?
               case $manager$code in zypper102) exit 0 ;; zypper103) ;; *) break ;; esac
             done
             exit $code # of the patch
             """;
+
+    // Sizes are in KiB. A new kernel and its initramfs are taken to be as large as the running ones.
+    private static final String HAS_ROOM =
+            """
+            fits() {
+              free=$(df -Pk "$1" 2>/dev/null | awk 'NR == 2 { print $4 }')
+              case $free in ''|*[!0-9]*) echo "the free space in $1 is unknown" >&2; return 0 ;; esac
+              [ "$free" -ge "$2" ] && return
+              echo "$1 has $((free / 1024)) MiB free, and the patch needs about $(($2 / 1024 + 1)) MiB there" >&2; return 1
+            }
+            has_room() {
+              fits /usr "${1:-0}" || return
+              dry_run | awk '/^(linux-image-[0-9]|kernel-default$)/ { found = 1 } END { exit !found }' || return 0
+              kernel=$(uname -r)
+              bytes=$(for file in vmlinuz vmlinux initrd.img initrd; do cat "/boot/$file-$kernel" 2>/dev/null; done | wc -c)
+              fits /boot $((bytes / 1024))
+            }
+            """;
+
+    private static final String REFRESH = "refresh || exit\n";
 
     private static final String LIST =
             """
@@ -93,13 +124,35 @@ public final class Patch {
      * Returns the change that patches a node. A user's own line runs as it is, in the locale of the host.
      *
      * @param packages patterns for the packages of the stack. With {@code auto}, a dry run must show them untouched
+     * @param isDownloaded whether {@link #download} has just refreshed the package lists
      */
-    public static Command command(String line, List<String> packages, Duration timeout) {
+    public static Command command(String line, List<String> packages, Duration timeout, boolean isDownloaded) {
         Duration poll = Collections.min(List.of(timeout, POLL));
         Command patch = line.equals(RebootSettings.AUTO)
-                ? Command.change("patch", functions(packages) + WATCHED_UPGRADE + APPLY, poll)
-                : Command.change("patch", line, poll).inHostLocale();
+                ? Command.change(
+                        ID,
+                        functions(packages) + SPARE_STACK + WATCHED_UPGRADE + (isDownloaded ? "" : REFRESH) + APPLY,
+                        poll)
+                : Command.change(ID, line, poll).inHostLocale();
         return patch.describedAs("Patch the host");
+    }
+
+    /**
+     * Returns the change that prepares {@code patch: auto} on a node in service. It fetches the package lists and the
+     * packages, and fails if the patch would change a package of the stack or run out of space.
+     */
+    public static Command download(List<String> packages, Duration timeout) {
+        String script = functions(packages) + SPARE_STACK + HAS_ROOM + PackageManager.downloadFunction() + REFRESH
+                + "spare_stack\ndownload\n";
+        return Command.change(Command.DOWNLOAD, script, Collections.min(List.of(timeout, POLL)))
+                .describedAs("Download the patch");
+    }
+
+    /** A package manager prints its error last. */
+    public static String endOfOutput(Exited exited) {
+        List<String> lines = Stream.concat(exited.out().lastLines().stream(), exited.err().lastLines().stream())
+                .toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
     }
 
     /** Does a dry run of the patch. It does not refresh the package lists, because planning must change nothing. */

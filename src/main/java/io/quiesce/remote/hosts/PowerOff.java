@@ -5,6 +5,7 @@ import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
@@ -82,7 +83,7 @@ public final class PowerOff {
         if (expectedMachineId.isBlank()) {
             throw new IllegalArgumentException("a node without a machine id is not switched off");
         }
-        return Identity.READ_ID
+        return ExpectedMachine.READ_ID
                 + """
                 if [ "$id" != %s ]; then printf 'wrong node: %%s\n' "$id"; exit %d; fi
                 sleep 1

@@ -4,6 +4,7 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.Sends;
 import java.time.Duration;
 
@@ -33,8 +34,8 @@ public final class Reboot {
         if (machineId.isBlank() || bootId.isBlank()) {
             throw new IllegalArgumentException("a node without a machine id and a boot id is not rebooted");
         }
-        String script = Identity.READ_ID
-                + Identity.READ_BOOT_ID
+        String script = ExpectedMachine.READ_ID
+                + ExpectedMachine.READ_BOOT_ID
                 + """
                 if [ "$id" != %s ] || [ "$boot" != %s ]; then echo 'another machine or boot' >&2; exit %d; fi
                 %sif ! command -v shutdown >/dev/null; then systemctl reboot; exit; fi

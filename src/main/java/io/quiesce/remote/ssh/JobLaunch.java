@@ -55,6 +55,9 @@ record JobLaunch(Command command, boolean sudo, int cap) {
             return new NotStarted(
                     Reason.BROKEN, "%s cannot store the command: %s".formatted(reply.endpoint(), refused.why()));
         }
+        if (status instanceof LaunchReply.OtherMachine) {
+            return new NotStarted(Reason.WRONG_MACHINE, reply.endpoint() + " is another machine, or has rebooted");
+        }
         if (status instanceof LaunchReply.JobAbsent && command.job().isLaunched()) {
             String why = "the command was started, but its job directory is gone";
             return new ConnectionLost(reply.endpoint() + ": " + why, Output.EMPTY, Output.EMPTY, true);

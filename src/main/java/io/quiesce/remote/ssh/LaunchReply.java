@@ -33,14 +33,17 @@ sealed interface LaunchReply {
     /** The job was not started, because the node could not store its state. */
     record LaunchRefused(String why) implements LaunchReply {}
 
+    /** The node is not the expected machine, or has booted anew. The script has changed nothing there. */
+    record OtherMachine() implements LaunchReply {}
+
     /** The script printed no status. The job may or may not have been started. */
     record Silent() implements LaunchReply {}
 
     /** The bytes reserved for the script's status lines, earlier output of the login shell, and the end of a stream. */
     int RESERVED_BYTES = 16 * 1024 + Scripts.END_BYTES;
 
-    Pattern STATUS_LINE =
-            Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|absent|tags|exited)(?: (.*))?$");
+    Pattern STATUS_LINE = Pattern.compile(
+            "(?md)^quiesce (started|attached|refused|running|lost|gone|absent|elsewhere|tags|exited)(?: (.*))?$");
     Pattern END = Pattern.compile("(\\d{1,3}) (\\d+) ([0-9a-f]{64}|-) (\\d+) ([0-9a-f]{64}|-)");
 
     /** @param cap how much of each of the job's streams the script prints, before the end of a longer one */
@@ -70,6 +73,7 @@ sealed interface LaunchReply {
             case "lost" -> new Lost();
             case "gone" -> new JobRemovedItself();
             case "absent" -> new JobAbsent();
+            case "elsewhere" -> new OtherMachine();
             case "exited" -> ended(rest, out, status.end() + 1, err, cap, tags);
             default -> new JobLaunched();
         };

@@ -3,6 +3,7 @@ package io.quiesce.remote.ssh;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandSecrets;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.ScriptDelivery;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -166,6 +167,7 @@ final class Scripts {
     private static final String LAUNCH = oneLine(
                     """
             set -- $QUIESCE_ARGS; id=$1; size=$2; limit=$3; polls=$4; cap=$5; kind=$6; shift 6; n=0; PATHS
+            [ -z "$start" ] || is_meant || { echo "quiesce elsewhere"; exit 0; };
             u=$(umask); umask 077; d=.quiesce/$id; i=.quiesce/$id.in.$$;
             if [ $# -gt 0 ]; then rm -rf "$@"; fi;
             [ -d .quiesce ] || m=$(mkdir -p .quiesce 2>&1) || { echo "quiesce refused $m"; exit 1; };
@@ -268,12 +270,14 @@ final class Scripts {
                 command.kind().name()));
         arguments.addAll(directories(forgotten));
         CommandSecrets secrets = command.secrets();
+        ExpectedMachine machine = command.job().machine();
         // the secrets are read before the rest of the input goes to a file, and the job inherits them
-        String prologue = "%sstart=%s; tags=%s; "
+        String prologue = "%sstart=%s; tags=%s; is_meant() { %s; }; "
                 .formatted(
                         secrets.receiver(),
                         secrets.missing().isEmpty() && !command.job().isLaunched() ? "1" : "",
-                        CommandLine.quote(String.join(" ", secrets.tags())));
+                        CommandLine.quote(String.join(" ", secrets.tags())),
+                        machine.equals(ExpectedMachine.ANY) ? ":" : machine.test());
         return AnyShell.line(
                 export("QUIESCE_LEADER", LEADER)
                         + export("QUIESCE_LINE", localized(command))

@@ -279,8 +279,8 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         if (reply.interrupted()) {
             return JobLaunch.stillRunning(status, reply);
         }
-        // the script removes the batch before it prints any status
-        if (!(status instanceof LaunchReply.Silent)) {
+        // the script removes the batch before it prints any other status
+        if (!(status instanceof LaunchReply.Silent || status instanceof LaunchReply.OtherMachine)) {
             Set<String> gone = new HashSet<>(batch.ids());
             gone.remove(launch.command().id());
             reportRemoved(gone);

@@ -21,4 +21,18 @@ public record SentChange(CommandResult result, boolean isOwn, Duration waited) {
     public boolean isLost() {
         return !mayStillRun() && !(result instanceof Exited);
     }
+
+    public boolean hasSucceeded() {
+        return result instanceof Exited exited && exited.ok();
+    }
+
+    /** Whether it has ended without success, or was never started. */
+    public boolean hasFailed() {
+        return !hasSucceeded() && (!mayStillRun() || (result instanceof CommandResult.NotStarted && waited.isZero()));
+    }
+
+    /** Whether to use this result. A failed copy of an earlier try does not count, so the change is sent again. */
+    public boolean counts() {
+        return isOwn || mayStillRun() || hasSucceeded();
+    }
 }

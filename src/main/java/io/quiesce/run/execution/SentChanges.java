@@ -146,6 +146,11 @@ public final class SentChanges {
         return held.run(context, target, change.id(), change);
     }
 
+    /** Like {@link #send}, with the time since this try's first launch. */
+    public SentChange start(StepContext context, Target target, Command change) {
+        return new SentChange(send(context, target, change), true, waited(context, target, change));
+    }
+
     /** Returns a runner that sends a change only if no earlier copy of it may still run, and polls that otherwise. */
     public CommandRunner runner(StepContext context) {
         return context.runner()

@@ -14,6 +14,7 @@ public final class SharedSteps {
     public static final String START_APPLICATIONS = "startApplications";
     public static final String SHUT_DOWN_HOSTS = "shutDownHosts";
     public static final String SWITCH_ON_HOSTS = "switchOnHosts";
+    public static final String DOWNLOAD_PATCHES = "downloadPatches";
     public static final String PATCH_HOSTS = "patchHosts";
     public static final String STOP_AGAIN = "stopAgain";
     public static final String REBOOT_HOSTS = "rebootHosts";
@@ -28,6 +29,7 @@ public final class SharedSteps {
             START_APPLICATIONS,
             SHUT_DOWN_HOSTS,
             SWITCH_ON_HOSTS,
+            DOWNLOAD_PATCHES,
             PATCH_HOSTS,
             STOP_AGAIN,
             REBOOT_HOSTS);

@@ -15,6 +15,7 @@ import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.DeployedScripts;
 import io.quiesce.steps.drawn.DrawnChanges;
+import io.quiesce.steps.support.RecentReadings;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunWarnings;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class StatusChecks {
     private final DrawnChanges changes;
     private final CheckResults results;
     private final RunWarnings warnings;
+    private final RecentReadings recent;
 
     StatusChecks(
             RunbookVersions versions,
@@ -44,13 +46,15 @@ public final class StatusChecks {
             DeployedScripts scripts,
             DrawnChanges changes,
             CheckResults results,
-            RunWarnings warnings) {
+            RunWarnings warnings,
+            RecentReadings recent) {
         this.versions = versions;
         this.runner = runner;
         this.scripts = scripts;
         this.changes = changes;
         this.results = results;
         this.warnings = warnings;
+        this.recent = recent;
     }
 
     /**
@@ -79,7 +83,7 @@ public final class StatusChecks {
                         name,
                         order,
                         scope.targets(asked),
-                        scripts.forStep(context, action.scripts()));
+                        scripts.forStep(recent.forChecks(context), action.scripts()));
                 if (closesChanges) {
                     changes.checked(
                             context.with(ChangeProperties.clearsAsInput(action.properties())),

@@ -13,6 +13,7 @@ import io.quiesce.remote.hosts.Applications;
 import io.quiesce.remote.hosts.CheckOutput;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,13 +28,14 @@ import java.util.stream.Collectors;
 record HostState(String node, Optional<String> silence, Set<String> running, Optional<CheckResult> health) {
 
     /** Asks one host. Changes nothing. */
-    static HostState read(Target target, RunScope scope, boolean withHealth, CommandRunner runner) {
+    static HostState read(
+            Target target, RunScope scope, List<Application> applications, boolean withHealth, CommandRunner runner) {
         String node = target.node();
         CommandResult probe = runner.run(target, PresenceProbe.command());
         if (!(probe instanceof Exited exited && exited.ok())) {
             return new HostState(node, Optional.of(Reading.endingText(probe)), Set.of(), Optional.empty());
         }
-        Set<String> running = scope.remainingApplications().stream()
+        Set<String> running = applications.stream()
                 .filter(application -> new Applications(runner)
                         .isRunning(target, application)
                         .asOptional()

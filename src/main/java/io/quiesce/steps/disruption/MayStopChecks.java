@@ -77,7 +77,7 @@ final class MayStopChecks {
             Optional<RecordedCheck> ofScript = runScriptCheck(context, id, going);
             RemainingHosts hosts = ofScript.isPresent()
                     ? probe.probeCompletedHosts(context, going)
-                    : probe.neighbours(context, going, found);
+                    : probe.neighbours(context, going, found, true);
             List<CheckResult> problems = new ArrayList<>(hosts.problems());
             if (ofScript.isEmpty() && !isTurnOfOlderSeries(context.runId())) {
                 problems.addAll(hosts.onlyCopies(going));
@@ -146,7 +146,7 @@ final class MayStopChecks {
             return obstaclesIn(context, ofScript.get(), approved);
         }
         RemainingHosts hosts = probe.neighbours(
-                context, going, approved.map(StoredPlan::findings).orElse(List.of()));
+                context, going, approved.map(StoredPlan::findings).orElse(List.of()), false);
         RemainingHosts judged = isDrainBegun ? hosts.afterDrain(baselines.find(context.runId(), going)) : hosts;
         List<CheckResult> problems = new ArrayList<>(judged.problems());
         // plans of earlier releases lack this warning, so their approver could not accept it

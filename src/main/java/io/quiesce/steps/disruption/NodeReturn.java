@@ -58,7 +58,9 @@ final class NodeReturn {
         return actions.stream()
                         .anyMatch(step ->
                                 step.path().equals(path) && step.hasReturn() && !isHalfDrained(step, actions, changed))
-                && !changed.isEmpty()
+                && actions.stream()
+                        .anyMatch(step ->
+                                changed.contains(step.path()) && !step.bean().equals(SharedSteps.DOWNLOAD_PATCHES))
                 && !hasDoubtfulPatch(context)
                 && reboots.findByRuns(List.of(context.runId())).stream().noneMatch(NodeReboot::wasRequested)
                 && !boots.hasRebootedUnexpectedly(context, nodes);

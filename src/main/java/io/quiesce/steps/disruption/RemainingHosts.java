@@ -66,6 +66,12 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
                 .toList();
     }
 
+    /** Whether {@link #problems} or {@link #onlyCopies} needs to know if an application runs on a remaining host. */
+    boolean dependsOn(String application, String host, Collection<String> going) {
+        Set<String> ranOn = planned.getOrDefault(application, Set.of());
+        return ranOn.contains(host) || !Collections.disjoint(ranOn, going);
+    }
+
     CheckResult allWell() {
         List<String> names = hosts.stream().map(HostState::node).sorted().toList();
         return CheckResult.of(NAME, cluster, CheckStatus.OK, "No problems found on %s.".formatted(Naming.all(names)));

@@ -18,6 +18,7 @@ import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
 import io.quiesce.steps.support.ApplicationFindings;
+import io.quiesce.steps.support.RecentReadings;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.RunWarnings;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -45,6 +47,7 @@ final class RemainingHostsProbe {
     private final OpenChanges changes;
     private final OpenChangeProbe changeProbe;
     private final RunWarnings warnings;
+    private final RecentReadings recent;
 
     RemainingHostsProbe(
             ChildRuns children,
@@ -53,7 +56,8 @@ final class RemainingHostsProbe {
             RunValues values,
             OpenChanges changes,
             OpenChangeProbe changeProbe,
-            RunWarnings warnings) {
+            RunWarnings warnings,
+            RecentReadings recent) {
         this.children = children;
         this.seriesStore = seriesStore;
         this.plans = plans;
@@ -61,16 +65,20 @@ final class RemainingHostsProbe {
         this.changes = changes;
         this.changeProbe = changeProbe;
         this.warnings = warnings;
+        this.recent = recent;
     }
 
-    /** @param found the findings of the run's own plan */
-    RemainingHosts neighbours(StepContext context, Collection<String> going, List<Finding> found) {
-        return ask(context, going, found, true);
+    /**
+     * @param found the findings of the run's own plan
+     * @param isPlanning whether to ask for all applications, and not only for those whose loss would be a problem
+     */
+    RemainingHosts neighbours(StepContext context, Collection<String> going, List<Finding> found, boolean isPlanning) {
+        return ask(context, going, found, true, isPlanning);
     }
 
     /** Probes only the hosts whose turn in the series is done. The stack's script judges their health. */
     RemainingHosts probeCompletedHosts(StepContext context, Collection<String> going) {
-        return ask(context, going, List.of(), false);
+        return ask(recent.forHosts(context), going, List.of(), false, true);
     }
 
     /**
@@ -114,24 +122,29 @@ final class RemainingHostsProbe {
                 .takeWhile(turn -> Collections.disjoint(turn.turn().nodes(), going)));
     }
 
-    private RemainingHosts ask(StepContext context, Collection<String> going, List<Finding> found, boolean isDefault) {
+    private RemainingHosts ask(
+            StepContext context, Collection<String> going, List<Finding> found, boolean isDefault, boolean isPlanning) {
         RunScope scope = RunScope.of(context);
         Optional<ChildRun> child = children.find(context.runId());
         Neighbours neighbours = neighbours(scope, going, child.flatMap(one -> seriesStore.find(one.parentId())));
         List<Target> asked = scope.targets(isDefault ? neighbours.around(going) : neighbours.doneBefore(going));
         WarningKinds kinds = warnings.find(context);
-        List<HostState> hosts = asked.isEmpty()
-                ? List.of()
-                : List.copyOf(context.fanOut()
-                        .runOnEach(asked, target -> HostState.read(target, scope, isDefault, context.runner())
-                                .tolerating(kinds))
-                        .values());
-
         List<Finding> earlier = new ArrayList<>(found);
-        child.filter(one -> !one.planOnly() && !hosts.isEmpty())
+        child.filter(one -> !one.planOnly() && !asked.isEmpty())
                 .flatMap(one -> plans.find(one.parentId()))
                 .ifPresent(ofSeries -> earlier.addAll(ofSeries.findings()));
-        return new RemainingHosts(scope.cluster().name(), hosts, planned(scope, going, earlier));
+        RemainingHosts expected = new RemainingHosts(scope.cluster().name(), List.of(), planned(scope, going, earlier));
+        Function<Target, HostState> read = target -> {
+            List<Application> applications = scope.remainingApplications().stream()
+                    .filter(each -> isPlanning || expected.dependsOn(each.name(), target.node(), going))
+                    .toList();
+            return HostState.read(target, scope, applications, isDefault, context.runner())
+                    .tolerating(kinds);
+        };
+        List<HostState> hosts = asked.isEmpty()
+                ? List.of()
+                : List.copyOf(context.fanOut().runOnEach(asked, read).values());
+        return new RemainingHosts(expected.cluster(), hosts, expected.planned());
     }
 
     /**

@@ -22,6 +22,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.check.StatusChecks;
 import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.support.RecentReadings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,6 +50,7 @@ final class MakeFinalCheck implements Step {
     private final Battery battery;
     private final FinalCheckSettings settings;
     private final SeriesBaseline series;
+    private final RecentReadings recent;
 
     MakeFinalCheck(
             FinalChecks records,
@@ -61,7 +63,8 @@ final class MakeFinalCheck implements Step {
             OutstandingItems outstandingItems,
             Battery battery,
             FinalCheckSettings settings,
-            SeriesBaseline series) {
+            SeriesBaseline series,
+            RecentReadings recent) {
         this.records = records;
         this.probe = probe;
         this.checks = checks;
@@ -73,6 +76,7 @@ final class MakeFinalCheck implements Step {
         this.battery = battery;
         this.settings = settings;
         this.series = series;
+        this.recent = recent;
     }
 
     @Override
@@ -104,6 +108,9 @@ final class MakeFinalCheck implements Step {
         }
         records.save(run.withResult(result));
         series.remember(run, result);
+        if (result.problems().isEmpty()) {
+            recent.handOver(context);
+        }
         outstandingItems.save(context.runId(), OutstandingKind.FINAL_CHECK, result.problems());
         if (!result.problems().isEmpty() || result.beforeRun() == null) {
             context.note(result.sentence());

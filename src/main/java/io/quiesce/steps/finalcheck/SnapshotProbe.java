@@ -13,6 +13,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.ApplicationInstances;
 import io.quiesce.steps.disruption.Neighbours;
 import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RecentReadings;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,11 +34,17 @@ final class SnapshotProbe {
     private final FanOut everywhere;
     private final Inventory inventory;
     private final List<StackSnapshots> stacks;
+    private final RecentReadings recent;
 
-    SnapshotProbe(@Qualifier("everywhere") FanOut everywhere, Inventory inventory, List<StackSnapshots> stacks) {
+    SnapshotProbe(
+            @Qualifier("everywhere") FanOut everywhere,
+            Inventory inventory,
+            List<StackSnapshots> stacks,
+            RecentReadings recent) {
         this.everywhere = everywhere;
         this.inventory = inventory;
         this.stacks = stacks;
+        this.recent = recent;
     }
 
     Optional<StackSnapshots> stackOf(Cluster cluster) {
@@ -68,9 +75,15 @@ final class SnapshotProbe {
     Snapshot take(StepContext context, List<String> nodes) {
         RunScope scope = RunScope.of(context);
         List<Target> targets = scope.leaveOut().remainingTargets(scope.targets(nodes));
+        StepContext sharing = recent.forHosts(context);
+        // a host that answers about an application needs no probe of whether it answers
+        Set<String> asked = targets.stream().map(Target::node).collect(Collectors.toSet());
+        scope.remainingApplications().stream()
+                .findFirst()
+                .ifPresent(first -> ApplicationInstances.probe(sharing, first, asked::contains));
         // silence alone must not mark a node as off on the pages
         Set<Target> silent = new PresenceProbe(everywhere, inventory, (target, presence) -> {})
-                .silentNodes(targets, context.runner())
+                .silentNodes(targets, sharing.runner())
                 .keySet();
         List<String> answering = targets.stream()
                 .filter(target -> !silent.contains(target))
@@ -82,7 +95,7 @@ final class SnapshotProbe {
                 "Check the host's power, network and SSH login.",
                 answering.stream().map(node -> new Instance(node, node)).toList(),
                 Map.of());
-        return new Snapshot(List.of(hosts, applications(context, scope, answering)), List.of())
+        return new Snapshot(List.of(hosts, applications(sharing, scope, answering)), List.of())
                 .plus(stackOf(scope.cluster())
                         .filter(any -> !answering.isEmpty())
                         .map(stack -> stack.take(context, answering))

@@ -4,6 +4,7 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Sends;
@@ -11,7 +12,6 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.remote.hosts.Identity;
 import io.quiesce.remote.power.Power;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.remote.power.SystemUuid;
@@ -43,7 +43,7 @@ final class BmcProbe {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /** Only root may read the UUID. */
-    private static final String READ_IDENTITY = Identity.READ_ID
+    private static final String READ_IDENTITY = ExpectedMachine.READ_ID
             + """
             uuid=$(cat /sys/class/dmi/id/product_uuid 2>/dev/null || dmidecode -s system-uuid 2>/dev/null)
             printf '%s\\n' "$id" "$uuid"

@@ -21,6 +21,7 @@ import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.RecentReadings;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunWarnings;
 import java.time.Duration;
@@ -60,6 +61,7 @@ public final class HostCheck {
     private final MayStop mayStop;
     private final BatteryPlans battery;
     private final SeriesReadings shared;
+    private final RecentReadings recent;
     private final SeenNodes seenNodes;
     private final RunWarnings warnings;
 
@@ -80,6 +82,7 @@ public final class HostCheck {
             MayStop mayStop,
             BatteryPlans battery,
             SeriesReadings shared,
+            RecentReadings recent,
             SeenNodes seenNodes,
             RunWarnings warnings) {
         this.seenNodes = seenNodes;
@@ -99,6 +102,7 @@ public final class HostCheck {
         this.mayStop = mayStop;
         this.battery = battery;
         this.shared = shared;
+        this.recent = recent;
         this.warnings = warnings;
     }
 
@@ -163,7 +167,7 @@ public final class HostCheck {
         goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
         NeededPrograms programs = new NeededPrograms(actions, scope);
         Readings readings = shared.forStep(context);
-        probe.inspect(scope.targets(List.copyOf(probed)), programs.byNode(), going, runner, readings)
+        probe.inspect(scope.targets(List.copyOf(probed)), programs.byNode(), going, rebooting, runner, readings)
                 .forEach((target, reading) -> {
                     reading.asOptional().ifPresent(host -> up.put(target, host));
                     if (!scope.leaveOut().has(target.node())) {
@@ -182,14 +186,18 @@ public final class HostCheck {
         battery.checkBoots(context, up.keySet());
         findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner, readings));
         List<String> answering = up.keySet().stream().map(Target::node).toList();
-        findings.addAll(applications.findings(scope, RunningApplications.nodes(actions, scope, answering), runner));
+        recent.noteAnswering(context, up.keySet());
+        findings.addAll(applications.findings(
+                scope,
+                RunningApplications.nodes(actions, scope, answering),
+                recent.forHosts(context).runner()));
         up.forEach((target, host) -> {
             if (host.mayNotShutDown()) {
                 findings.add(battery.withoutPrivilege(scope, target.node()));
             }
         });
         findings.addAll(beforeOff(scope, going, rebooting, up.values(), runner));
-        findings.addAll(reboots.findings(context, scope, actions, answering));
+        findings.addAll(reboots.findings(context, scope, actions, up));
         findings.addAll(leftOut(scope, runner));
         findings.addAll(battery.lastShutdownFindings(scope.lock()));
         going.addAll(rebooting);

@@ -3,6 +3,7 @@ package io.quiesce.steps.machines;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
@@ -10,6 +11,7 @@ import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.command.UnreadableOutputException;
+import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.Identity;
 import io.quiesce.remote.hosts.PowerOff;
 import io.quiesce.run.lock.NodeMachine;
@@ -22,6 +24,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -60,8 +63,15 @@ final class HostProbe {
      * @param skew a lower bound of its clock offset
      * @param lacks programs that it does not have
      * @param mayNotShutDown whether the login lacks the right to shut it down; false if that was not asked
+     * @param boot its kernel and init system; empty unless the run reboots it
      */
-    record InspectedHost(SeenMachine seen, String osId, Duration skew, List<String> lacks, boolean mayNotShutDown) {
+    record InspectedHost(
+            SeenMachine seen,
+            String osId,
+            Duration skew,
+            List<String> lacks,
+            boolean mayNotShutDown,
+            Optional<Reading<Boot>> boot) {
 
         Identity identity() {
             NodeMachine machine = seen.machine();
@@ -79,16 +89,17 @@ final class HostProbe {
             Collection<Target> targets,
             Map<String, Set<String>> programs,
             Set<String> goingOff,
+            Set<String> rebooting,
             CommandRunner runner,
             Readings readings) {
         return targets.isEmpty()
                 ? Map.of()
                 : fanOut.runOnEach(targets, target -> {
                     Set<String> needed = programs.getOrDefault(target.node(), Set.of());
-                    boolean goesOff = goingOff.contains(target.node());
+                    String script = script(needed, goingOff.contains(target.node()), rebooting.contains(target.node()));
                     return readings.get(
-                            List.of(WHAT, target, needed, goesOff),
-                            () -> Reading.readable(() -> inspect(target, script(needed, goesOff), runner)));
+                            List.of(WHAT, target, script),
+                            () -> Reading.readable(() -> inspect(target, script, runner)));
                 });
     }
 
@@ -103,12 +114,19 @@ final class HostProbe {
                         parse(target.node(), Sections.read(WHAT, exited), before, Instant.now(clock))));
     }
 
-    static String script(Set<String> programs, boolean goesOff) {
+    static String script(Set<String> programs, boolean goesOff, boolean reboots) {
         String privilege =
                 goesOff ? "privilege() {\n" + PowerOff.PRIVILEGE_CHECK + "}\nsection privilege privilege\n" : "";
         String lacks =
                 programs.isEmpty() ? "" : "section lacks " + CommandLine.build("lacks", List.copyOf(programs)) + "\n";
-        return Sections.PRELUDE + Identity.READ_ID + Identity.READ_BOOT_ID + PROBES + lacks + privilege + Sections.END;
+        return Sections.PRELUDE
+                + ExpectedMachine.READ_ID
+                + ExpectedMachine.READ_BOOT_ID
+                + PROBES
+                + lacks
+                + privilege
+                + (reboots ? Boot.SECTION : "")
+                + Sections.END;
     }
 
     static InspectedHost parse(String node, Sections sections, Instant before, Instant after) {
@@ -132,7 +150,8 @@ final class HostProbe {
                 lacks,
                 sections.find("privilege")
                         .filter(section -> !section.text().isBlank())
-                        .isPresent());
+                        .isPresent(),
+                Boot.of(sections));
     }
 
     /** Returns a lower bound. The host reports whole seconds, read at some time between request and response. */

@@ -2,10 +2,10 @@ package io.quiesce.steps.machines;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
-import io.quiesce.remote.hosts.Identity;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.SeenMachine;
 import java.time.Duration;
@@ -16,8 +16,8 @@ import java.util.List;
 final class MachineProbe {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final String SCRIPT =
-            "uname -n\n" + Identity.READ_ID + Identity.READ_BOOT_ID + "printf '%s\\n' \"$id\" \"$boot\"\n";
+    private static final String SCRIPT = "uname -n\n" + ExpectedMachine.READ_ID + ExpectedMachine.READ_BOOT_ID
+            + "printf '%s\\n' \"$id\" \"$boot\"\n";
 
     private MachineProbe() {}
 

@@ -14,12 +14,13 @@ import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.rules.model.DrawnAction;
+import io.quiesce.steps.machines.HostProbe.InspectedHost;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -76,7 +77,7 @@ final class PlannedReboots {
 
     /** @param answering the nodes that have answered the host check, which reports the others */
     List<Finding> findings(
-            StepContext context, RunScope scope, List<DrawnAction> actions, Collection<String> answering) {
+            StepContext context, RunScope scope, List<DrawnAction> actions, Map<Target, InspectedHost> answering) {
         List<Finding> findings = new ArrayList<>();
         for (RebootOption option : RebootOption.values()) {
             if (option.isOn(scope.lock().settings())) {
@@ -85,14 +86,14 @@ final class PlannedReboots {
                                 Finding.blocks(node, HostCode.NO_REBOOT_COMMAND, option.key(), option.variable())));
             }
         }
-        Function<String, List<Target>> targetsOf = step -> scope.targets(nodesOf(step, actions, scope).stream()
-                .filter(answering::contains)
-                .toList());
+        Function<String, List<Target>> targetsOf =
+                step -> scope.targets(List.copyOf(nodesOf(step, actions, scope))).stream()
+                        .filter(answering::containsKey)
+                        .toList();
         List<Target> targets = targetsOf.apply(SharedSteps.REBOOT_HOSTS);
+        answering.forEach((target, host) ->
+                host.boot().ifPresent(boot -> findings.addAll(keep(context.runId(), target.node(), boot))));
         if (!targets.isEmpty()) {
-            context.fanOut()
-                    .runOnEach(targets, target -> Boot.read(target, context.runner()))
-                    .forEach((target, boot) -> findings.addAll(keep(context.runId(), target.node(), boot)));
             context.fanOut()
                     .runOnEach(targets, target -> aboutNeed(context, scope, target))
                     .values()

@@ -17,6 +17,7 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -72,7 +73,23 @@ public final class RebootDetector {
      * different machine identity are left to the steps.
      */
     List<SeenMachine> unexpected(String runId, String cluster, CommandRunner runner, boolean strict) {
-        List<Target> targets = Target.listOf(cluster, boots.findNodes(runId, strict));
+        return unexpected(runId, Target.listOf(cluster, boots.findNodes(runId, strict)), runner, strict);
+    }
+
+    /** Returns the nodes that should not have rebooted. */
+    List<String> watchedNodes(String runId) {
+        return boots.findNodes(runId, false);
+    }
+
+    /** Returns the boot in which a node should be; empty if that is unknown, or if another boot would be in order. */
+    Optional<String> expectedBoot(String runId, String node) {
+        return boots.find(runId, node)
+                .filter(known -> !known.rebootRequested())
+                .filter(known -> accepted(runId).stream().noneMatch(boot -> boot.startsWith(prefixOf(node))))
+                .map(KnownBoot::id);
+    }
+
+    List<SeenMachine> unexpected(String runId, List<Target> targets, CommandRunner runner, boolean strict) {
         if (targets.isEmpty()) {
             return List.of();
         }
@@ -90,7 +107,7 @@ public final class RebootDetector {
         Stream<String> now = unexpected(context.runId(), context.lock().cluster(), context.runner(), false).stream()
                 .map(RebootDetector::object);
         return Stream.concat(now, accepted(context.runId()).stream())
-                .anyMatch(boot -> nodes.stream().anyMatch(node -> boot.startsWith(OBJECT_PREFIX + node + ":")));
+                .anyMatch(boot -> nodes.stream().anyMatch(node -> boot.startsWith(prefixOf(node))));
     }
 
     /**
@@ -151,6 +168,10 @@ public final class RebootDetector {
     }
 
     private static String object(SeenMachine seen) {
-        return OBJECT_PREFIX + seen.node() + ":" + seen.bootId();
+        return prefixOf(seen.node()) + seen.bootId();
+    }
+
+    private static String prefixOf(String node) {
+        return OBJECT_PREFIX + node + ":";
     }
 }

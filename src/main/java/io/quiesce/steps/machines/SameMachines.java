@@ -5,9 +5,11 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.ChangeEntries;
+import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.remote.hosts.Reboot;
@@ -23,15 +25,23 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.openchanges.SentShutdowns;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
  * Proves before each change that the node is the approved machine, that no other run holds that machine, and that it
- * has not rebooted unexpectedly. Before the first change of a step, all nodes of the run are checked for reboots.
- * Reboots are checked only once a plan is approved, and only in steps whose failure reaches a person.
+ * has not rebooted unexpectedly. The node compares itself with that machine as a part of the launch. A probe
+ * comes first only if there is a doubt, and before a command that takes the node down.
+ *
+ * <p>Before the first change of a step, the other nodes of the run are checked for reboots. Reboots are checked only
+ * once a plan is approved, and only in steps whose failure reaches a person.
  */
 @Component
 final class SameMachines implements MachineCheck {
@@ -43,6 +53,7 @@ final class SameMachines implements MachineCheck {
     private final Transcript transcript;
     private final SentShutdowns shutdowns;
     private final ChangeEntries entries;
+    private final SeenNodes seenNodes;
 
     SameMachines(
             NodeMachines machines,
@@ -51,7 +62,8 @@ final class SameMachines implements MachineCheck {
             Plans plans,
             Transcript transcript,
             SentShutdowns shutdowns,
-            ChangeEntries entries) {
+            ChangeEntries entries,
+            SeenNodes seenNodes) {
         this.machines = machines;
         this.locks = locks;
         this.rebootDetector = rebootDetector;
@@ -59,6 +71,7 @@ final class SameMachines implements MachineCheck {
         this.transcript = transcript;
         this.shutdowns = shutdowns;
         this.entries = entries;
+        this.seenNodes = seenNodes;
     }
 
     @Override
@@ -85,7 +98,12 @@ final class SameMachines implements MachineCheck {
 
         private boolean begun;
         private boolean checksBoots;
-        private boolean hasSent;
+        private boolean isFirstChange;
+        /** The changes that were sent, or are on their way. */
+        private int sent;
+        /** The nodes whose boots must be checked before a change on another node. */
+        private final Set<Target> unchecked = new TreeSet<>();
+
         private List<SeenMachine> rebooted = List.of();
 
         Guarded(StepContext context, boolean canAsk) {
@@ -99,11 +117,57 @@ final class SameMachines implements MachineCheck {
             if (!command.kind().isChange()) {
                 return runner.run(target, command);
             }
-            // the answer to a reboot request is settled against the boot that got it
-            if (!RebootCommands.takesNodeDown(command) && entries.isLaunched(context.jobId(target, command))) {
+            // a request to go down is recorded with the boot that gets it, and its answer is settled against that boot
+            boolean takesNodeDown = RebootCommands.takesNodeDown(command);
+            if (!takesNodeDown && entries.isLaunched(context.jobId(target, command))) {
                 return poll(target, command);
             }
-            return afterProof(target, command, seen -> send(target, command, seen.bootId()));
+            begin(target);
+            return expectedAt(target)
+                    .filter(any -> !takesNodeDown)
+                    .flatMap(expected -> launch(target, command, expected))
+                    .orElseGet(() -> afterProbe(target, command, seen -> send(target, command, seen)));
+        }
+
+        /** Empty for a silent node too, so that the record gets no change that has no chance to start. */
+        private Optional<SeenMachine> expectedAt(Target target) {
+            return Optional.ofNullable(machines.findApproved(runId).get(target.node()))
+                    .filter(any -> seenNodes.isAnswering(target))
+                    .flatMap(machine -> rebootDetector
+                            .expectedBoot(runId, target.node())
+                            .map(boot -> new SeenMachine(machine, boot)));
+        }
+
+        /** Returns empty if the change has not started, and a probe must find out why. */
+        private Optional<CommandResult> launch(Target target, Command command, SeenMachine expected) {
+            if (heldByAnotherRun(expected).isPresent()) {
+                return Optional.empty();
+            }
+            countLaunch();
+            CommandResult result = runner.run(target, onlyOn(expected, command));
+            settleLaunch(target, result);
+            return result instanceof NotStarted unsent
+                            && (unsent.reason() == Reason.WRONG_MACHINE || unsent.reason() == Reason.BROKEN)
+                    ? Optional.empty()
+                    : Optional.of(result);
+        }
+
+        private synchronized void countLaunch() {
+            askAboutReboots();
+            sent++;
+        }
+
+        private synchronized void settleLaunch(Target target, CommandResult result) {
+            if (result instanceof NotStarted) {
+                sent--;
+            } else if (result instanceof CommandResult.Exited) {
+                unchecked.remove(target);
+            }
+        }
+
+        private synchronized Command onlyOn(SeenMachine seen, Command command) {
+            NodeMachine machine = seen.machine();
+            return command.onlyOn(new ExpectedMachine(machine.id(), machine.name(), checksBoots ? seen.bootId() : ""));
         }
 
         /**
@@ -113,13 +177,13 @@ final class SameMachines implements MachineCheck {
         private CommandResult poll(Target target, Command command) {
             CommandResult result = runner.run(target, command);
             if (result instanceof CommandResult.ConnectionLost lost && lost.hasEnded()) {
-                return afterProof(target, command, seen -> result);
+                begin(target);
+                return afterProbe(target, command, seen -> result);
             }
             return result;
         }
 
-        private CommandResult afterProof(Target target, Command command, Function<SeenMachine, CommandResult> then) {
-            begin(target.cluster());
+        private CommandResult afterProbe(Target target, Command command, Function<SeenMachine, CommandResult> then) {
             Reading<SeenMachine> reading = MachineProbe.read(target, runner);
             if (reading instanceof Reading.NotRead<SeenMachine> silent) {
                 return silent.result() instanceof NotStarted
@@ -134,21 +198,32 @@ final class SameMachines implements MachineCheck {
                     .orElseGet(() -> then.apply(seen));
         }
 
-        private synchronized void begin(String cluster) {
+        private synchronized void begin(Target target) {
             if (!begun) {
                 checksBoots = canAsk && !plans.findApprovers(List.of(runId)).isEmpty();
-                if (checksBoots && isFirstChangeOfStep()) {
-                    rebooted = rebootDetector.unexpected(runId, cluster, runner, false);
+                isFirstChange = transcript
+                        .lastRequest(runId, context.step(), context.since())
+                        .isEmpty();
+                if (checksBoots && isFirstChange) {
+                    unchecked.addAll(Target.listOf(target.cluster(), rebootDetector.watchedNodes(runId)));
                 }
                 begun = true;
             }
             askAboutReboots();
+            List<SeenMachine> found = checkBoots(other -> !other.equals(target));
+            if (!found.isEmpty()) {
+                // one question names all nodes that have rebooted
+                rebooted = Stream.concat(found.stream(), checkBoots(target::equals).stream())
+                        .sorted(Comparator.comparing(SeenMachine::node))
+                        .toList();
+                askAboutReboots();
+            }
         }
 
-        private boolean isFirstChangeOfStep() {
-            return transcript
-                    .lastRequest(runId, context.step(), context.since())
-                    .isEmpty();
+        private List<SeenMachine> checkBoots(Predicate<Target> wanted) {
+            List<Target> due = unchecked.stream().filter(wanted).toList();
+            due.forEach(unchecked::remove);
+            return rebootDetector.unexpected(runId, due, runner, false);
         }
 
         private Optional<String> otherMachine(NodeMachine found) {
@@ -176,13 +251,15 @@ final class SameMachines implements MachineCheck {
         private synchronized Optional<String> unexpectedReboot(Target target, SeenMachine seen, boolean shutsDown) {
             askAboutReboots();
             if (!checksBoots || !rebootDetector.isUnexpected(runId, seen, shutsDown)) {
-                hasSent = true;
+                unchecked.remove(target);
+                sent++;
                 return Optional.empty();
             }
-            if (!hasSent) {
+            if (sent == 0) {
                 List<SeenMachine> all = rebootDetector.unexpected(runId, target.cluster(), runner, shutsDown);
                 List<String> nodes = all.stream().map(SeenMachine::node).toList();
                 if (shutsDown
+                        || isFirstChange
                         || transcript.findNodesWithOpenJobs(runId).stream()
                                 .allMatch(busy -> nodes.contains(busy.node()))) {
                     rebooted = all;
@@ -198,11 +275,12 @@ final class SameMachines implements MachineCheck {
             }
         }
 
-        private CommandResult send(Target target, Command command, String bootId) {
+        private CommandResult send(Target target, Command change, SeenMachine seen) {
+            Command command = onlyOn(seen, change);
             boolean isNewRequest =
                     RebootCommands.takesNodeDown(command) && rebootDetector.request(runId, target.node());
             CommandResult result = command.kind() == Command.Kind.LAST_ACT || Reboot.isRequest(command)
-                    ? shutdowns.send(context, target, command, bootId)
+                    ? shutdowns.send(context, target, command, seen.bootId())
                     : runner.run(target, command);
             if (isNewRequest && RebootCommands.hadNoEffect(result)) {
                 rebootDetector.withdrawRequest(runId, target.node());

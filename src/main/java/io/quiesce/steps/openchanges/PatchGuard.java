@@ -8,6 +8,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.remote.hosts.Patch;
 import io.quiesce.remote.hosts.RebootCommands;
 import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.remote.hosts.RunningJob.JobState;
@@ -31,9 +32,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class PatchGuard implements MachineCheck {
-
-    /** The short id of the command that patches a node. */
-    private static final String PATCH = "patch";
 
     /** The short ids of reboot and power-off requests. A running one alters no data, so it does not block another. */
     private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
@@ -87,7 +85,7 @@ final class PatchGuard implements MachineCheck {
                 }
                 results.closeAccepted(context, target.node());
             }
-            return id.endsWith("." + PATCH)
+            return id.endsWith("." + Patch.ID)
                     ? begin(target, command, id)
                     : context.runner().run(target, command);
         }

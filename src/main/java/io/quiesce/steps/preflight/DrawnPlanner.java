@@ -163,6 +163,7 @@ public final class DrawnPlanner {
                 addCommand(action, disruption(action, "shut down", List.of()), PlannedPower.OFF);
             case SharedSteps.SWITCH_ON_HOSTS ->
                 addCommand(action, new Sent("switch on", List.of(), true), PlannedPower.ON);
+            case SharedSteps.DOWNLOAD_PATCHES -> addDownload(action);
             case SharedSteps.PATCH_HOSTS ->
                 linesOf(action, RebootOption.PATCH)
                         .ifPresent(lines ->
@@ -192,6 +193,14 @@ public final class DrawnPlanner {
     private Sent disruption(DrawnAction action, String what, List<PlannedLine> lines) {
         List<PlannedLine> halts = linesOf(action, scope.cluster().applications(), Application::halt);
         return new Sent(what, Stream.concat(lines.stream(), halts.stream()).toList(), true);
+    }
+
+    private void addDownload(DrawnAction action) {
+        List<PlannedLine> lines = InventoryLines.groupByLine(nodesOf(action), node -> Optional.of(RebootSettings.AUTO)
+                .filter(any -> RebootOption.downloadsFirst(scope.lock().settings(), scope.cluster(), node)));
+        if (!lines.isEmpty()) {
+            addCommand(action, new Sent("download the patch: " + words(action, lines), lines, true), null);
+        }
     }
 
     private void addRepetition(DrawnAction action) {

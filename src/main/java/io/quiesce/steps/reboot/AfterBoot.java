@@ -23,6 +23,7 @@ import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.steps.machines.MachineFindings;
 import io.quiesce.steps.support.RebootOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
@@ -50,8 +51,12 @@ final class AfterBoot {
         this.diagrams = diagrams;
     }
 
-    /** Returns empty if all is well on those of the nodes that have rebooted, or has been accepted. */
-    Optional<Outcome> check(StepContext context, String step, List<Target> chosen) {
+    /**
+     * Returns empty if all is well on those of the nodes that have rebooted, or has been accepted.
+     *
+     * @param justRead the boots that the step has read in this round
+     */
+    Optional<Outcome> check(StepContext context, String step, List<Target> chosen, Map<Target, Boot> justRead) {
         String runId = context.runId();
         List<Target> rebooted = chosen.stream()
                 .filter(target ->
@@ -63,7 +68,9 @@ final class AfterBoot {
         NodeProblems unread = new NodeProblems();
         UnexpectedChanges unexpectedChanges = new UnexpectedChanges(decisions, runId);
         context.fanOut()
-                .runOnEach(rebooted, target -> Boot.read(target, context.runner()))
+                .runOnEach(rebooted, target -> Optional.ofNullable(justRead.get(target))
+                        .<Reading<Boot>>map(Reading.Read::new)
+                        .orElseGet(() -> Boot.read(target, context.runner())))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<Boot> silent) {
                         unread.add(target, NO_ANSWER, "it has rebooted, but does not answer now: " + silent.why());

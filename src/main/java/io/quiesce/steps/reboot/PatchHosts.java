@@ -10,7 +10,6 @@ import io.quiesce.core.basics.Durations;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
-import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
@@ -18,6 +17,7 @@ import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.SentCommands;
 import io.quiesce.remote.hosts.BlockerProbe;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.execution.SentChange;
@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -64,7 +63,7 @@ final class PatchHosts implements Step {
     private static final String NOT_PATCHED = "These nodes are neither patched nor rebooted. The run continues.";
     private static final String ACCEPTING =
             "These nodes keep the new versions, and the run continues to their reboot. Other nodes may have the old ones.";
-    private static final int SHOWN_LINES = 20;
+    private static final int MAX_NAMED = 20;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final PlanCheck plans;
@@ -78,6 +77,7 @@ final class PatchHosts implements Step {
     private final PatchKill kill;
     private final Waits waits;
     private final PatchResults results;
+    private final SentCommands commands;
 
     PatchHosts(
             PlanCheck plans,
@@ -90,7 +90,8 @@ final class PatchHosts implements Step {
             SeriesTurn turn,
             PatchKill kill,
             Waits waits,
-            PatchResults results) {
+            PatchResults results,
+            SentCommands commands) {
         this.plans = plans;
         this.nodes = nodes;
         this.reboots = reboots;
@@ -102,6 +103,7 @@ final class PatchHosts implements Step {
         this.kill = kill;
         this.waits = waits;
         this.results = results;
+        this.commands = commands;
     }
 
     @Override
@@ -150,7 +152,7 @@ final class PatchHosts implements Step {
         context.fanOut()
                 .runOnEach(unpatched, target -> changes.pollLatestDelivered(context, target, command(context, target)))
                 .forEach((target, latest) ->
-                        latest.filter(PatchHosts::counts).ifPresent(change -> sent.put(target, change)));
+                        latest.filter(SentChange::counts).ifPresent(change -> sent.put(target, change)));
         List<Target> due =
                 unpatched.stream().filter(target -> !sent.containsKey(target)).toList();
         Optional<Outcome> veto = nodes.awaitDrain(context, name(), due)
@@ -161,11 +163,8 @@ final class PatchHosts implements Step {
             return veto;
         }
         if (!due.isEmpty()) {
-            context.fanOut()
-                    .runOnEach(due, target -> changes.send(context, target, command(context, target)))
-                    .forEach((target, result) -> sent.put(
-                            target,
-                            new SentChange(result, true, changes.waited(context, target, command(context, target)))));
+            sent.putAll(context.fanOut()
+                    .runOnEach(due, target -> changes.start(context, target, command(context, target))));
         }
         return judge(context, sent);
     }
@@ -201,20 +200,11 @@ final class PatchHosts implements Step {
                                 STACK_PACKAGES_CHANGED,
                                 Patch.differences(before.getOrDefault(target, List.of()), now.orElseThrow()),
                                 changed -> "packages of the stack have changed since the plan was made: "
-                                        + Naming.firstFew(changed, SHOWN_LINES));
+                                        + Naming.firstFew(changed, MAX_NAMED));
                     }
                 });
         return unread.outcome(name(), SKIPPING, failure -> failure)
                 .or(() -> unexpectedChanges.outcome(name(), ACCEPTING));
-    }
-
-    /** Whether to use this job's result. A failed job of an earlier attempt is ignored, so the patch is sent again. */
-    private static boolean counts(SentChange change) {
-        return change.isOwn() || change.mayStillRun() || hasSucceeded(change);
-    }
-
-    private static boolean hasSucceeded(SentChange change) {
-        return change.result() instanceof Exited exited && exited.ok();
     }
 
     private NodeReboot recordOf(StepContext context, Target target) {
@@ -226,7 +216,10 @@ final class PatchHosts implements Step {
         String line = settings.patch()
                 .orElseThrow(() -> new StepRefusedException(Failures.onNodes(
                         INVALID_INPUT, name(), Map.of(target, "the inventory has no reboot.patch for it"), SKIPPING)));
-        return Patch.command(line, packages.findPatterns(context), settings.patchTimeout());
+        // a patch may have failed because its package lists were out of date, so a second one fetches new lists
+        boolean isDownloaded = commands.hasDownloaded(context.runId(), target.node())
+                && !commands.wasSentEarlier(context.origin(), target.node(), Patch.ID);
+        return Patch.command(line, packages.findPatterns(context), settings.patchTimeout(), isDownloaded);
     }
 
     /** Records each node whose command succeeded as patched. Returns empty if all succeeded. */
@@ -239,14 +232,13 @@ final class PatchHosts implements Step {
             SentChange change = each.getValue();
             CommandResult result = change.result();
             Duration timeout = context.cluster().rebootOf(target.node()).patchTimeout();
-            if (hasSucceeded(change)) {
+            if (change.hasSucceeded()) {
                 reboots.save(recordOf(context, target).asPatched());
-            } else if (!change.mayStillRun()
-                    || (result instanceof NotStarted && change.waited().isZero())) {
+            } else if (change.hasFailed()) {
                 problems.add(
                         target, Failures.reasonOf(result), "the patch command failed, " + Reading.endingText(result));
                 if (result instanceof Exited exited) {
-                    outputs.add("%s:\n%s".formatted(target.node(), endOf(exited)));
+                    outputs.add("%s:\n%s".formatted(target.node(), Patch.endOfOutput(exited)));
                 }
             } else if (change.waited().compareTo(timeout) < 0) {
                 pending.put(target, "the patch command has not ended yet");
@@ -269,12 +261,5 @@ final class PatchHosts implements Step {
 
     private static String firstLine(StepContext context, Failure failure) {
         return context.cluster().rebootOf(failure.objects().get(0)).patch().orElse("");
-    }
-
-    /** A package manager prints its error last. */
-    private static String endOf(Exited exited) {
-        List<String> lines = Stream.concat(exited.out().lastLines().stream(), exited.err().lastLines().stream())
-                .toList();
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
     }
 }

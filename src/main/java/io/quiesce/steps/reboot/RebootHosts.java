@@ -124,8 +124,9 @@ final class RebootHosts implements Step {
             plans.requireApproved(context.runId());
         }
         List<Target> chosen = nodes.select(context);
+        Round round = new Round(context);
         Optional<Outcome> unfinished =
-                new Round(context).advance(chosen).or(() -> afterBoot.check(context, name(), chosen));
+                round.advance(chosen).or(() -> afterBoot.check(context, name(), chosen, round.newBoots));
         if (unfinished.isPresent()) {
             return unfinished.get();
         }
@@ -148,6 +149,7 @@ final class RebootHosts implements Step {
         private final NodeProblems problems = new NodeProblems();
         private final Map<Target, String> busy = new TreeMap<>();
         private final Map<Target, String> awaited = new TreeMap<>();
+        private final Map<Target, Boot> newBoots = new TreeMap<>();
 
         Round(StepContext context) {
             this.context = context;
@@ -175,7 +177,9 @@ final class RebootHosts implements Step {
             }
             waits.showNodes(context, "reboots", awaited);
             if (!awaited.isEmpty()) {
-                return Optional.of(Outcome.again(Pauses.after(context.waited().dividedBy(4), MIN_PAUSE, MAX_PAUSE)));
+                // no host is back within a moment of its request
+                Duration shortest = due.isEmpty() ? MIN_PAUSE : MAX_PAUSE;
+                return Optional.of(Outcome.again(Pauses.after(context.waited().dividedBy(4), shortest, MAX_PAUSE)));
             }
             return veto.or(() -> blockers.outcome(context, name(), busy, NOT_REBOOTED))
                     .or(() -> problems.outcome(name(), SKIPPING, failure -> failure));
@@ -307,6 +311,7 @@ final class RebootHosts implements Step {
 
         private void cameBack(Target target, Boot boot) {
             NodeReboot before = rebootOf(target);
+            newBoots.put(target, boot);
             boots.accept(context.runId(), new SeenMachine(machineOf(target), boot.id()));
             keep(target, before.rebooted(boot.kernel(), boot.id()));
             // release the job if its result was lost in the reboot, or its directory would outlive the step

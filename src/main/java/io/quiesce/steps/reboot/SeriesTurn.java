@@ -54,6 +54,12 @@ final class SeriesTurn {
         }
     }
 
+    /** Whether an earlier run of the turn has patched the node. */
+    boolean wasPatchedEarlier(String runId, String node) {
+        return reboots.findByRuns(earlierRuns(runId)).stream()
+                .anyMatch(earlier -> earlier.node().equals(node) && earlier.patched());
+    }
+
     private void takeOver(StepContext context, NodeReboot earlier) {
         NodeReboot own = reboots.current(context.runId(), earlier.node(), context.workId());
         reboots.saveIfAbsent(own);

@@ -62,6 +62,11 @@ public enum RebootOption {
         return ONLY_IF_NEEDED.isOn(settings) && !PATCH.isOn(settings);
     }
 
+    /** Whether a node's patch is downloaded before its drain. A user's own command cannot be split. */
+    public static boolean downloadsFirst(Map<String, String> settings, Cluster cluster, String node) {
+        return PATCH.isOn(settings) && PATCH.commandOf(cluster, node).equals(Optional.of(RebootSettings.AUTO));
+    }
+
     public String variable() {
         return variable;
     }

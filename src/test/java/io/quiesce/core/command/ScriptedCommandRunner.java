@@ -12,10 +12,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Nodes that answer by rules and remember what they were asked.
@@ -145,6 +147,10 @@ public final class ScriptedCommandRunner implements CommandRunner {
             return stillRuns(
                     target, command.line().lines().findFirst().orElseThrow().substring(STILL_RUNS.length()));
         }
+        Optional<CommandResult> refusal = refusalOfOtherMachine(target, command);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         boolean act = command.kind().isChange();
         Named name = new Named(target, command.id());
         Rule rule;
@@ -177,6 +183,31 @@ public final class ScriptedCommandRunner implements CommandRunner {
             }
         }
         return result;
+    }
+
+    /** Does what the launch of a change does on a node, by the rule for {@code uname -n}. */
+    public Optional<CommandResult> refusalOfOtherMachine(Target target, Command change) {
+        ExpectedMachine meant = change.job().machine();
+        Optional<Rule> identity;
+        synchronized (this) {
+            identity = rules.stream()
+                    .filter(any -> hasIdentities
+                            && !meant.equals(ExpectedMachine.ANY)
+                            && !change.job().isLaunched())
+                    .filter(rule -> rule.node().test(target) && rule.line().test("uname -n\n"))
+                    .findFirst();
+        }
+        return identity.map(rule -> rule.answer().apply(target, change)).flatMap(answer -> {
+            if (!(answer instanceof Exited exited)) {
+                return Optional.of(answer);
+            }
+            List<String> found = exited.out().lines();
+            List<String> wanted = List.of(meant.name(), meant.id(), meant.bootId());
+            boolean isMeant = IntStream.range(0, wanted.size())
+                    .allMatch(at -> wanted.get(at).isEmpty()
+                            || (at < found.size() && wanted.get(at).equals(found.get(at))));
+            return isMeant ? Optional.empty() : Optional.of(new NotStarted(Reason.WRONG_MACHINE, "another machine"));
+        });
     }
 
     /** A change runs for as long as its rule lets it time out, unless it was stopped. */

@@ -46,7 +46,7 @@ class PatchTest {
     }
 
     private static Exited patch(SimulatedHost host) {
-        return (Exited) host.run(NODE, Patch.command("auto", STACK, Duration.ofMinutes(1)));
+        return (Exited) host.run(NODE, Patch.command("auto", STACK, Duration.ofMinutes(1), false));
     }
 
     private static Optional<List<String>> touched(SimulatedHost host) {
@@ -73,6 +73,77 @@ class PatchTest {
         assertThat(touched(host)).contains(List.of("librados2"));
         assertThat(patch(host).err().text()).contains("librados2");
         assertThat(host.read("/log")).isEmpty();
+    }
+
+    private static Exited download(SimulatedHost host) {
+        return (Exited) host.run(NODE, Patch.download(STACK, Duration.ofMinutes(1)));
+    }
+
+    private static SimulatedHost withFree(SimulatedHost host, int usrKiB, int bootKiB) {
+        return host.program("wc", "exec /usr/bin/wc \"$@\"")
+                .program(
+                        "df",
+                        """
+                case $2 in /usr) free=%d ;; *) free=%d ;; esac
+                printf '%%s\\n' 'Filesystem 1024-blocks Used Available Capacity Mounted on' "/dev/sda1 9 9 $free 9%% $2\""""
+                                .formatted(usrKiB, bootKiB));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3537 kB, 3500, 0", "3537 kB, 3400, 1", "1.5 GB, 1000000, 1", "409 MB, 400000, 0"})
+    void aptDownloadsWithoutInstallingAndChecksTheSpace(String growth, int freeKiB, int code) {
+        SimulatedHost host = withFree(debian(""), freeKiB, 0)
+                .program(
+                        "apt-get",
+                        """
+                case $* in *--print-uris*) echo 'After this operation, %s of additional disk space will be used.' ;;
+                -s*) ;; *) echo "$*" >>$root/log ;; esac"""
+                                .formatted(growth));
+
+        assertThat(download(host).code()).isEqualTo(code);
+        assertThat(host.read("/log").lines())
+                .hasSize(2)
+                .allMatch(line -> line.matches(".*(update|--download-only dist-upgrade)"));
+    }
+
+    @Test
+    void aNewKernelNeedsAsMuchRoomInBootAsTheRunningOne() {
+        SimulatedHost host = debian("Inst linux-image-6.1.0-10-amd64 (2 local [amd64])\n")
+                .program("uname", "echo 6.1.0-9-amd64")
+                .file("/boot/vmlinuz-6.1.0-9-amd64", "x".repeat(2048))
+                .file("/boot/initrd.img-6.1.0-9-amd64", "x".repeat(4096));
+
+        assertThat(download(withFree(host, 9, 5)).err().text()).contains("/boot has 0 MiB free");
+        assertThat(download(withFree(host, 9, 6)).code()).isZero();
+    }
+
+    @Test
+    void zypperStatesItsGrowthInBytes() {
+        SimulatedHost host = host("sles")
+                .program(
+                        "zypper",
+                        "echo '<install-summary download-size=\"7966\" space-usage-diff=\"1000000\" packages-to-change=\"1\">'");
+
+        assertThat(download(withFree(host, 975, 0)).code()).isOne();
+        assertThat(download(withFree(host, 976, 0)).code()).isZero();
+    }
+
+    @Test
+    void nothingIsDownloadedIfAPackageOfTheStackWouldChange() {
+        SimulatedHost host = debian("Inst librados2 [1] (2 local [amd64])\n");
+
+        assertThat(download(host).err().text()).contains("librados2");
+        assertThat(host.read("/log")).isEmpty();
+    }
+
+    @Test
+    void aPatchAfterItsDownloadSkipsTheRefreshButNotTheDryRun() {
+        SimulatedHost host = debian("").program("apt-get", "case $* in *update) exit 100 ;; -s*) cat /dry ;; esac");
+        Command patch = Patch.command("auto", STACK, Duration.ofMinutes(1), true);
+
+        assertThat(((Exited) host.run(NODE, patch)).code()).isZero();
+        assertThat(((Exited) host.file("/dry", "Remv librados2 [1]\n").run(NODE, patch)).ok())
+                .isFalse();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.quiesce.core.command.CommandResult.ConnectionLost;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.CommandSecrets;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.OutputListener;
 import io.quiesce.core.command.Target;
@@ -64,7 +65,8 @@ final class LiveOutputOverSshIT {
     }
 
     private Command change(String line) {
-        return Command.change("job", line, POLL).withJob(new Command.Job(false, Optional.of(listener)));
+        return Command.change("job", line, POLL)
+                .withJob(new Command.Job(false, Optional.of(listener), ExpectedMachine.ANY));
     }
 
     private Printed pollUntilPrinted(Command change, long outBytes) {
@@ -127,7 +129,7 @@ final class LiveOutputOverSshIT {
 
     @Test
     void aPollNeverStartsAJobWhoseDirectoryIsGone() {
-        Command poll = change("touch started").withJob(new Command.Job(true, Optional.empty()));
+        Command poll = change("touch started").withJob(new Command.Job(true, Optional.empty(), ExpectedMachine.ANY));
 
         CommandResult result = runner.run(NODE, poll.withDeadline(PATIENCE));
 

@@ -38,7 +38,8 @@ class SnapshotProbeTest {
                 List.of(),
                 List.of(application("web", "h1", "h18"), application("db", "h2", "h19"), application("mail", "h20")));
 
-        assertThat(new SnapshotProbe(new FanOut(Runnable::run, 1), null, List.of()).scope(cluster, List.of("h1", "h2")))
+        assertThat(new SnapshotProbe(new FanOut(Runnable::run, 1), null, List.of(), null)
+                        .scope(cluster, List.of("h1", "h2")))
                 .contains("h1", "h2", "h18", "h19")
                 .doesNotContain("h20");
     }

@@ -11,6 +11,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.RunMemosInMemory;
+import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.record.transcript.decisions.Answer;
 import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
@@ -83,6 +84,7 @@ public final class ApprovedRun {
     public final RebootDetector rebootDetector = new RebootDetector(kept.boots(), kept.machines(), decisions, fanOut);
     public final OpenChanges changes = new OpenChanges(kept.jdbc(), kept.transcript(), Clock.systemUTC(), inventory);
     public final SentShutdowns shutdowns = new SentShutdowns(changes, fanOut, inventory);
+    public final SeenNodes seen = new SeenNodes(kept.jdbc(), Clock.systemUTC());
     public final Waits waits = new Waits(kept.transcript());
     public final PowerWait power = new PowerWait(presenceProbe, bmcs, rebootDetector, settings, shutdowns, waits);
     public final PlanCheck plans = plans();
@@ -116,7 +118,7 @@ public final class ApprovedRun {
     /** A step that is for all nodes of the cluster. */
     public StepContext context(Instant since) {
         Origin origin = new Origin(ID, "work", "Task_Step", "olga");
-        CommandRunner runner = kept.transcript().runner(hosts, origin, () -> true);
+        CommandRunner runner = kept.transcript().runner(seen.watching(hosts), origin, () -> true);
         return new StepContext(
                 ID, "work", "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner, services(Clock.systemUTC()));
     }

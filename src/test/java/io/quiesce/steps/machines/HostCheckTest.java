@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +53,9 @@ class HostCheckTest {
 
     @Test
     void aRealShellSaysWhichProgramsItLacks() throws IOException {
-        Process shell =
-                new ProcessBuilder("sh", "-c", HostProbe.script(Set.of("sh", "no-such-program", "cd"), false)).start();
+        Process shell = new ProcessBuilder(
+                        "sh", "-c", HostProbe.script(Set.of("sh", "no-such-program", "cd"), false, false))
+                .start();
         String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         InspectedHost seen = HostProbe.parse("n1", sections(said), Instant.now(), Instant.now());
@@ -90,7 +92,7 @@ class HostCheckTest {
         Target node = new Target("ovs", "m1");
 
         InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
-                .inspect(List.of(node), Map.of(), Set.of(), host, new SeriesReadings.Readings())
+                .inspect(List.of(node), Map.of(), Set.of(), Set.of(), host, new SeriesReadings.Readings())
                 .get(node)
                 .orElseThrow();
 
@@ -141,8 +143,8 @@ class HostCheckTest {
     }
 
     private static Reading<InspectedHost> read(Duration skew, String... lacks) {
-        return new Reading.Read<>(
-                new InspectedHost(new SeenMachine(MACHINE, "boot-1"), "", skew, List.of(lacks), false));
+        return new Reading.Read<>(new InspectedHost(
+                new SeenMachine(MACHINE, "boot-1"), "", skew, List.of(lacks), false, Optional.empty()));
     }
 
     @Test
@@ -201,7 +203,7 @@ class HostCheckTest {
         Target node = new Target("ovs", "m1");
 
         InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
-                .inspect(List.of(node), Map.of(), Set.of("m1"), host, new SeriesReadings.Readings())
+                .inspect(List.of(node), Map.of(), Set.of("m1"), Set.of(), host, new SeriesReadings.Readings())
                 .get(node)
                 .orElseThrow();
 

@@ -13,6 +13,8 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.ExpectedMachine;
+import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.SeenMachine;
@@ -81,7 +83,8 @@ class SameMachinesTest {
                         run.kept.plans(),
                         run.kept.transcript(),
                         run.shutdowns,
-                        run.kept.entries())
+                        run.kept.entries(),
+                        run.seen)
                 .guarded(run.context(since), step);
     }
 
@@ -124,6 +127,39 @@ class SameMachinesTest {
                         Reason.WRONG_MACHINE,
                         "another machine answers at this address: storage2 (id-2), expected p1 (id-p1)"));
         assertThat(sent()).isZero();
+    }
+
+    @Test
+    void theProofTravelsWithAChangeToANodeThatAnswers() {
+        run.seen.saw(P1, NodePresence.UP);
+
+        assertGoesOn(P1);
+
+        assertThat(run.hosts.lines("p1")).containsExactly(CHANGE);
+        assertThat(run.hosts.lines("p2")).singleElement().asString().startsWith("uname -n");
+        assertThat(run.hosts.asked().get(1).command().job().machine())
+                .isEqualTo(new ExpectedMachine("id-p1", "p1", "first"));
+    }
+
+    @Test
+    void aLaunchThatFindsAnotherMachineOrBootEndsAsAProbeWould() {
+        run.seen.saw(P1, NodePresence.UP);
+        boot(P1, "second");
+        assertThat(asks(newStep(), P1).objects()).containsExactly("boot:p1:second");
+
+        run.seen.saw(P1, NodePresence.UP);
+        sendsNoActToAnotherMachine();
+    }
+
+    @Test
+    void theFirstNodeOfAStepIsCheckedBeforeTheSecondGetsItsChange() {
+        Stream.of(P1, P2).forEach(node -> run.seen.saw(node, NodePresence.UP));
+        run.hosts.when("p1", "service lost stop").losesTheLine();
+        CommandRunner step = newStep();
+        send(step, P1, "service lost stop");
+        boot(P1, "second");
+
+        assertThat(asks(step, P2).node()).isEqualTo("p1");
     }
 
     @Test

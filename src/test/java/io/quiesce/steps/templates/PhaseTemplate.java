@@ -68,6 +68,7 @@ record PhaseTemplate(
                     List.of()),
             onHosts("shut-down-hosts", 2, "hostsOutcome", "shutdown", "power off"),
             onHosts("switch-on-hosts", 2, "hostsOutcome", "power on", "boot", "BMC", "IPMI", "Redfish"),
+            onHosts("download-patches", 1, "downloadOutcome", "patch", "update", "fetch", "mirror"),
             onHosts("reboot-nodes", 1, "rebootOutcome", "restart", "patch", "update", "kernel"),
             onHosts("stop-applications", 2, "applicationsOutcome", "halt", "service"),
             onHosts("start-applications", 2, "applicationsOutcome", "service"),

@@ -42,6 +42,7 @@ public enum Fault {
     /** The init system says that it is shutting down, and the node still answers. */
     STOPPING,
     PATCH_FAILS,
+    MIRROR_DOWN,
     /** The repository has a newer version of a package of the stack. */
     PATCH_UPGRADES_STACK,
     /** Somebody else's upgrade holds the lock of dpkg. */

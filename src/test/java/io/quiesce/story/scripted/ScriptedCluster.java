@@ -66,11 +66,11 @@ public class ScriptedCluster implements CommandRunner {
         on("cat /proc/uptime", (node, line) -> describeUptime(node));
         on("uname -n\n.*", (node, line) -> prints(hostName(node), machineId(node), bootId(node)));
         on(".*product_uuid.*", (node, line) -> prints(machineId(node), uuid(node)));
-        on(".*section boot .*", (node, line) -> prints(identity(node)));
+        on(".*section boot .*", (node, line) -> prints(identity(node, line)));
         on(
                 ".*section privilege .*",
-                (node, line) ->
-                        prints(identity(node).part("privilege", has(node, Fault.NOT_ROOT) ? "lacks PRIVILEGE" : "")));
+                (node, line) -> prints(
+                        identity(node, line).part("privilege", has(node, Fault.NOT_ROOT) ? "lacks PRIVILEGE" : "")));
         on(
                 ".*section room .*",
                 (node, line) ->
@@ -87,6 +87,7 @@ public class ScriptedCluster implements CommandRunner {
             depooled.remove(node);
             return changed("repool", node);
         });
+        on(".*\ndownload\n", (node, line) -> download(node));
         on("install-updates|.*# of the patch\n", (node, line) -> patch(node));
         on(
                 ".*; would_change\n",
@@ -245,6 +246,7 @@ public class ScriptedCluster implements CommandRunner {
                 return exits(1, "timed out");
             }
             running.remove(application);
+            catchUp();
             return changed("halt", application);
         });
         on(application + " start", (node, line) -> {
@@ -324,6 +326,12 @@ public class ScriptedCluster implements CommandRunner {
             return lostConnection();
         }
         return shells.run(new Target(name, node), command);
+    }
+
+    public synchronized Optional<CommandResult> refusalOfOtherMachine(Target target, Command change) {
+        finishReboots();
+        return shells.refusalOfOtherMachine(
+                new Target(name, swappedAddresses.getOrDefault(target.node(), target.node())), change);
     }
 
     @Override
@@ -486,6 +494,15 @@ public class ScriptedCluster implements CommandRunner {
         return boots.containsKey(node) && has(node, Fault.RENAMED_AT_REBOOT) ? "dhcp-17" : node;
     }
 
+    private Exited download(String node) {
+        if (has(node, Fault.MIRROR_DOWN)) {
+            return exits(100, "E: Failed to fetch http://mirror.example.org/debian/dists/bookworm/InRelease");
+        }
+        return has(node, Fault.PATCH_UPGRADES_STACK)
+                ? exits(78, "nothing more is installed, since the patch would change packages of the stack: ceph-base")
+                : changed("download", node);
+    }
+
     private Exited patch(String node) {
         if (has(node, Fault.PATCH_FAILS)) {
             return exits(100, "E: Could not get lock /var/lib/dpkg/lock");
@@ -498,13 +515,16 @@ public class ScriptedCluster implements CommandRunner {
         return patched.contains(node) && !onNewKernel.contains(node);
     }
 
-    private Framed identity(String node) {
-        return new Framed()
+    private Framed identity(String node, String line) {
+        Framed identity = new Framed()
                 .part("name", hostName(node))
                 .part("id", machineId(node))
                 .part("os-id", machineId(node))
                 .part("boot", bootId(node))
                 .part("clock", Long.toString(timeOn(node).getEpochSecond()));
+        return line.contains("section init ")
+                ? identity.part("init", describeBoot(node).out().text().strip())
+                : identity;
     }
 
     protected String bootId(String node) {
