@@ -51,6 +51,7 @@ class SimulationSampleIT extends Simulation {
             "hosts+3+batches/patch-if-needed/Task_RebootHosts-1/peer-dies/db-2",
             "vxvm/series/Task_SurveyMemberForReboot-2/application-crashes-after-its-turn/vb-2",
             "ceph/seed/4",
+            "scripts/seed/10",
             "ovs/reboot/Task_StartVirtualMachines-1/command-stalls/ovs-m1/skip/insist",
             "vxvm/reboot/Task_HaltOtherApplications-1/command-stalls/vb-2/skip/offline-anyway/insist",
             "ovs/reboot/Task_AskVirtualMachinesToStop-1/command-stalls/ovs-m1/skip/skip/insist",

@@ -21,8 +21,6 @@ import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.DrawnChanges;
 import io.quiesce.steps.planning.RepeatedChecks;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.PassingWait;
 import io.quiesce.steps.support.RunWarnings;
 import java.util.List;
@@ -46,7 +44,6 @@ final class DrawnCheck implements RepeatedChecks {
     private final ReadOnlyRuns readOnly;
     private final DrawnChanges changes;
     private final Battery battery;
-    private final Participants participants;
     private final PassingWait passingWait;
     private final RunWarnings warnings;
 
@@ -59,7 +56,6 @@ final class DrawnCheck implements RepeatedChecks {
             ReadOnlyRuns readOnly,
             DrawnChanges changes,
             Battery battery,
-            Participants participants,
             PassingWait passingWait,
             RunWarnings warnings) {
         this.changes = changes;
@@ -70,7 +66,6 @@ final class DrawnCheck implements RepeatedChecks {
         this.steps = steps;
         this.readOnly = readOnly;
         this.battery = battery;
-        this.participants = participants;
         this.passingWait = passingWait;
         this.warnings = warnings;
     }
@@ -128,13 +123,12 @@ final class DrawnCheck implements RepeatedChecks {
 
     /**
      * Returns the checks whose warnings count as accepted, normally those of the approved plan. A {@code go-on}
-     * shutdown also accepts the new warnings of these checks that are passing, or that follow the death of a host, unless
-     * they are about data. The policy would have accepted them if they had come before the plan was made.
+     * shutdown also accepts the new warnings of these checks, unless they are about data. The policy would have accepted
+     * them if they had come before the plan was made.
      */
     private List<RecordedCheck> accepted(StepContext context, RecordedCheck now, List<RecordedCheck> approved) {
         if (now.obstacles(approved).isEmpty()
                 || !battery.hasGoOnPolicy(context.runId())
-                || !(hasLostHost(context) || warnings.find(context).mayPass(now, now.sameAmong(approved)))
                 || approved.stream().noneMatch(now::isSameCheck)
                 || !now.obstacles(List.of(now)).isEmpty()
                 || now.runsAnyOf(warnings.find(context).dataChecks())) {
@@ -143,10 +137,6 @@ final class DrawnCheck implements RepeatedChecks {
         context.note(Finding.abridged("Accepted, as was approved in advance: "
                 + Finding.sentences(now.findings(), now.findings().size())));
         return List.of(now);
-    }
-
-    private boolean hasLostHost(StepContext context) {
-        return !participants.forRun(context.runId()).absentFor(Absence.LOST).isEmpty();
     }
 
     @Override
