@@ -524,6 +524,13 @@ public final class Transcript {
                 .optional(Instant.class);
     }
 
+    /** The nodes on which a change of this step has succeeded. */
+    public Set<String> findChangedNodes(String runId, String step) {
+        String sql =
+                "select distinct node from command where root_id = ? and step = ? and kind = 'act' and exit_code = 0";
+        return database.sql(sql, runId, step).set(String.class);
+    }
+
     /** The nodes to which a run has sent anything, each once. */
     public List<Target> targets(String runId) {
         String sql = "select distinct cluster, node from command where root_id = ? order by cluster, node";

@@ -95,6 +95,12 @@ public @interface Described {
     String doneWhen() default "";
 
     /**
+     * Whether each turn of the step's loop sends the same change to the same nodes. That change proves their boots, so
+     * later turns probe only the other nodes.
+     */
+    boolean polls() default false;
+
+    /**
      * The boolean variable with which the step ends early, so that the diagram waits and then repeats it. The step does
      * that only if the task's input {@code longWait} is {@code phase}, which diagrams of earlier releases lack.
      */

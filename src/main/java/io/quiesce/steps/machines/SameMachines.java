@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -76,15 +77,15 @@ final class SameMachines implements MachineCheck {
 
     @Override
     public CommandRunner guarded(StepContext context, Step step) {
-        return context.runner().sendingThrough(new Guarded(context, canAsk(step))::run);
+        return context.runner()
+                .sendingThrough(new Guarded(context, step.getClass().getAnnotation(Described.class))::run);
     }
 
     /**
      * Whether a failure of this step reaches a person. Those of the clean-up and the health check do not, so a reboot
      * is reported by the next step instead.
      */
-    private static boolean canAsk(Step step) {
-        Described described = step.getClass().getAnnotation(Described.class);
+    private static boolean canAsk(@Nullable Described described) {
         return described != null && described.raisesStepFailed() && !described.refusesOnly();
     }
 
@@ -95,6 +96,7 @@ final class SameMachines implements MachineCheck {
         private final String runId;
         private final CommandRunner runner;
         private final boolean canAsk;
+        private final boolean polls;
 
         private boolean begun;
         private boolean checksBoots;
@@ -106,11 +108,12 @@ final class SameMachines implements MachineCheck {
 
         private List<SeenMachine> rebooted = List.of();
 
-        Guarded(StepContext context, boolean canAsk) {
+        Guarded(StepContext context, @Nullable Described described) {
             this.context = context;
             this.runId = context.runId();
             this.runner = context.runner();
-            this.canAsk = canAsk;
+            this.canAsk = canAsk(described);
+            this.polls = described != null && described.polls();
         }
 
         CommandResult run(Target target, Command command) {
@@ -206,6 +209,8 @@ final class SameMachines implements MachineCheck {
                         .isEmpty();
                 if (checksBoots && isFirstChange) {
                     unchecked.addAll(Target.listOf(target.cluster(), rebootDetector.watchedNodes(runId)));
+                    Set<String> polled = polls ? transcript.findChangedNodes(runId, context.step()) : Set.of();
+                    unchecked.removeIf(other -> polled.contains(other.node()));
                 }
                 begun = true;
             }

@@ -148,7 +148,7 @@ public final class PowerWait {
     }
 
     public static Duration pauseUntilOff(Duration waited) {
-        return Pauses.after(waited, Duration.ofMillis(200), Duration.ofSeconds(2));
+        return Pauses.after(waited, Duration.ofMillis(500), Duration.ofSeconds(2));
     }
 
     public static Duration pauseUntilUp(Duration waited) {

@@ -77,7 +77,7 @@ class PowerWaitTest {
 
     @Test
     void probesOftenAtFirstAndEverMoreSeldom() {
-        assertThat(PowerWait.pauseUntilOff(Duration.ZERO)).isEqualTo(Duration.ofMillis(200));
+        assertThat(PowerWait.pauseUntilOff(Duration.ZERO)).isEqualTo(Duration.ofMillis(500));
         assertThat(PowerWait.pauseUntilOff(Duration.ofSeconds(10))).isEqualTo(Duration.ofSeconds(1));
         assertThat(PowerWait.pauseUntilOff(Duration.ofHours(1))).isEqualTo(Duration.ofSeconds(2));
     }

@@ -77,6 +77,26 @@ class OddHostsStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(hosts.snapshotsLeft()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ovs-e2", ScriptedOpenVStorage.BACKEND})
+    void laterPollsOfTheFlushProbeOnlyTheBackendAndStillNoticeAnyReboot(String node) {
+        hosts.fault("ovs-e1", Fault.FROZEN_FLUSH);
+        StoryRun run = start(SHUTDOWN).approve();
+        run.until("the fifth poll", () -> probedDuringFlush(run, ScriptedOpenVStorage.BACKEND) >= 5);
+        assertThat(probedDuringFlush(run, "ovs-m3")).isLessThanOrEqualTo(1);
+
+        hosts.rebootByHand(node);
+
+        run.failsAt("Task_SampleFlush").because(StepFailureReason.UNEXPECTED_REBOOT);
+    }
+
+    private int probedDuringFlush(StoryRun run, String node) {
+        return jdbc.sql("select count(*) from command where root_id = ? and step = ? and node = ? and kind <> 'act'")
+                .params(run.id(), "Task_SampleFlush", node)
+                .query(Integer.class)
+                .single();
+    }
+
     /** The node may go off at any moment, and no other run must be working on the cluster then. */
     @Test
     void aNodeThatWasAskedToGoOffAndIsSilentKeepsTheCluster() {

@@ -31,7 +31,8 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.CLUSTER,
         plan = true,
         needs = "beginFlush",
-        doneWhen = "drained")
+        doneWhen = "drained",
+        polls = true)
 @Component
 public final class SampleFlush implements Step {
 
