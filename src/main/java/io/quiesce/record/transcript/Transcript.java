@@ -524,10 +524,12 @@ public final class Transcript {
                 .optional(Instant.class);
     }
 
-    /** The nodes on which a change of this step has succeeded. */
-    public Set<String> findChangedNodes(String runId, String step) {
+    /** The nodes whose last command of this step was a change that succeeded. */
+    public Set<String> findLastChanged(String runId, String step) {
         String sql =
-                "select distinct node from command where root_id = ? and step = ? and kind = 'act' and exit_code = 0";
+                """
+                select node from command where kind = 'act' and exit_code = 0
+                  and no in (select max(no) from command where root_id = ? and step = ? group by node)""";
         return database.sql(sql, runId, step).set(String.class);
     }
 

@@ -207,10 +207,14 @@ final class SameMachines implements MachineCheck {
                 isFirstChange = transcript
                         .lastRequest(runId, context.step(), context.since())
                         .isEmpty();
-                if (checksBoots && isFirstChange) {
+                if (checksBoots && (isFirstChange || polls)) {
                     unchecked.addAll(Target.listOf(target.cluster(), rebootDetector.watchedNodes(runId)));
-                    Set<String> polled = polls ? transcript.findChangedNodes(runId, context.step()) : Set.of();
-                    unchecked.removeIf(other -> polled.contains(other.node()));
+                }
+                if (polls) {
+                    // a node that has refused its poll is probed in the next attempt, but a silent one would only delay it
+                    Set<String> proved = transcript.findLastChanged(runId, context.step());
+                    unchecked.removeIf(
+                            other -> proved.contains(other.node()) || !(isFirstChange || seenNodes.isAnswering(other)));
                 }
                 begun = true;
             }
