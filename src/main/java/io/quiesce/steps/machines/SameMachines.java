@@ -211,7 +211,7 @@ final class SameMachines implements MachineCheck {
                     unchecked.addAll(Target.listOf(target.cluster(), rebootDetector.watchedNodes(runId)));
                 }
                 if (polls) {
-                    // a node that has refused its poll is probed in the next attempt, but a silent one would only delay it
+                    // the next attempt probes a node that has refused its poll; a silent one would only delay it
                     Set<String> proved = transcript.findLastChanged(runId, context.step());
                     unchecked.removeIf(
                             other -> proved.contains(other.node()) || !(isFirstChange || seenNodes.isAnswering(other)));
