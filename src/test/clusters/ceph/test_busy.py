@@ -63,7 +63,10 @@ class Busy(CephTest):
 
     def is_settled(self) -> bool:
         counts = ("pg_num", "pg_num_target", "pg_placement_num", "pg_placement_num_target")
-        return all(len({pool[name] for name in counts}) == 1 for pool in self.churned_pools()) and not self.ceph.lacking()
+        has_merged = all(len({pool[name] for name in counts}) == 1 for pool in self.churned_pools())
+        # For some seconds after a merge, the PGs' states are still those from before it.
+        is_reported = sum(pool["pg_num"] for pool in self.ceph.ask("osd dump")["pools"]) == self.ceph.ask("status")["pgmap"]["num_pgs"]
+        return has_merged and is_reported and not self.ceph.lacking()
 
     def test_three_rolls(self) -> None:
         moving = [pool["pool"] for pool in self.churned_pools()]
