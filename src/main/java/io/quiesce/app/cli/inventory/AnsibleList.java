@@ -36,7 +36,9 @@ final class AnsibleList {
         }
         Json.malformation(text).ifPresent(where -> {
             throw CliException.fault(
-                    "The input is not the JSON of 'ansible-inventory --list': it is broken at %s.".formatted(where));
+                    ("The input is not the JSON of 'ansible-inventory --list': it is broken at %s. For a file such as"
+                                    + " hosts.ini, run: ansible-inventory -i hosts.ini --list | quiesce inventory import")
+                            .formatted(where));
         });
         JsonNode root = Json.parse(text)
                 .filter(json -> json.path(META).path("hostvars").isObject() && json.has(ALL))

@@ -64,6 +64,7 @@ public final class CheckCommand implements Callable<Integer> {
                 size(inventory.clusters().size(), AllNodes.byTarget(inventory).size()),
                 ".");
         List<String> warnings = new ArrayList<>(stacksWithoutRunbook(inventory));
+        inventory.clusters().forEach(each -> warnings.addAll(ShippedRoles.warnings(each)));
         List<NodeHealth> nodes = List.of();
         if (connect) {
             console.progress("Connecting…");

@@ -6,9 +6,12 @@ import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.ShellWord;
 import io.quiesce.app.cli.Spelling;
 import io.quiesce.app.cli.Text;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.stacks.vxvm.Vxvm;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -39,14 +42,14 @@ public final class InitCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "STACK",
-            description = "ceph, hosts (plain Linux), open-vstorage, pacemaker, patroni, vxvm, or your own.")
+            description = "ceph, hosts (plain Linux), open-vstorage, pacemaker, patroni, or vxvm (also: veritas).")
     private String stack = "";
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "HOST",
-            description = "A host name or address, optionally followed by :PORT and by =ROLE,ROLE.")
+            description = "A host name, an address or NAME=ADDRESS, optionally followed by :PORT and by =ROLE,ROLE.")
     private List<String> hosts = new ArrayList<>();
 
     @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name. Default: the stack.")
@@ -61,6 +64,9 @@ public final class InitCommand implements Callable<Integer> {
     @Option(names = "--ssh-config", paramLabel = "FILE", description = "The ssh_config that the hosts need.")
     private @Nullable Path sshConfig;
 
+    @Option(names = "--custom", description = "Accept a stack or roles that only your own runbooks know.")
+    private boolean custom;
+
     @Option(names = "--output", paramLabel = "FILE", description = "A new file. Default: inventory.yml.")
     private Path output = DEFAULT_FILE;
 
@@ -73,16 +79,19 @@ public final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<String> warnings = new ArrayList<>(checkStack());
+        String id = stack.equals("veritas") ? Vxvm.STACK.id() : stack;
+        List<String> warnings = new ArrayList<>(checkStack(id));
         StarterInventory inventory = new StarterInventory(
-                stack,
+                id,
                 Objects.requireNonNullElse(cluster, stack),
                 HostArgument.parseAll(hosts),
                 Optional.ofNullable(user),
                 Optional.ofNullable(sshConfig).map(file -> ImportCommand.relativeTo(output, file.toString())));
         warnings.addAll(inventory.warnings());
         String yaml = inventory.yaml();
-        requireValid(yaml);
+        Cluster written = requireValid(yaml).clusters().get(0);
+        requireKnownRoles(written);
+        warnings.addAll(ShippedRoles.warnings(written));
         write(yaml);
 
         String option = output.equals(DEFAULT_FILE) ? "" : " --inventory " + ShellWord.quote(output.toString());
@@ -96,23 +105,38 @@ public final class InitCommand implements Callable<Integer> {
         return Exit.OK;
     }
 
-    /** Returns a warning for a stack that is not shipped. It is no error, because users write their own. */
-    private List<String> checkStack() {
+    /** Returns a warning for a stack that is not shipped, if the user has said that it is their own. */
+    private List<String> checkStack(String id) {
         List<String> shipped = BuiltInStacks.shippedIds();
-        String listed = String.join(", ", shipped);
-        if (!Stack.isWord(stack)) {
-            throw CliException.usage(
-                    "The stack is '%s', expected one of %s, or %s.".formatted(stack, listed, Stack.EXPECTED));
+        if (shipped.contains(id)) {
+            return List.of();
         }
-        return shipped.contains(stack)
-                ? List.of()
-                : List.of("Quiesce ships no runbooks for the stack '%s', only for %s.%s"
-                        .formatted(stack, listed, Spelling.hint(stack, shipped)));
+        String listed = String.join(", ", shipped);
+        if (!custom) {
+            throw CliException.usage(
+                    "The stack is '%s', expected one of %s.%s The stack comes before the hosts. For a stack of your own, add --custom."
+                            .formatted(id, listed, Spelling.hint(id, shipped)));
+        }
+        if (!Stack.isWord(id)) {
+            throw CliException.usage("The stack is '%s', expected %s.".formatted(id, Stack.EXPECTED));
+        }
+        return List.of("Quiesce ships no runbooks for the stack '%s', only for %s.".formatted(id, listed));
     }
 
-    private void requireValid(String yaml) {
+    private void requireKnownRoles(Cluster written) {
+        List<String> unknown = ShippedRoles.unknownIn(written);
+        if (!custom && !unknown.isEmpty()) {
+            List<String> known = ShippedRoles.of(written.stack().id()).known();
+            throw CliException.usage(
+                    ("The role is '%s', expected one of %s.%s For a role of your own, add --custom. For an address"
+                                    + " without a dot, write NAME=ADDRESS:22.")
+                            .formatted(unknown.get(0), String.join(", ", known), Spelling.hint(unknown.get(0), known)));
+        }
+    }
+
+    private Inventory requireValid(String yaml) {
         try {
-            InventoryFile.parse(yaml, output, BuiltInStacks.stacks());
+            return InventoryFile.parse(yaml, output, BuiltInStacks.stacks());
         } catch (InvalidInventoryException invalid) {
             throw CliException.usage(invalid.faults().stream()
                     .map(fault -> "\n  %s: %s; expected %s".formatted(fault.path(), fault.value(), fault.expected()))

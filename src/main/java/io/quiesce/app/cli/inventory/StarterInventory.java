@@ -64,8 +64,10 @@ record StarterInventory(
             case "ceph" ->
                 new Guide(
                         "docs/stacks/ceph.md",
-                        "Name each host as 'ceph node ls' does. Roles: mon, osd, mgr, mds, rgw, admin, client.",
-                        List.of("mon", "osd"));
+                        "Name each host as 'ceph node ls' does. Roles: %s."
+                                .formatted(
+                                        String.join(", ", ShippedRoles.of(stack).known())),
+                        ShippedRoles.of(stack).needed());
             case "open-vstorage" ->
                 new Guide(
                         "docs/stacks/open-vstorage.md",

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckCommandTest {
@@ -69,6 +70,26 @@ class CheckCommandTest {
 
         assertThat(check.exitCode()).isZero();
         assertThat(check.out()).contains("Warning", "'linux'", "ceph, hosts, open-vstorage, pacemaker, patroni, vxvm");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ceph | mons, osds | No node of the cluster web has the role mon",
+                "ceph | mon | No node of the cluster web has the role osd",
+                "ceph | mon, osd, mgrs | 'mgrs', which its runbooks ignore. Did you mean mgr?",
+                "patroni | etcd_only | Did you mean etcd-only?",
+                "patroni | etcd-only | no Patroni member",
+                "ceph | mon, osd, rack-1 | is valid: 1 cluster, 1 node.",
+                "hosts | members | is valid: 1 cluster, 1 node."
+            })
+    void warnsOfRolesThatCannotWorkButPasses(String stack, String roles, String expected) throws IOException {
+        Session check = check(INVENTORY.replace("hosts", stack).replace("port: 1", "roles: [%s]".formatted(roles)));
+
+        assertThat(check.exitCode()).isZero();
+        assertThat(check.out()).contains(expected);
+        assertThat(check.out().contains("Warning")).isEqualTo(!expected.startsWith("is valid"));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.quiesce.app.cli.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Session;
@@ -54,12 +55,36 @@ class InitCommandTest {
         "a.east a.west, a.east a.west",
         "127.0.0.1:1 127.0.0.1:2, 127.0.0.1-1 127.0.0.1-2",
         "192.0.2.1 2001:db8::1 [2001:db8::2]:2222, 192.0.2.1 2001-db8-1 2001-db8-2",
+        "web-1=192.0.2.1 web-2=b:2222, web-1 web-2",
+        "x=192.0.2.1 a.east a.west, x a.east a.west",
         "null no, null no"
     })
     void namesEachNodeAfterItsHost(String hosts, String names) {
         init("hosts " + hosts);
 
         assertThat(cluster().nodes()).extracting(Node::name).containsExactly(names.split(" "));
+    }
+
+    @Test
+    void takesANameWithItsAddressAndRoles() {
+        init("ceph ce-1=192.0.2.1:2222=mon,osd ce-2=b=osd");
+
+        assertThat(cluster().nodes())
+                .extracting(Node::name, Node::address, Node::port, node -> node.roles()
+                        .size())
+                .containsExactly(tuple("ce-1", "192.0.2.1", 2222, 2), tuple("ce-2", "b", 22, 1));
+    }
+
+    @Test
+    void knowsVeritasByItsName() {
+        assertThat(init("veritas vx1 vx2").out()).doesNotContain("Warning");
+        assertThat(cluster().stack().id()).isEqualTo("vxvm");
+    }
+
+    @Test
+    void writesTheUsersOwnRolesWhenToldSo() {
+        assertThat(init("hosts a=web --custom").out()).doesNotContain("Warning");
+        assertThat(cluster().nodes().get(0).roles()).containsExactly(new Role("web"));
     }
 
     @Test
@@ -89,6 +114,13 @@ class InitCommandTest {
             value = {
                 "hosts | HOST",
                 "Ceph a | expected one of ceph, hosts",
+                "cehp a | Did you mean ceph?",
+                "web-1 web-2 web-3 | The stack comes before the hosts",
+                "Mine a --custom | lower-case",
+                "ceph a=mons,osds | 'mons', expected one of mon, osd, mgr, mds, rgw, admin, client. Did you mean mon?",
+                "hosts a=b | NAME=ADDRESS:22",
+                "hosts a=192.0.2.1 a=192.0.2.2 | also at",
+                "hosts =192.0.2.1 | name",
                 "hosts a,b | Separate hosts with spaces",
                 "hosts ops@a | --user",
                 "hosts a:65536 | a:65536",
@@ -128,9 +160,9 @@ class InitCommandTest {
     void reportsAnUnknownStackAndTheNextCommandAsJson() {
         Path output = folder.resolve("my hosts.yml");
 
-        Session init = Session.of("init", "cehp", "a", "--json", "--output=" + output);
+        Session init = Session.of("init", "mine", "a", "--custom", "--json", "--output=" + output);
 
-        assertThat(init.json().at("/warnings/0").asText()).endsWith("Did you mean ceph?");
+        assertThat(init.json().at("/warnings/0").asText()).contains("no runbooks for the stack 'mine'");
         assertThat(init.json().path("next").asText()).isEqualTo("quiesce inventory keyscan --inventory '%s'", output);
     }
 
