@@ -33,9 +33,7 @@ final class PowerRequestException extends Exception {
 
     /** Not sent, because this engine stalled or lost the database, and another engine may have taken over. */
     static PowerRequestException overtaken() {
-        return notSent(
-                Reason.BROKEN,
-                "not sent, since another engine may have taken over: this one stalled or cannot reach the database");
+        return notSent(Reason.BROKEN, "not sent, since this server stalled or cannot reach its database");
     }
 
     /** The BMC answered and did nothing, or the server that answered cannot be trusted as the BMC. */

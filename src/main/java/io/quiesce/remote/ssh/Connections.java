@@ -63,8 +63,7 @@ final class Connections implements AutoCloseable {
             Exec.giveBack(pool, session, background);
             throw new NotConnectedException(
                     Reason.BROKEN,
-                    "%s: not sent, since another engine may have taken over: this one stalled or cannot reach the database"
-                            .formatted(endpoint),
+                    "%s: not sent, since this server stalled or cannot reach its database".formatted(endpoint),
                     null);
         }
         return new Exec(pool, session, request, budget, background);

@@ -21,7 +21,7 @@ public enum BmcCode implements FindingCode {
             "address",
             "reason"),
     SILENT_BEFORE_RESTART(
-            "The BMC at {address} cannot be queried: {reason}. You must power the node on manually.",
+            "The BMC at {address} cannot be queried: {reason}. If the node is off, you must power it on manually.",
             "address",
             "reason"),
     CONTRADICTED(

@@ -38,9 +38,13 @@ public record ClusterDetail(
 
     /**
      * Returns a problem's advice, and points to the offered runbook if that fixes it. Otherwise "Switch them on" would
-     * read as an instruction to do by hand what the runbook does safely.
+     * read as an instruction to do by hand what the runbook does safely. While a run holds the cluster, there is no
+     * advice: the problem may be that run's own work.
      */
     public String adviceFor(ShownState.Problem problem) {
+        if (row.cluster().use() != null) {
+            return "";
+        }
         Remedy named = problem.remedy();
         return remedy().filter(button -> named != null
                         && button.runbook().equals(named.runbook())

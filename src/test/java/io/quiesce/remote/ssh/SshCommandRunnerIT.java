@@ -320,7 +320,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
             assertThat(result).isInstanceOfSatisfying(NotStarted.class, refused -> {
                 assertThat(refused.reason()).isEqualTo(Reason.BROKEN);
-                assertThat(refused.why()).contains("another engine may have taken over");
+                assertThat(refused.why()).contains("this server stalled");
             });
             // reads and stop requests are never held back
             assertThat(stale.run(NODE, Command.readOnly(newId(), "test -e done", PATIENT)))

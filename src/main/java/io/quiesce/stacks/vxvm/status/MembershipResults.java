@@ -25,6 +25,7 @@ import java.util.TreeMap;
  * @param readings the probe result of each node that answers on SSH
  * @param isAnySilent whether another node is silent without being known to be off; it may still be a member
  * @param notPutBack the nodes from which a leave took something that no rejoin has put back
+ * @param draining those of them whose leave is at work and has not yet asked them to leave
  * @param rejoin the id of the runbook that brings a node back
  */
 public record MembershipResults(
@@ -32,6 +33,7 @@ public record MembershipResults(
         Map<String, Reading<Member>> readings,
         boolean isAnySilent,
         Set<String> notPutBack,
+        Set<String> draining,
         String rejoin) {
 
     private static final String MEMBERSHIP = "CVM membership";
@@ -48,6 +50,10 @@ public record MembershipResults(
                         .build(WARNING, "The state of CVM on %s cannot be read.".formatted(node)));
             } else if (!members.containsKey(node)) {
                 results.addAll(checkOutsider(reading.orElseThrow(), !members.isEmpty()));
+            } else if (draining.contains(node)) {
+                results.add(new CheckReport(MEMBERSHIP + " of " + node, node)
+                        .node(node, "being drained")
+                        .build(WARNING, node + " is being drained."));
             } else if (notPutBack.contains(node)) {
                 results.add(new CheckReport(MEMBERSHIP + " of " + node, node)
                         .node(node, "not restored")

@@ -23,10 +23,11 @@ class VxvmResultsTest {
     private final Cvm cvm = Cvm.ofFour();
     private boolean isAnySilent;
     private Set<String> notPutBack = Set.of();
+    private Set<String> draining = Set.of();
 
     private ClusterState state() {
-        List<CheckResult> checks =
-                new ArrayList<>(new MembershipResults("vx", cvm.all(), isAnySilent, notPutBack, "rejoin").all());
+        List<CheckResult> checks = new ArrayList<>(
+                new MembershipResults("vx", cvm.all(), isAnySilent, notPutBack, draining, "rejoin").all());
         checks.addAll(new StorageResults("vx", cvm.all(), "assess").all());
         return new ClusterState("vx", "run", Instant.EPOCH, checks);
     }
@@ -46,6 +47,18 @@ class VxvmResultsTest {
         notPutBack = Set.of("vx2");
 
         assertThat(state().remedy()).contains(new Remedy("rejoin", "vx2"));
+    }
+
+    @Test
+    void doesNotAdviseUndoingALeaveThatIsAtWork() {
+        notPutBack = Set.of("vx2");
+        draining = Set.of("vx2");
+
+        assertThat(state().remedy()).isEmpty();
+        assertThat(state().problems()).singleElement().satisfies(problem -> {
+            assertThat(problem.sentence()).isEqualTo("vx2 is being drained.");
+            assertThat(problem.advice()).isNull();
+        });
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -13,6 +14,9 @@ import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.status.MembershipResults;
 import io.quiesce.stacks.vxvm.status.StorageResults;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
@@ -41,9 +45,19 @@ public final class CheckMembers implements Step {
     private final UndoneChanges undone;
     private final Cautions cautions;
     private final CheckResults results;
+    private final ClusterLocks locks;
+    private final LeaveRecords records;
 
     CheckMembers(
-            AbsentHosts absent, NodeChanges changes, UndoneChanges undone, Cautions cautions, CheckResults results) {
+            AbsentHosts absent,
+            NodeChanges changes,
+            UndoneChanges undone,
+            Cautions cautions,
+            CheckResults results,
+            ClusterLocks locks,
+            LeaveRecords records) {
+        this.locks = locks;
+        this.records = records;
         this.absent = absent;
         this.changes = changes;
         this.undone = undone;
@@ -59,8 +73,14 @@ public final class CheckMembers implements Step {
         boolean isAnySilent = absent.isAnySilent(context);
         undone.close(context, readings);
         Set<String> notPutBack = notPutBack(cluster, readings.keySet());
-        List<CheckResult> found = new ArrayList<>(
-                new MembershipResults(cluster, readings, isAnySilent, notPutBack, RejoinPreflightResult.REJOIN).all());
+        List<CheckResult> found = new ArrayList<>(new MembershipResults(
+                        cluster,
+                        readings,
+                        isAnySilent,
+                        notPutBack,
+                        draining(cluster, notPutBack),
+                        RejoinPreflightResult.REJOIN)
+                .all());
         found.addAll(new StorageResults(cluster, readings, ASSESS_RECOVERY).all());
         results.save(context.runId(), found);
         clearGabCautions(context, readings);
@@ -71,6 +91,16 @@ public final class CheckMembers implements Step {
         return nodes.stream()
                 .filter(node -> changes.findPending(cluster, node)
                         .filter(leave -> !RejoinPlan.undoing(leave.record()).isEmpty())
+                        .isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    private Set<String> draining(String cluster, Set<String> nodes) {
+        return nodes.stream()
+                .filter(node -> changes.findPending(cluster, node)
+                        .map(DatedLeaveRecord::run)
+                        .filter(run ->
+                                locks.runExists(run) && records.findByRun(run).leave() == LeaveProgress.NOT_ASKED)
                         .isPresent())
                 .collect(Collectors.toSet());
     }
