@@ -5,7 +5,6 @@ import { Consent } from './consent.js';
 import { element, showText } from './elements.js';
 import { approvalSentence, hasOrder } from './order.js';
 import { isBlocked, planFacts, planNotices, planOrigin, warningsOf } from './plan.js';
-import { counted } from './words.js';
 
 // Such as "Shut down ovs-lab now?"
 export function approvalHeadline({ view, starts }, live) {
@@ -54,8 +53,7 @@ export class Approval {
       return [lead('Waiting for someone else to answer.')];
     }
     if (!this.blocked) {
-      const count = this.warnings.length;
-      return [lead(`Review the plan${count > 0 ? ` and accept ${counted(count, 'warning', 'warnings')}` : ''}, then approve it.`)];
+      return [];
     }
     const button = this.live.plan?.remedies.find(remedy => remedy.blocks)?.button;
     if (!button || !this.mayRestart()) {
@@ -80,11 +78,10 @@ export class Approval {
   }
 
   cost({ value, cost: ofForm = '' }) {
-    const { drainLimit, stallLimit } = this.view;
-    const stall = stallLimit ? ` or makes no progress for ${stallLimit}` : '';
+    const { drainLimit } = this.view;
     const cost = value === 'approve' && hasOrder(this.live.series) ? approvalSentence(this.live.series) : ofForm;
     return value === 'approve' && drainLimit
-      ? `${cost} You are asked again if a step fails, or if a wait exceeds ${drainLimit}${stall}.`
+      ? `${cost} You are asked again if a step fails, or a wait stalls or exceeds ${drainLimit}.`
       : cost;
   }
 

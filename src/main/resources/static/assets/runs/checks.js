@@ -8,7 +8,7 @@ export function checkRows({ checks = [], findings }, cluster) {
   const rows = [
     ...checks.map(check => ({ ...check, results: [check], subjects: check.subject === cluster ? [] : [check.subject] })),
     ...findings.filter(finding => !isOfCheck(finding))
-      .map(({ severity, notChecked, subject, text }) => ({ severity, notChecked, sentence: text, results: [], subjects: [subject] })),
+      .map(({ severity, notChecked, code, subject, text }) => ({ severity, notChecked, code, sentence: text, results: [], subjects: [subject] })),
   ];
   const all = merged(rows).map(row => ({ ...row, status: statusOf(row) }));
   return {

@@ -1,9 +1,9 @@
-// Shows the progress of a drain as a sentence, a plot and a table. A plain wait has no plot.
+// Shows the progress of a drain as a sentence, a plot and a table. Only an amount that changes has a plot.
 
 import { instanceTitles } from './diagram.js';
 import { element, scrollingTable, syncChildren, setText, show } from './elements.js';
 import { loadPlotLibrary } from './vendored.js';
-import { clock, moment } from './words.js';
+import { capitalized, clock, moment } from './words.js';
 
 const HEIGHT = 200;
 
@@ -86,7 +86,8 @@ export class DrainView {
 
   render(live) {
     const { drain } = live;
-    show(this.section, drain !== null);
+    const isOverWithoutTrace = drain?.left === 0 && drain.sentence && !hasPlot(drain) && this.chosen === null;
+    show(this.section, drain !== null && !isOverWithoutTrace);
     this.showDrainButtons(live);
     if (!drain) {
       return;
@@ -95,11 +96,10 @@ export class DrainView {
     setText(this.section.querySelector('h2, h3'), drain.left === 0 ? 'Wait history' : wait?.title ?? 'Remaining');
     const sentence = wait ? waitSentence(wait, drain) : amountSentence(drain);
     setText(this.sentence, `${sentence.replace(/\.$/, '')} (${moment(drain.updated)}).`);
-    this.showRows(Array.isArray(drain.rows) ? drain.rows : [],
+    this.showRows(Array.isArray(drain.rows) && !isOneLine(drain) ? drain.rows : [],
       drain.sentence ? OF_CHECK : (wait ?? DRAINS[drain.name] ?? OTHER).columns);
-    const hasPlot = !wait && drain.samples.length > 1;
-    show(this.canvas, hasPlot);
-    if (hasPlot) {
+    show(this.canvas, hasPlot(drain));
+    if (hasPlot(drain)) {
       this.updatePlot(drain);
     }
   }
@@ -194,10 +194,15 @@ function waitSentence(wait, drain) {
   return drain.left === 0 ? wait.whenOver : wait.whileWaiting;
 }
 
+const hasPlot = ({ name, total, samples }) => !WAITS[name] && total > 1 && new Set(samples.map(([, left]) => left)).size > 1;
+
+const isOneLine = ({ sentence, rows }) => rows.length === 1 && sentence === rows[0].what;
+
 // The server phrases an unfinished drain in `known`, and gives the unit in the plural.
-function amountSentence({ name, left, total, unit, known, sentence }) {
+function amountSentence({ name, left, total, unit, known, sentence, rows, waitingFor }) {
   if (sentence) {
-    return sentence;
+    // The sentence of a wait for several things repeats the first rows of its table.
+    return rows.length > 1 && sentence.startsWith(rows[0].what) ? capitalized(waitingFor) : sentence;
   }
   if (total === 0) {
     return 'There was nothing to wait for';

@@ -3,21 +3,24 @@
 
 import { checkRows, rowSentence } from './checks.js';
 import { element } from './elements.js';
-import { nodeCells } from './nodes.js';
+import { countsByPresence, nodeCells } from './nodes.js';
 import { hasOrder, isOfSite, orderCells, paceSentences, scopeSentence } from './order.js';
 import { STATUS_WORDS, statusSign } from './signs.js';
 import { loadStyle } from './vendored.js';
 import { age, capitalized, counted, listed, shortTime } from './words.js';
 
-const MAX_UNFOLDED_ROWS = 10;
 const MAX_NAMED_NODES = 10;
 const MAX_NAMED_OBJECTS = 5;
 const MAX_FINDING_LENGTH = 600;
 const MAX_REASONS = 2;
 
+// The notes that tell of an outage or of data at risk. The others need no decision, and are folded.
+const UNFOLDED_NOTES = ['application.runs', 'open-change.still-in-effect', 'openvstorage.restart.guests-stay-off',
+  'openvstorage.restart.unflushed', 'site.stays-as-it-is'];
+
 const KINDS = { change: 'Change', check: 'Check', wait: 'Wait', read: 'Read-only' };
 const MARKS = { added: 'Added', changed: 'Changed', removed: 'Removed' };
-const PLURALS = { warning: 'warnings', note: 'notes' };
+const PLURALS = { warning: 'warnings' };
 const SEVERITY_CLASSES = { blocks: 'plan-blocks', 'needs consent': 'plan-consent' };
 
 const quiet = text => element('span', { class: 'plan-quiet', text });
@@ -36,18 +39,17 @@ export const warningsOf = (view, live) =>
 export function planFacts(view, live) {
   // The stored plan has the order of a series in words. Here it has a section.
   const others = hasOrder(live.series) && !isOfSite(live.series) ? scopeSentence(live.series) : view.others;
-  return [
-    ...(isBlocked(view) ? whyBlocked(view, live) : [powerSentence(live), others, view.from])
-      .filter(Boolean).map(text => element('p', { text: /[.!?\u2026]$/.test(text) ? text : `${text}.` })),
-    ...planNotices(view),
-  ];
+  const sentences = (isBlocked(view) ? whyBlocked(view, live) : [powerSentence(live), others, view.from, live.plan?.lastTime])
+    .filter(Boolean).map(text => (/[.!?\u2026]$/.test(text) ? text : `${text}.`));
+  return [...(sentences.length > 0 ? [element('p', { text: sentences.join(' ') })] : []), ...planNotices(view)];
 }
 
 export function planNotices(view) {
   const verdict = (applies, className, label, text) =>
     applies && element('p', { class: `plan-verdict ${className}` }, element('strong', { text: label }), ` ${text}`);
+  const irreversible = view.steps.filter(step => step.irreversible).map(step => `Step ${step.order} cannot be undone.`).join(' ');
   return [
-    verdict(view.irreversible && !isBlocked(view), 'plan-blocks plan-irreversible', 'Irreversible.', view.irreversible),
+    verdict(view.irreversible && !isBlocked(view), 'plan-blocks plan-irreversible', 'Irreversible.', irreversible || view.irreversible),
     verdict(view.agreedBy, 'plan-consent', `This is not the plan that ${view.agreedBy} approved.`,
       'That plan was old, so the cluster was checked again, and something has changed.'),
     verdict(view.steps.some(markOf), 'plan-edited', 'This runbook was edited.',
@@ -56,9 +58,8 @@ export function planNotices(view) {
 }
 
 export function planOrigin(view, { run }) {
-  return element('p', { class: 'plan-small' },
-    `${capitalized(view.title)}, requested by ${view.startedBy} at ${shortTime(run.started)}.`,
-    ' Reason: ', element('span', { class: 'q-reason', text: view.reason }));
+  return element('p', { class: 'plan-small plan-origin' },
+    `Requested by ${view.startedBy} at ${shortTime(run.started)}: `, element('span', { class: 'q-reason', text: view.reason }));
 }
 
 function whyBlocked(view, live) {
@@ -115,7 +116,7 @@ export function planNotChecked(view, live) {
   return element('div', { class: 'plan' }, new PlanLists(view, live, null).notChecked());
 }
 
-export const planNodes = (view, live) => new PlanLists(view, live, null).nodes();
+export const planNodes = (view, live, wholeUrl) => new PlanLists(view, live, wholeUrl).nodes();
 
 export function planFingerprint(view) {
   return element('p', { class: 'plan-small plan-fingerprint' }, 'Plan fingerprint: ',
@@ -139,15 +140,15 @@ class PlanLists {
     return this.wholeUrl && element('a', { href: this.wholeUrl, text });
   }
 
-  section(list, title, summary, content, control = null) {
+  section(list, title, summary, content, { control = null, isFolded = false } = {}) {
     const total = this.view.cut?.[list];
     const cutNotice = total && element('p', { class: 'plan-verdict plan-consent' },
       element('strong', { text: `Only the first ${this.view[list].length} of ${total} are shown.` }),
       ' An approval covers all of them. ', this.linkToWhole('Open the full plan.'));
-    return element('section', { class: `plan-${list}` },
-      element('div', { class: 'plan-head' },
-        element('h3', {}, `${title} `, element('span', { class: 'plan-quiet' }, ...summary)), control),
-      cutNotice ?? null, content);
+    const heading = element('h3', {}, `${title} `, element('span', { class: 'plan-quiet' }, ...summary));
+    return element('section', { class: `plan-${list}` }, ...(isFolded && this.wholeUrl && !total
+      ? [element('details', {}, element('summary', {}, heading), content)]
+      : [element('div', { class: 'plan-head' }, heading, control), cutNotice ?? null, content]));
   }
 
   folded(isLong, summary, content) {
@@ -170,9 +171,7 @@ class PlanLists {
         ...Object.values(columns).map(text => element('th', { scope: 'col', text })))),
       element('tbody', {}, ...rows.map(row =>
         element('tr', {}, ...Object.keys(columns).map(key => element('td', { text: row[key] ?? '' }))))));
-    const isLong = list !== 'changes' && rows.length > MAX_UNFOLDED_ROWS;
-    return this.section(list, title, [String(this.view.cut?.[list] ?? rows.length)],
-      this.folded(isLong, `Show ${rows.length} rows`, table));
+    return this.section(list, title, [String(this.view.cut?.[list] ?? rows.length)], table, { isFolded: list !== 'changes' });
   }
 
   notChecked() {
@@ -184,7 +183,7 @@ class PlanLists {
 
   checks(again, consent) {
     const { notChecked, problems, passed } = checkRows(this.view, this.live.run.cluster);
-    const counts = Object.keys(STATUS_WORDS)
+    const counts = Object.keys(STATUS_WORDS).filter(status => status !== 'note')
       .map(status => [countOf([...problems, ...passed], row => row.status === status), status])
       .filter(([count]) => count > 0)
       .map(([count, status]) => counted(count, status, PLURALS[status] ?? status));
@@ -194,12 +193,16 @@ class PlanLists {
     const isComplete = notChecked.length === 0 && !this.view.cut?.findings;
     const verdict = isComplete ? 'All checks passed.' : 'The other checks passed.';
     const warnings = problems.filter(row => row.severity === 'needs consent');
+    const notes = problems.filter(row => row.status === 'note' && !UNFOLDED_NOTES.includes(row.code));
+    const items = list => list.map((row, index) => this.problem(row, list.slice(0, index), consent?.ofWarnings[warnings.indexOf(row)]));
     const rows = [
-      ...problems.map((row, index) => this.problem(row, problems.slice(0, index), consent?.ofWarnings[warnings.indexOf(row)])),
+      ...items(problems.filter(row => !notes.includes(row))),
       passed.length > 0 ? this.passed(passed) : null,
       isQuiet ? checkRow({ status: 'ok' }, acrossRow(verdict)) : null];
     return this.section('findings', 'Pre-flight checks', [counts.join(', '), checked],
-      element('div', {}, element('ul', {}, ...rows), ...consent?.further ?? []), again);
+      element('div', {}, element('ul', {}, ...rows), ...consent?.further ?? [],
+        notes.length > 0 ? this.folded(true, counted(notes.length, 'note', 'notes'), element('ul', {}, ...items(notes))) : null),
+      { control: again });
   }
 
   problem(row, earlier, tick) {
@@ -259,8 +262,9 @@ class PlanLists {
       return null;
     }
     loadStyle('runs/answer.css');
-    const summary = state ? [state.headline, checkedAgo(state.checkedAt, ' \u00b7 ')] : [];
-    return this.section('nodes', 'Nodes', summary, nodeCells(nodes, state));
+    const isFolded = nodes.every(node => node.presence === 'UP') && !state?.problems.length;
+    const summary = state && !isFolded ? [state.headline, checkedAgo(state.checkedAt, ' \u00b7 ')] : [countsByPresence(nodes)];
+    return this.section('nodes', 'Nodes', summary, nodeCells(nodes, state), { isFolded });
   }
 
   // Read-only commands that have run by now are folded, unless an editor has changed them.
@@ -268,7 +272,7 @@ class PlanLists {
     const { steps, cut } = this.view;
     const isPast = step => step.drawn?.status && step.kind !== 'change' && !markOf(step);
     const past = steps.filter(isPast);
-    const rows = joinedByNode(steps.filter(step => !isPast(step)));
+    const rows = joinedByStep(joinedByNode(steps.filter(step => !isPast(step))));
     const count = new Set(rows.map(step => step.order).filter(Boolean)).size;
     const { series } = this.live;
     const summary = (cut?.steps ? 'shown here: ' : '')
@@ -289,7 +293,7 @@ class PlanLists {
         list(past)));
     const isPerNode = hasOrder(series) && !isOfSite(series);
     return this.section('steps', isPerNode ? 'On each node' : 'Plan', [summary], content,
-      this.wholeUrl && steps.some(step => step.drawn || step.command) ? commandsToggle(content) : null);
+      { control: this.wholeUrl && steps.some(step => step.drawn || step.command) ? commandsToggle(content) : null });
   }
 
   step(step) {
@@ -302,9 +306,11 @@ class PlanLists {
       element('div', { class: 'plan-wide' }, ...(drawn ? drawnSentence(drawn) : [capitalized(step.what)]),
         step.irreversible ? element('span', { class: 'plan-tag plan-forceful', text: 'Irreversible' }) : null,
         this.needsCommand(step) ? element('code', { text: ` ${abridged(drawn.command)}` }) : null),
-      element('div', { class: 'plan-where' }, this.nodeNames(drawn?.nodes ?? step.nodes ?? [step.node]),
+      element('div', { class: 'plan-where' },
+        step.parts ? `on ${counted(step.nodes.length, 'node', 'nodes')}` : this.nodeNames(drawn?.nodes ?? step.nodes ?? [step.node]),
         drawn?.pace || step.role ? small(` (${drawn?.pace ?? step.role})`) : null),
       drawn ? this.more(drawn.script ? 'Script' : 'Command', this.commandOf(drawn), Boolean(mark)) : null,
+      step.parts ? this.more('Nodes', step.parts.flatMap(partOfStep)) : null,
       step.command ? this.more('Command', [element('pre', { text: step.command })]) : null);
   }
 
@@ -365,6 +371,21 @@ function joinedByNode(steps) {
     rows.set(key, row);
   });
   return [...rows.values()];
+}
+
+// The rows of one step, which differ from node to node, become one row that unfolds to them.
+function joinedByStep(rows) {
+  const steps = new Map();
+  rows.forEach((row, index) => {
+    const key = row.summary ? JSON.stringify([row.order, row.summary]) : index;
+    steps.set(key, [...steps.get(key) ?? [], row]);
+  });
+  return [...steps.values()].map(parts => (parts.length === 1 ? parts[0] : {
+    ...parts[0], parts, what: parts[0].summary, nodes: parts.flatMap(part => part.nodes), role: null, command: null }));
+}
+
+function partOfStep({ nodes, what, command }) {
+  return [element('p', { text: `${nodes.join(', ')}: ${what}` }), command ? element('pre', { text: command }) : null];
 }
 
 // The plan of a site names a node as cluster/node. Under the heading of its cluster, the node is enough.

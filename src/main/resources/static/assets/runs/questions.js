@@ -6,7 +6,7 @@ import { fetchBar, showOpenQuestions } from './bar.js';
 import { element, syncChildren, setHeadline, show, showText } from './elements.js';
 import { Field } from './field.js';
 import { paragraphs, renderPart, replaceParts, risks, table } from './parts.js';
-import { isBlocked, planFingerprint, planLists, planNodes } from './plan.js';
+import { isBlocked, planLists, planNodes } from './plan.js';
 import { fetchJson, RunSource, urlOf } from './source.js';
 import { startAfterEnd } from './starting.js';
 import { bundleLink } from './support.js';
@@ -164,8 +164,7 @@ class Question {
     this.host = element('article', { class: 'ask-one', 'aria-labelledby': this.id },
       // A plan is read before it is answered.
       ...(question.plan
-        ? [...top, this.parts, element('div', { class: 'ask-approval' }, this.choices, this.formHost),
-          planFingerprint(question.plan.view)]
+        ? [...top, this.parts, element('div', { class: 'ask-approval' }, this.choices, this.formHost)]
         : [element('div', { class: 'ask-screen' }, ...top, this.items, this.choices), this.formHost, this.parts,
           element('p', {}, link(commands, 'Commands of this step'))]),
       ...supportOffer(question));
@@ -252,7 +251,8 @@ class Question {
   // Leaves the lists alone, in which the reader may have unfolded something.
   showCluster() {
     this.intro.replaceChildren(...this.approval.facts());
-    this.parts.querySelector('.plan-nodes')?.replaceWith(planNodes(this.question.plan.view, this.questions.live));
+    const { view, whole } = this.question.plan;
+    this.parts.querySelector('.plan-nodes')?.replaceWith(planNodes(view, this.questions.live, urlOf(whole.slice(1))));
   }
 
   async rejectAndStart(button) {
@@ -267,7 +267,7 @@ class Question {
 
   showChoices() {
     this.closeForm();
-    this.choices.replaceChildren(...this.question.choices.map((choice, index) =>
+    this.choices.replaceChildren(...this.question.choices.filter(isWorthShowing).map((choice, index) =>
       (this.approval?.blocked && choice.value === 'approve'
         ? this.approval.refusal()
         : this.renderChoice(choice, index))));
@@ -288,7 +288,12 @@ class Question {
   }
 
   needsForm(choice) {
-    return choice.force || choice.needsComment || this.question.fields.length > 0;
+    return choice.force || choice.needsComment || this.fieldsOf(choice).length > 0;
+  }
+
+  fieldsOf(choice) {
+    const { fields, skipField } = this.question;
+    return choice.value === 'skip' && skipField ? [...fields, skipField] : fields;
   }
 
   choose(choice, button, refusal) {
@@ -302,7 +307,7 @@ class Question {
 
   // Asks for the fields and the comment that go with a choice.
   openForm(choice, choiceButton) {
-    const fields = this.question.fields.map((field, index) => new Field(field, `${this.id}-field-${index}`));
+    const fields = this.fieldsOf(choice).map((field, index) => new Field(field, `${this.id}-field-${index}`));
     const refusal = element('p', { class: 'ask-refused', id: `${this.id}-refused`, role: 'alert', hidden: true });
     const [commentLabel, comment] = this.commentElements(choice, refusal);
     const submitButton = element('button', {
@@ -369,6 +374,9 @@ class Question {
     }
   }
 }
+
+// Other refused choices are shown with their reason. That no patch is running needs no explanation.
+const isWorthShowing = ({ value, whyNot }) => !(value === 'kill' && whyNot);
 
 function choiceClass(choice, choices) {
   if (choice.force) {

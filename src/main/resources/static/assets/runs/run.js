@@ -8,7 +8,7 @@ import { byId, element, fillIfChanged, syncChildren, setOptions, setText, show, 
 import { lazyDetails } from './folded.js';
 import { namesByPresence } from './nodes.js';
 import { planFacts, planFingerprint, planLists, planNotices } from './plan.js';
-import { runLink, SeriesPanel } from './series.js';
+import { runLink, runningChanges, SeriesPanel } from './series.js';
 import { renderValue } from './shown.js';
 import { PORTION, RecordSource, RunSource } from './source.js';
 import { start } from './starting.js';
@@ -26,7 +26,7 @@ const ON_THIS_PAGE = 'the page of the run';
 const SELF_EVIDENT = { Task_ApprovePlan: ' for the plan', Task_ConfirmForce: ' as the second person' };
 const ACTIONS = {
   abort: 'aborted the run', pause: 'asked for a pause', resume: 'withdrew the request for a pause', skip: 'skipped a node',
-  requeue: 'requeued a node',
+  requeue: 'requeued a node', stop: 'chose to end the series after a failed patch', continue: 'chose to go on after a failed patch',
 };
 
 const title = document.title;
@@ -76,10 +76,21 @@ async function showRun(live) {
   showDecisions(live);
   showReports(live.reports);
   showNotes(live);
-  setOptions(search.elements.node, live.grid.map(({ node }) => [node, node]).sort());
-  setOptions(search.elements.step, live.grid.map(({ step, stepName }) => [step, stepName]));
-  setText(byId('command-total'), `(${live.commandCount})`);
+  showCommandFilters(live);
   await (before ? showTab() : openAddress());
+}
+
+// A series lists the commands of its children too, and is filtered by their turns.
+function showCommandFilters({ grid, commandCount, series: ofSeries }) {
+  const { node, step, turn } = search.elements;
+  setOptions(node, grid.map(tally => [tally.node, tally.node]).sort());
+  setOptions(step, grid.map(tally => [tally.step, tally.stepName]));
+  setOptions(turn, (ofSeries?.turns ?? []).map(({ name }) => [name, name]));
+  for (const select of [node, step, turn]) {
+    select.disabled = (select === turn) !== Boolean(ofSeries);
+    show(select.parentElement, !select.disabled);
+  }
+  setText(byId('command-total'), `(${commandCount + (ofSeries?.commandCount ?? 0)})`);
 }
 
 // A tab that needs requests is filled only while it is open. A record fills all, so that it can be printed.
@@ -145,7 +156,7 @@ async function showPlan(live) {
 
 // While the reader searches, the page repeats the search only if the grid or a running change has changed.
 async function showCommands(live) {
-  const gridNow = JSON.stringify([live.grid, live.running?.map(progressOf)]);
+  const gridNow = JSON.stringify([live.grid, live.series?.commandCount, live.run.ended, runningChanges(live).map(progressOf)]);
   if (!isSearch()) {
     await commands.take(live);
     showCommandCount();
@@ -262,8 +273,9 @@ function showNotes({ notes, noteCount }) {
     element('p', { text: note.text })));
 }
 
+// Even an empty turn is sent, because it asks for the commands of the children.
 function searchFilter() {
-  return Object.fromEntries([...new FormData(search)].filter(([, value]) => value.trim() !== ''));
+  return Object.fromEntries([...new FormData(search)].filter(([name, value]) => name === 'turn' || value.trim() !== ''));
 }
 
 function isSearch() {
@@ -298,7 +310,7 @@ function showCommandCount() {
   const loaded = commands.known.size;
   setText(byId('command-count'), commands.count > loaded ? `${loaded} of ${commands.count}` : String(loaded));
   show(byId('older'), commands.count > loaded);
-  setText(commands.empty, isSearch() ? 'No command matches.' : 'No command has been sent yet.');
+  setText(commands.empty, Object.values(searchFilter()).some(Boolean) ? 'No command matches.' : 'No command has been sent yet.');
 }
 
 let typingTimer = null;

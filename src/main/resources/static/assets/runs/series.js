@@ -1,12 +1,16 @@
 // Shows a series that has begun: its controls, each node with its stages and its kernel, and the latest changes.
 
+import { CommandList } from './commands.js';
 import { byId, element, fillIfChanged, setText, show, showText, syncChildren } from './elements.js';
 import { isOfSite } from './order.js';
 import { urlOf } from './source.js';
+import { hashOf } from './views.js';
 import { age, duration, listed, roughly, shortTime } from './words.js';
 
 // Beyond this many turns, even a wide screen folds those that are far from the current one.
 const MAX_UNFOLDED = 20;
+// While the series runs, its current change must stay in view below the table.
+const MAX_UNFOLDED_AT_WORK = 5;
 const NEIGHBOURS = 1;
 const MAX_NAMED_NODES = 8;
 
@@ -28,32 +32,38 @@ export function runLink(source, run, text, hash = '') {
     : element('a', { href: urlOf(`runs/${encodeURIComponent(run)}${hash}`), text });
 }
 
-// The lines below the headline.
-export function seriesLines({ run, series, cluster: { state } }) {
+// What a series leaves undone, for the box below the headline.
+export function seriesWarnings({ run, series }) {
   if (!series?.begun) {
     return [];
   }
-  const { running, forecast, restsUntil, options, turns } = series;
+  const { forecast, options, turns, untouched } = series;
   const left = nodesIn(turns.filter(isLeft));
-  const [fastest, slowest] = forecast ? [forecast.fastestMillis, forecast.slowestMillis].map(roughly) : [];
-  const lines = run.ended ? [left.length > 0 && [strong('Remaining: '), `${listed(left, MAX_NAMED_NODES)}.`]] : [
-    state && [strong(state.duringRun), ` Checked at ${shortTime(state.checkedAt)}${state.checkedAt < run.started ? ', before this run' : ''}.`],
-    ...running.map(({ turn, step }) => step && [strong(`Current step on ${turn}: `), `${step}.`]),
-    restsUntil && [`Waiting until ${shortTime(restsUntil)} before the next node.`],
-    forecast && [`So far, each took ${fastest === slowest ? fastest : `${fastest} to ${slowest}`}.`],
+  return [
+    run.ended && left.length > 0 && [strong('Remaining: '), `${listed(left, MAX_NAMED_NODES)}.`],
     forecast?.unreached > 0
       && [strong(`${forecast.unreached} may be left:`), ` no node starts after ${shortTime(options.notAfter)}.`],
-  ];
-  // Somebody may cut the power once a site is done.
-  const { untouched } = series;
-  lines.push(untouched.length > 0 && [strong(`This run ${run.ended ? 'left' : 'leaves'} ${listed(untouched, MAX_NAMED_NODES)} untouched.`)]);
-  return lines.filter(Boolean).map(parts => element('p', {}, ...parts));
+    // Somebody may cut the power once a site is done.
+    untouched.length > 0 && [strong(`This run ${run.ended ? 'left' : 'leaves'} ${listed(untouched, MAX_NAMED_NODES)} untouched.`)],
+  ].filter(Boolean).map(parts => element('p', {}, ...parts));
+}
+
+export const runningChanges = ({ running = [], series }) => [...running, ...series?.running.flatMap(child => child.commands) ?? []];
+
+function factsOf({ run, series: { forecast, restsUntil }, cluster: { state } }) {
+  const [fastest, slowest] = forecast ? [forecast.fastestMillis, forecast.slowestMillis].map(roughly) : [];
+  return run.ended ? '' : [
+    state && `${state.duringRun} Checked at ${shortTime(state.checkedAt)}${state.checkedAt < run.started ? ', before this run' : ''}.`,
+    restsUntil && `Waiting until ${shortTime(restsUntil)} before the next node.`,
+    forecast && `So far, each took ${fastest === slowest ? fastest : `${fastest} to ${slowest}`}.`,
+  ].filter(Boolean).join(' ');
 }
 
 export class SeriesPanel {
 
   constructor(host, source) {
     Object.assign(this, { host, source, maySteer: Boolean(byId('skip-dialog')), head: element('thead', {}, element('tr')) });
+    this.current = new CommandList(byId('current-section'), source, { unfoldsRunning: true });
     byId('turns-all').addEventListener('click', () => {
       this.showsAll = !this.showsAll;
       this.update(this.live);
@@ -78,6 +88,10 @@ export class SeriesPanel {
       .map(([state, word]) => [nodesIn(series.turns.filter(turn => turn.state === state)).length,
         state === 'WAITING' && run.ended ? 'not started' : word])
       .filter(([count]) => count > 0).map(pair => pair.join(' ')).join(', '));
+    showText(byId('series-facts'), factsOf(live));
+    const running = runningChanges(live);
+    show(byId('current-section'), running.length > 0);
+    this.current.replace(running);
     this.showTurns(series);
     this.showChanges(series);
   }
@@ -141,7 +155,7 @@ export class SeriesPanel {
       (body, row) => row && this.showTurn(body, row, stages));
     const far = rows.filter(row => row.isFar).length;
     this.host.classList.toggle('q-folds', !this.showsAll && !this.source.isRecord);
-    this.host.classList.toggle('q-long', turns.length > MAX_UNFOLDED);
+    this.host.classList.toggle('q-long', turns.length > (this.live.run.ended ? MAX_UNFOLDED : MAX_UNFOLDED_AT_WORK));
     show(byId('turns-all'), far > 0 && !this.source.isRecord);
     setText(byId('turns-all'), this.showsAll ? 'Show fewer' : `Show ${far} more`);
     this.tick();
@@ -171,9 +185,19 @@ export class SeriesPanel {
   cells(turn, stages, active) {
     const remark = [turn.remark, turn.isNext && 'next'].filter(Boolean).join(', ');
     const shown = kind => (kind === 'active' ? active : kind);
+    const stage = (kind, index) => {
+      if (kind === 'ahead' || !turn.run || this.source.isRecord) {
+        return mark(shown(kind));
+      }
+      const link = runLink(this.source, turn.run, '', hashOf({ step: this.live.series.stageSteps[index], output: 'yes' }));
+      link.setAttribute('aria-label', `${stages[index]} on ${turn.name}: ${MARKS[shown(kind)]}`);
+      link.append(mark(shown(kind)));
+      return link;
+    };
+    const output = turn.run && !this.source.isRecord ? [' ', small(runLink(this.source, turn.run, 'Steps and output'))] : [];
     const stageCells = turn.marks.length > 0
-      ? turn.marks.map((kind, index) => element('td', { class: 'q-stage', 'data-label': stages[index] }, mark(shown(kind))))
-      : [element('td', { class: 'q-turn-state', colspan: Math.max(1, stages.length) }, ...stateText(turn))];
+      ? turn.marks.map((kind, index) => element('td', { class: 'q-stage', 'data-label': stages[index] }, stage(kind, index)))
+      : [element('td', { class: 'q-turn-state', colspan: Math.max(1, stages.length) }, ...stateText(turn), ...output)];
     return [
       turn.hasRacks && element('td', { class: `q-rack${turn.opensRack ? ' q-rack-first' : ''}` },
         element('span', { text: turn.rack })),

@@ -155,6 +155,7 @@ export class RecordSource {
     this.record = record;
     this.isRecord = true;
     this.newestFirst = [...record.commands].reverse();
+    this.ofChildren = (record.children ?? []).flatMap(({ turn, commands }) => commands.map(command => ({ ...command, turn })));
   }
 
   async live({ drain = null } = {}) {
@@ -163,14 +164,16 @@ export class RecordSource {
     return { ...run, drain: chosen, commands: this.newestFirst.slice(0, PORTION) };
   }
 
-  async commands({ text = '', node = '', step = '', how = '', changed = '' }, { limit = PORTION, before = Infinity } = {}) {
+  async commands({ text = '', node = '', step = '', how = '', changed = '', turn }, { limit = PORTION, before = Infinity } = {}) {
     const searchText = text.trim().toLowerCase();
     const hasText = ({ line, detail, out, err }) =>
       [line, detail, out?.text, err?.text].some(each => each?.toLowerCase().includes(searchText));
-    const matches = this.newestFirst.filter(command => (!node || command.node === node)
+    const all = turn === undefined ? this.newestFirst : [...this.newestFirst, ...this.ofChildren].sort((one, other) => other.no - one.no);
+    const matches = all.filter(command => (!node || command.node === node)
+      && (!turn || command.turn === turn)
       && (!step || command.step === step)
-      && (!how || (how === 'errors' ? ['answered', 'unknown'] : [how]).includes(tone(command)))
-      && (!changed || command.change)
+      && (!how || how === tone(command))
+      && (!changed || command.change === (changed === 'yes'))
       && hasText(command));
     return { commands: matches.filter(command => command.no < before).slice(0, limit), count: matches.length };
   }
@@ -191,7 +194,8 @@ export class RecordSource {
       }
     }
     const end = (page + 1) * PORTION;
-    return { rows: [...rows.values()].slice(end - PORTION, end).sort((one, other) => one.first - other.first), hasEarlier: rows.size > end };
+    const count = [...rows.values()].reduce((sum, row) => sum + row.times, 0);
+    return { rows: [...rows.values()].slice(end - PORTION, end).sort((one, other) => one.first - other.first), hasEarlier: rows.size > end, count };
   }
 
   async result(number) {
@@ -207,7 +211,7 @@ export class RecordSource {
   }
 
   async input(command) {
-    return this.record.inputs.find(given => given.sha256 === command.input.sha256).text;
+    return [...this.record.inputs, ...this.record.inputsOfChildren ?? []].find(given => given.sha256 === command.input.sha256).text;
   }
 
   // A record has only the names, sizes and digests of these files; the server has their content.

@@ -1,7 +1,18 @@
-// Checks the patterns of a start form as Tasklist does. HTML's own attribute would have to match the whole text.
+// Folds the rare options of a start form, and checks its patterns.
 
+import { element } from './elements.js';
+import { isSet, rareRows } from './options.js';
 import { showTimes } from './words.js';
 
+const rare = rareRows([...document.querySelectorAll('.q-field')].map(host => ({ key: host.dataset.key, host })));
+if (rare.length > 0) {
+  const more = element('details', { id: 'more-options', open: rare.some(isSet) },
+    element('summary', { text: 'More options' }), ...rare.map(({ host }) => host));
+  more.addEventListener('invalid', () => { more.open = true; }, true);
+  document.querySelector('.q-start-buttons').before(more);
+}
+
+// As in Tasklist. HTML's own attribute would have to match the whole text.
 for (const input of document.querySelectorAll('[data-pattern]')) {
   const { pattern } = input.dataset;
   const check = () => input.setCustomValidity(

@@ -29,13 +29,19 @@ export class Steps {
     host.append(this.list);
   }
 
+  /** @returns {Promise<Step[]>} all but those that had nothing to do, unless the address asks for one of them */
+  async find(live, wanted) {
+    this.mainLine ??= await this.source.diagram(live.instances[0].runbook.id).then(mainLineSteps, () => []);
+    return withPreflightJoined(listedSteps(live, this.mainLine)).map(step => described(step, live))
+      .filter(step => !wasIdle(step, live) || step.inner.some(span => span.activity === wanted));
+  }
+
   /**
    * @param {string} [wanted] the id of a step, or of a task inside one
    * @returns {Promise<Step|undefined>} the selected step
    */
   async update(live, wanted) {
-    this.mainLine ??= await this.source.diagram(live.instances[0].runbook.id).then(mainLineSteps, () => []);
-    const steps = withPreflightJoined(listedSteps(live, this.mainLine)).map(step => described(step, live));
+    const steps = await this.find(live, wanted);
     const selected = steps.find(step => step.activities.includes(wanted))
       ?? steps.findLast(step => step.inner.some(span => span.activity === wanted))
       ?? mostRelevant(steps, live.run);
@@ -85,7 +91,16 @@ function described(listed, live) {
     decisions: live.decisions.filter(decision => inner.includes(askedIn(decision))).reverse(),
     incidents: instances.flatMap(({ id, incidents }) => incidents.filter(incident => contains(incident.activity, id))),
   };
-  return { ...step, status: statusOf(step, live.tasks.some(task => contains(task.activity, task.instance))) };
+  // Until its approval, a series only plans.
+  const name = live.series && !live.series.begun && spans.length > 0 && !step.ended ? inner.at(-1).name : listed.name;
+  return { ...step, name, status: statusOf(step, live.tasks.some(task => contains(task.activity, task.instance))) };
+}
+
+// Only Quiesce's own steps are known to have done nothing: an editor's may work without any command.
+function wasIdle({ status, inner, results, isAboutPlan }, { idle = {} }) {
+  const tasks = inner.filter(span => span.kind !== 'phase');
+  return status === 'done' && !isAboutPlan && results.length === 0 && tasks.length > 0
+    && tasks.every(({ instance, activity }) => idle[instance]?.includes(activity));
 }
 
 function statusOf({ spans, ended, incidents, decisions, leftOut, results }, isAsking) {
@@ -106,7 +121,7 @@ function statusOf({ spans, ended, incidents, decisions, leftOut, results }, isAs
 
 function remark({ status, started, leftOut, results, decisions }, { drain }) {
   if (status === 'on' && drain?.left > 0 && drain.updated >= started) {
-    return drain.sentence || `${drain.left} of ${drain.total} ${drain.unit} left`;
+    return drain.waitingFor;
   }
   const decision = decisions.at(-1);
   return leftOut ?? results.at(-1)?.summary ?? (decision && `${decision.person} chose ${decision.label}`);

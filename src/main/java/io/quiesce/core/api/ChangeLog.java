@@ -7,6 +7,7 @@ import io.quiesce.core.facts.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -17,7 +18,7 @@ import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 
 /**
- * Turns changes into the lines of a log. A change may be added again as it goes on, and only what is new is printed. Not
+ * Turns changes and decisions into the lines of a log. A change may be added again as it goes on, and only what is new is printed. Not
  * thread-safe.
  *
  * <p>Each line of output begins with its node and a sign, so a host cannot forge a heading.
@@ -28,6 +29,7 @@ public final class ChangeLog {
 
     private final Consumer<String> printer;
     private final Map<Long, Progress> printed = new HashMap<>();
+    private final Set<Long> printedDecisions = new HashSet<>();
     private final Set<Long> unfinished = new TreeSet<>();
 
     public ChangeLog(Consumer<String> printer) {
@@ -70,11 +72,35 @@ public final class ChangeLog {
         do {
             page = pages.apply(last);
             for (RunChange change : page.changes()) {
+                addDecisions(page, change.sent());
                 add(change);
                 last = Math.max(last, change.no());
             }
         } while (page.hasNext());
+        addDecisions(page, Instant.MAX);
         return last;
+    }
+
+    private void addDecisions(ChangePage page, Instant until) {
+        for (RunDecision decision : page.decisions()) {
+            if (!decision.at().isAfter(until) && printedDecisions.add(decision.no())) {
+                print("%s  %s%s chose %s%s%s"
+                        .formatted(
+                                TimeFormat.text(decision.at()),
+                                decision.turn().isEmpty() ? "" : decision.turn() + "  ",
+                                decision.person(),
+                                decision.choice(),
+                                decision.question().isEmpty() ? "" : " at “%s”".formatted(decision.question()),
+                                decision.comment().isEmpty()
+                                        ? ""
+                                        : ": " + decision.comment().replace('\n', ' ')));
+            }
+        }
+    }
+
+    /** Adds a line that is no part of a change, such as the title of the log. */
+    public void addLine(String line) {
+        print(line.replace('\n', ' '));
     }
 
     private void add(RunChange change) {

@@ -20,6 +20,9 @@ public record Question(
         @Schema(description = "What the form shows. Empty if that is only the plan.") List<Part> parts,
         List<Choice> choices,
         List<Field> fields,
+        @Schema(description = "A further field for the decision skip alone. Without it, the series asks again.")
+                @Nullable
+                Field skipField,
         @Schema(description = "Set if the question approves the plan of the run that asks.") @Nullable String planHash,
         @Schema(description = "When that plan starts once it is approved: 'now', or 'at' and a time.") @Nullable
                 String starts) {

@@ -416,12 +416,24 @@ public final class Transcript {
                 .record(new Answer(where, person, choice, comment, shown, DecisionScope.NONE, Optional.empty()));
     }
 
-    /** Like {@link #recordDecision}, for a decision about a series that a person makes on the page of the run. */
+    /**
+     * Like {@link #recordDecision}, for a decision about a series that a person makes on the page of the run.
+     *
+     * @param label completes "chose …"; empty if the choice does
+     */
     public void recordSteering(
-            String runId, String task, String person, String choice, String comment, UnaryOperator<AuditEvent> about) {
+            String runId,
+            String task,
+            String person,
+            String choice,
+            String label,
+            String comment,
+            UnaryOperator<AuditEvent> about) {
         AnsweredTask where = new AnsweredTask(runId, runId, "", task, Question.CUSTOM);
         new Decisions(jdbc, clock, audit)
-                .record(new Answer(where, person, choice, comment, "{}", DecisionScope.NONE, Optional.empty()), about);
+                .record(
+                        new Answer(where, person, choice, label, comment, "{}", DecisionScope.NONE, Optional.empty()),
+                        about);
     }
 
     /** The last answers of a run for a report, the latest first. Steps read {@link Decisions} instead. */

@@ -52,7 +52,7 @@ public final class StepFailures {
     }
 
     /** A step that has failed, and when its last try began and ended. */
-    public record FailedStep(String runId, Instant since, Instant until, Failure failure) {}
+    public record FailedStep(String runId, String bean, Instant since, Instant until, Failure failure) {}
 
     /** Returns the run's latest failure, unless its step has run again since. */
     public Optional<FailedStep> findLatest(String runId) {
@@ -70,7 +70,7 @@ public final class StepFailures {
     private Stream<FailedStep> unresolved(String runId) {
         return database.sql(UNRESOLVED, runId).list(FailedWork.class).stream().flatMap(work -> Stream.ofNullable(
                         StoredOutcome.read(work.outcome()).failure())
-                .map(failure -> new FailedStep(runId, work.createdAt(), work.endedAt(), failure)));
+                .map(failure -> new FailedStep(runId, work.bean(), work.createdAt(), work.endedAt(), failure)));
     }
 
     /** Compares field by field, because the variable of an earlier release lacks the newer fields. */

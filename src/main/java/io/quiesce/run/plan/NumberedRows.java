@@ -26,8 +26,13 @@ public final class NumberedRows {
 
     public void add(String node, @Nullable String role, StepKind kind, String what, @Nullable String command) {
         rows.add(new PlanRow(
-                number, node, Objects.requireNonNullElse(role, ""), what, kind, null, command, step, false));
+                number, node, Objects.requireNonNullElse(role, ""), what, kind, null, command, step, null, false));
         isNumberUsed = true;
+    }
+
+    /** Says in one sentence what the rows with the current number do together. */
+    public void summarize(String summary) {
+        rows.replaceAll(row -> Integer.valueOf(number).equals(row.order()) ? row.withSummary(summary) : row);
     }
 
     /** Does nothing while the current number has no step, so the numbers have no gaps. */

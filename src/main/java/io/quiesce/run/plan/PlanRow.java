@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param drawn the parts of {@code node} and {@code what}, if the step comes from the diagram
  * @param command the lines that a step of a stack in Java sends
  * @param step the {@link StepPosition#step} that does it; null once the row has its place in the plan
+ * @param summary what all rows with its number do together; null if the rows are shown one by one
  * @param irreversible whether it is the point of no return
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -29,6 +30,7 @@ public record PlanRow(
         @Nullable DrawnStep drawn,
         @Nullable String command,
         @Nullable String step,
+        @Nullable String summary,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean irreversible) {
 
     public PlanRow(
@@ -38,11 +40,15 @@ public record PlanRow(
             String what,
             StepKind kind,
             @Nullable DrawnStep drawn) {
-        this(order, node, role, what, kind, drawn, null, null, false);
+        this(order, node, role, what, kind, drawn, null, null, null, false);
     }
 
     public PlanRow placedAt(@Nullable Integer number) {
-        return new PlanRow(number, node, role, what, kind, drawn, command, null, irreversible);
+        return new PlanRow(number, node, role, what, kind, drawn, command, null, summary, irreversible);
+    }
+
+    PlanRow withSummary(String text) {
+        return new PlanRow(order, node, role, what, kind, drawn, command, step, text, irreversible);
     }
 
     /** Returns one row for each action, numbered from 1. */
@@ -57,6 +63,7 @@ public record PlanRow(
                 null,
                 action.command(),
                 action.step(),
+                null,
                 action.irreversible())));
         return List.copyOf(rows);
     }

@@ -20,7 +20,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class SeriesControl {
 
     /** Recorded as the task of these decisions, which have no user task. */
-    private static final String WHERE = "the page of the run";
+    static final String WHERE = "the page of the run";
 
     private static final int NAMED = 20;
 
@@ -139,6 +139,7 @@ public final class SeriesControl {
                 WHERE,
                 person,
                 choice,
+                "",
                 comment,
                 event -> ofSite ? event.withCluster(turn) : event.withNode(turn));
         transcript.note(runId, person, person + " " + note);

@@ -36,7 +36,12 @@ public record TurnProgress(
 
     /** Returns the name of the turn that a child works on, or has planned. */
     public static String nameOf(ChildRun child) {
-        return child.turn().split("/", 3)[2];
+        return nameIn(child.turn());
+    }
+
+    /** Returns the name of the turn in the key of a child run. */
+    public static String nameIn(String key) {
+        return key.split("/", 3)[2];
     }
 
     static String childKey(String name, int attempt) {

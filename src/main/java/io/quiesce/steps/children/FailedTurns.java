@@ -3,6 +3,7 @@ package io.quiesce.steps.children;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.run.lock.ChildRun;
@@ -10,6 +11,7 @@ import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesControl;
+import io.quiesce.run.series.SkippedPatches;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.Failure;
@@ -30,6 +32,7 @@ final class FailedTurns {
     private final StepFailures failures;
     private final Decisions decisions;
     private final SeriesControl control;
+    private final SkippedPatches skippedPatches;
 
     FailedTurns(
             OpenChanges changes,
@@ -37,7 +40,9 @@ final class FailedTurns {
             Transcript transcript,
             StepFailures failures,
             Decisions decisions,
-            SeriesControl control) {
+            SeriesControl control,
+            SkippedPatches skippedPatches) {
+        this.skippedPatches = skippedPatches;
         this.changes = changes;
         this.rows = rows;
         this.transcript = transcript;
@@ -46,19 +51,37 @@ final class FailedTurns {
         this.control = control;
     }
 
-    /** Repeats the turn if Quiesce has rejected its plan in order to make a new one. Otherwise a person is asked. */
-    Outcome next(String step, Series series) {
+    /**
+     * Repeats the turn if Quiesce has rejected its plan in order to make a new one. Follows the choice of whoever skipped
+     * its patch, if nothing else is wrong with the node. Otherwise a person is asked.
+     *
+     * @return empty if the series is to end
+     */
+    Optional<Outcome> next(String step, Series series) {
         TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
         List<OpenChange> open =
                 changes.findOnNodes(series.cluster(), failed.turn().nodes());
         ChildRun child = failed.child();
         if (child == null) {
-            return Outcome.failed(SeriesSentences.failure(step, failed, "", open));
+            return Optional.of(Outcome.failed(SeriesSentences.failure(step, failed, "", open)));
         }
         if (!series.coversSite() && RetryOncePassed.hasRejected(decisions.findByRun(child.id()))) {
             transcript.write(() -> control.repeat(child));
-            return Outcome.again(Duration.ZERO);
+            return Optional.of(Outcome.again(Duration.ZERO));
         }
+        Optional<Decision> chosen = skippedPatches.findChoice(child).filter(any -> open.stream()
+                .allMatch(change -> change.is(OpenChange.FAILED_PATCH)));
+        if (chosen.isEmpty()) {
+            return Optional.of(ask(step, failed, child, open));
+        }
+        if (chosen.get().is(SkippedPatches.STOP)) {
+            return Optional.empty();
+        }
+        transcript.write(() -> control.skipFailed(series.runId(), chosen.get().person()));
+        return Optional.of(Outcome.again(Duration.ZERO));
+    }
+
+    private Outcome ask(String step, TurnProgress failed, ChildRun child, List<OpenChange> open) {
         Optional<Failure> refusal = failures.findReturn(child.id());
         String howItEnded = SeriesSentences.howItEnded(
                 Optional.ofNullable(rows.findByIds(List.of(child.id())).get(child.id()))

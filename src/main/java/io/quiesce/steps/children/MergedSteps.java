@@ -147,6 +147,7 @@ final class MergedSteps {
                 drawn == null ? null : with(drawn, nodes, text),
                 command == null ? null : text.apply(command),
                 null,
+                row.summary(),
                 row.irreversible());
     }
 

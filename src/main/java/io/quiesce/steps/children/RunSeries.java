@@ -104,7 +104,12 @@ final class RunSeries implements Step {
         boolean goesOn = next == SeriesMove.BEGIN || next == SeriesMove.REST;
         return switch (goesOn && losses.needsPause(series) ? SeriesMove.PAUSE : next) {
             case FOLLOW -> follow(context, series);
-            case ASK -> site.awaitsDeadline(context, series) ? Outcome.again(POLL) : failedTurns.next(name(), series);
+            case ASK ->
+                site.awaitsDeadline(context, series)
+                        ? Outcome.again(POLL)
+                        : failedTurns
+                                .next(name(), series)
+                                .orElseGet(() -> end(context, series, "The series stops after a failed patch. "));
             case END -> end(context, series, "");
             case END_LATE -> end(context, series, "It is too late to start another node. ");
             case PAUSE -> {

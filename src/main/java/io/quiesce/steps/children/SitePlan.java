@@ -133,6 +133,7 @@ final class SitePlan {
                                 UnaryOperator.identity()),
                 step.command(),
                 null,
+                step.summary(),
                 step.irreversible());
     }
 }

@@ -59,7 +59,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class PatchHosts implements Step {
 
-    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run continues.";
+    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched.";
     private static final String NOT_PATCHED = "These nodes are neither patched nor rebooted. The run continues.";
     private static final String ACCEPTING =
             "These nodes keep the new versions, and the run continues to their reboot. Other nodes may have the old ones.";

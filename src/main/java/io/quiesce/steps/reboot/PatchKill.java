@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 final class PatchKill implements DecisionRule {
 
     private static final String KILL = "kill";
-    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run continues.";
+    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched.";
 
     private final OpenChanges changes;
     private final Decisions decisions;

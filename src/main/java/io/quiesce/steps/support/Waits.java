@@ -1,6 +1,7 @@
 package io.quiesce.steps.support;
 
 import io.quiesce.core.basics.Excerpt;
+import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.SecretMask;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Sample;
@@ -25,6 +26,7 @@ public final class Waits {
     private static final Duration BRIEF = Duration.ofSeconds(5);
     private static final Duration REFRESH = Duration.ofSeconds(30);
     private static final int MAX_NAMED = 3;
+    private static final int MAX_ROWS = 50;
     private static final int MAX_CHARACTERS = 600;
 
     private final Transcript transcript;
@@ -40,8 +42,24 @@ public final class Waits {
      * @param obstacles a sentence without a full stop for each thing that is awaited; empty once the wait is over
      */
     public void show(StepContext context, String unit, List<String> obstacles) {
+        showRows(
+                context,
+                unit,
+                obstacles.stream().map(sentence -> new Obstacle("", sentence)).toList());
+    }
+
+    /**
+     * One thing that is awaited. Its components are the fields of a sample's row.
+     *
+     * @param node empty if it belongs to no single node
+     * @param what a sentence without a full stop
+     */
+    public record Obstacle(String node, String what) {}
+
+    /** Like {@link #show}, with the node of each thing. */
+    public void showRows(StepContext context, String unit, List<Obstacle> obstacles) {
         String more = obstacles.size() > MAX_NAMED ? "; and %d more".formatted(obstacles.size() - MAX_NAMED) : "";
-        String named = obstacles.stream().limit(MAX_NAMED).collect(Collectors.joining("; "));
+        String named = obstacles.stream().limit(MAX_NAMED).map(Obstacle::what).collect(Collectors.joining("; "));
         String sentence = obstacles.isEmpty()
                 ? "The wait has ended"
                 : Excerpt.truncate(SecretMask.KNOWN.hide(named), MAX_CHARACTERS) + more;
@@ -52,17 +70,26 @@ public final class Waits {
                 .orElse(obstacles.isEmpty());
         if (!isShown) {
             long total = Math.max(obstacles.size(), last.map(Sample::total).orElse(0L));
+            List<Obstacle> rows = obstacles.stream()
+                    .limit(MAX_ROWS)
+                    .map(each -> new Obstacle(
+                            each.node(), Excerpt.truncate(SecretMask.KNOWN.hide(each.what()), MAX_CHARACTERS)))
+                    .toList();
             transcript.recordSample(
-                    context.runId(), unit, new Sample(context.now(), obstacles.size(), total, unit, "[]", sentence));
+                    context.runId(),
+                    unit,
+                    new Sample(context.now(), obstacles.size(), total, unit, Json.write(rows), sentence));
         }
     }
 
     /** Like {@link #show}, with a reason for each node. Nothing is shown during the first seconds of a step. */
     public void showNodes(StepContext context, String unit, Map<Target, String> reasons) {
         if (reasons.isEmpty() || context.waited().compareTo(BRIEF) >= 0) {
-            List<String> obstacles = new ArrayList<>();
-            new TreeMap<>(reasons).forEach((target, reason) -> obstacles.add(target.node() + ": " + reason));
-            show(context, unit, obstacles);
+            List<Obstacle> obstacles = new ArrayList<>();
+            new TreeMap<>(reasons)
+                    .forEach((target, reason) ->
+                            obstacles.add(new Obstacle(target.node(), target.node() + ": " + reason)));
+            showRows(context, unit, obstacles);
         }
     }
 

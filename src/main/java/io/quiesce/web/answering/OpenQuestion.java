@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayStart whether that user may start a run, such as the remedy of a blocked plan
  * @param whyNot why that user may not answer; empty if the user may
  * @param title the heading of the form, or else the name of the task
+ * @param skipField what the answer <i>skip</i> may add to the fields; usually null
  * @param plan the plan that the question approves; null for other questions
  * @param activity the id of the task in its diagram
  * @param help the path of its section in the manual
@@ -47,6 +48,7 @@ public record OpenQuestion(
         List<OfferedChoice> choices,
         String comment,
         List<FormField> fields,
+        @Nullable FormField skipField,
         @Nullable QuestionPlan plan,
         String activity,
         String help) {
@@ -59,7 +61,8 @@ public record OpenQuestion(
             @Nullable QuestionPlan plan,
             boolean mayStart,
             String who,
-            List<FormPart> more) {
+            List<FormPart> more,
+            @Nullable FormField skipField) {
         this(
                 run,
                 node,
@@ -80,6 +83,7 @@ public record OpenQuestion(
                         .toList(),
                 asked.comment(),
                 asked.fields(),
+                skipField,
                 plan,
                 task.activity(),
                 asked.help());

@@ -6,6 +6,7 @@ import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormPart;
 import io.quiesce.runbooks.questions.PlanAtApproval;
 import io.quiesce.runbooks.questions.QuestionPlan;
@@ -39,6 +40,7 @@ public final class RunQuestions {
     private final ClusterPrivileges privileges;
     private final ClusterLocks locks;
     private final QuestionContexts questionContexts;
+    private final SeriesField seriesField;
 
     RunQuestions(
             ActivityQueries activityQueries,
@@ -49,7 +51,9 @@ public final class RunQuestions {
             ChildRuns children,
             ClusterPrivileges privileges,
             ClusterLocks locks,
-            QuestionContexts questionContexts) {
+            QuestionContexts questionContexts,
+            SeriesField seriesField) {
+        this.seriesField = seriesField;
         this.questionContexts = questionContexts;
         this.activityQueries = activityQueries;
         this.runs = runs;
@@ -102,7 +106,8 @@ public final class RunQuestions {
                             plan,
                             privileges.mayStart(visitor, cluster),
                             privileges.whoMayAnswer(cluster, task),
-                            situation)));
+                            situation,
+                            seriesField.find(runId, cluster, question, visitor).orElse(null))));
         }
         return open;
     }
@@ -113,9 +118,20 @@ public final class RunQuestions {
      * @param plan the fingerprint of the plan that the person read; the answer is refused if the run has another now
      * @param answer {@code decision}, {@code comment} and the other fields of the form, by name
      */
-    public void answer(String runId, String taskId, Optional<String> plan, Map<String, @Nullable Object> answer) {
-        requireTaskOf(runId, taskId);
+    public void answer(
+            String runId, String taskId, Optional<String> plan, Map<String, @Nullable Object> answer, Visitor visitor) {
+        String asking = requireTaskOf(runId, taskId);
         plan.ifPresent(read -> requireSamePlan(taskId, read));
+        Optional<FormField> offered = Optional.ofNullable(answer.get(SeriesField.KEY))
+                .map(any -> requireOpen(runId, taskId, visitor).skipField());
+        if (offered.isPresent()) {
+            seriesField.answer(asking, offered.get(), answer, visitor, rest -> submit(taskId, rest));
+        } else {
+            submit(taskId, answer);
+        }
+    }
+
+    private void submit(String taskId, Map<String, @Nullable Object> answer) {
         try {
             forms.submitTaskForm(taskId, GivenValues.variables(answer));
         } catch (AuthorizationException noRight) {
@@ -126,12 +142,14 @@ public final class RunQuestions {
         }
     }
 
-    private void requireTaskOf(String runId, String taskId) {
+    /** Returns the id of the run that asks. */
+    private String requireTaskOf(String runId, String taskId) {
         Optional<String> runOfTask = runs.task(taskId).map(task -> task.getRootProcessInstanceId());
         Optional<String> itsSeries = runOfTask.flatMap(children::find).map(ChildRun::parentId);
         if (!runOfTask.equals(Optional.of(runId)) && !itsSeries.equals(Optional.of(runId))) {
             throw RequestRefused.unknown("question in this run", taskId);
         }
+        return runOfTask.orElseThrow();
     }
 
     private void requireSamePlan(String taskId, String read) {

@@ -1,5 +1,7 @@
 package io.quiesce.web.control;
 
+import static io.quiesce.web.control.RepeatedRun.NOT_AFTER;
+
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.web.history.RunFacts;
@@ -16,7 +18,6 @@ public final class RemainingNodes {
 
     private static final String PURPOSE =
             "A new series with the same options, which does the whole job on each node that is not done. You see its plan first.";
-    private static final String NOT_AFTER = "notAfter";
 
     private final SeriesStore store;
     private final RepeatedRun again;

@@ -1,5 +1,6 @@
 package io.quiesce.web.control;
 
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.row.RunState;
 import io.quiesce.web.history.RunFacts;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.history.HistoricVariableUpdate;
@@ -25,7 +27,9 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RepeatedRun {
 
-    private static final String NAME = "Repeat this run";
+    static final String NOT_AFTER = "notAfter";
+
+    private static final String NAME = "Run again";
     private static final String PURPOSE =
             "Starts “%s” again, with the same values. You see a new plan before anything is done.";
 
@@ -59,6 +63,13 @@ public final class RepeatedRun {
                 ? Optional.of(
                         new StartButton(NAME, PURPOSE.formatted(run.runbook().name()), runbook, run.node(), action))
                 : Optional.empty();
+    }
+
+    /** Like {@link #button}, for a new plan with the very same values. It asks only for the reason. */
+    public Optional<StartButton> withSameValues(RunFacts run) {
+        return button(run)
+                .map(its -> new StartButton(
+                        its.label(), its.purpose(), its.runbook(), its.node(), its.action() + "?same=true"));
     }
 
     private boolean isOfPowerFailure(String runId) {
@@ -96,6 +107,14 @@ public final class RepeatedRun {
         return !search.all(later, 1).isEmpty();
     }
 
+    /** Returns the start values for a form, without those that held only for that night: its times and what was left out. */
+    public Map<String, String> texts(String runId) {
+        Map<String, String> texts = new HashMap<>();
+        values(runId).forEach((name, value) -> texts.put(name, Objects.toString(((TypedValue) value).getValue(), "")));
+        texts.keySet().removeAll(Set.of(NOT_AFTER, ClusterLock.LEAVE_OUT));
+        return texts;
+    }
+
     /** Returns the variables that the run was started with, without a time window: that has passed. */
     public Map<String, Object> values(String runId) {
         Map<String, Object> values = new HashMap<>();
@@ -109,7 +128,7 @@ public final class RepeatedRun {
                 .forEach(given -> values.put(given.getVariableName(), given.getTypedValue()));
         if (values.remove(WaitingRun.NOT_BEFORE) instanceof TypedValue start
                 && !Objects.toString(start.getValue(), "").isBlank()) {
-            values.remove("notAfter");
+            values.remove(NOT_AFTER);
         }
         return values;
     }

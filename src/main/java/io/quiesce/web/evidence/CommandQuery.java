@@ -13,11 +13,10 @@ import java.util.Map;
  * @param text searched for in the command line, the output and the outcome's detail, ignoring case
  * @param node the node's name
  * @param step the step's id
- * @param changesOnly whether to leave out the read-only commands
  */
-public record CommandQuery(String text, String node, String step, OutcomeFilter how, boolean changesOnly) {
+public record CommandQuery(String text, String node, String step, OutcomeFilter how, Effect effect) {
 
-    public static final CommandQuery ALL = new CommandQuery("", "", "", OutcomeFilter.any, false);
+    public static final CommandQuery ALL = new CommandQuery("", "", "", OutcomeFilter.any, Effect.ANY);
 
     public enum OutcomeFilter {
         any(""),
@@ -41,6 +40,21 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
                 }
             }
             throw RequestRefused.unexpected("how", word, "one of any, fine, answered, unknown, underway, errors");
+        }
+    }
+
+    /** Tells changes from read-only commands. */
+    public enum Effect {
+        ANY,
+        CHANGE,
+        READ_ONLY;
+
+        /** Reads the parameter {@code changed}, which is {@code yes}, {@code no} or empty. */
+        public static Effect of(String changed) {
+            if (changed.equals("no")) {
+                return READ_ONLY;
+            }
+            return isChangesOnly(changed) ? CHANGE : ANY;
         }
     }
 
@@ -68,8 +82,8 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
         if (how != OutcomeFilter.any) {
             conditions.add(how.condition);
         }
-        if (changesOnly) {
-            conditions.add(Transcript.CHANGES);
+        if (effect != Effect.ANY) {
+            conditions.add((effect == Effect.CHANGE ? "(%s)" : "not (%s)").formatted(Transcript.CHANGES));
         }
         if (!text.isEmpty()) {
             conditions.add(

@@ -8,6 +8,7 @@ import io.quiesce.core.facts.RemainingCount;
 import io.quiesce.core.facts.RemainingItem;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The progress of a drain over time.
@@ -36,6 +37,26 @@ public record DrainChart(
         return spans.stream()
                 .filter(span -> span.kind() == SpanKind.phase && !updated.isBefore(span.started()))
                 .noneMatch(phase -> phase.ended() != null && !updated.isAfter(phase.ended()));
+    }
+
+    /**
+     * Such as {@code waiting for 14 services on 3 nodes}; the rows have the names. Empty if a check waits for one thing,
+     * which only its sentence can describe.
+     */
+    @JsonProperty
+    public String waitingFor() {
+        if (left == 1 && !sentence.isEmpty()) {
+            return "";
+        }
+        // a large sample stores only some of its rows, so the number of nodes could be too low
+        List<String> nodes = rows.size() < left || Set.of("nodes", "hosts").contains(unit)
+                ? List.of()
+                : rows.findValuesAsText("node").stream()
+                        .filter(node -> !node.isEmpty())
+                        .distinct()
+                        .toList();
+        String where = nodes.size() == 1 ? nodes.get(0) : Naming.counted(nodes.size(), "node");
+        return "waiting for " + amount(left, unit) + (nodes.isEmpty() ? "" : " on " + where);
     }
 
     /** Describes the progress as of the latest sample, in one sentence. */

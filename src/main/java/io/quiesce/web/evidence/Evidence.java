@@ -2,6 +2,7 @@ package io.quiesce.web.evidence;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.quiesce.core.api.RunDecision;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.database.SqlClient;
@@ -12,6 +13,7 @@ import io.quiesce.record.transcript.OutputDelta;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.Decision.Confirmation;
+import io.quiesce.run.series.TurnProgress;
 import io.quiesce.web.evidence.LeftOut.Treatment;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,9 @@ public final class Evidence {
             """
             select octet_length(input) + (select coalesce(sum(o.bytes), 0) from command_output o where o.command_no = c.no)
             from command c""";
+
+    private static final String OF_RUN_OR_CHILD =
+            "(c.root_id = ? or exists (select 1 from child_run k where k.child_id = c.root_id and k.parent_id = ?))";
 
     /** A batch of whole commands ends with the one that takes it past this size. */
     private static final long BYTES_AT_ONCE = 4 << 20;
@@ -152,6 +158,34 @@ public final class Evidence {
                 .namedParams(query.parameters())
                 .list(commandRows(names));
         return details.addTo(sent, FIRST_CHARACTERS);
+    }
+
+    /** Like {@link #commands} with {@link #count}, for several runs. */
+    public FoundCommands commandsOfRuns(
+            List<String> runIds, CommandQuery query, int limit, long before, UnaryOperator<String> names) {
+        if (runIds.isEmpty()) {
+            return new FoundCommands(List.of(), 0);
+        }
+        List<Long> all = database.sql("select no from command c where root_id in (:runs)" + query.condition())
+                .param("runs", runIds)
+                .namedParams(query.parameters())
+                .list(Long.class);
+        List<Long> latest = all.stream()
+                .filter(number -> number < before)
+                .sorted(Comparator.reverseOrder())
+                .limit(limit)
+                .toList();
+        return new FoundCommands(
+                findCommands(latest, names).stream()
+                        .sorted(Comparator.comparing(ListedCommand::no).reversed())
+                        .toList(),
+                all.size());
+    }
+
+    public long countOfChildren(String runId) {
+        return count(
+                "select count(*) from child_run k join command c on c.root_id = k.child_id where k.parent_id = ?",
+                runId);
     }
 
     /**
@@ -264,15 +298,15 @@ public final class Evidence {
         return new InputDigest(bytes.length, Sha256.hex(bytes));
     }
 
-    /** Returns the whole stored text of one output stream; empty if the run has no such output. */
+    /** Returns the whole stored text of one output stream; empty unless the run or a child has such an output. */
     public Optional<String> output(String runId, long number, String stream) {
         String sql =
                 """
                 select o.text, earlier.text as repeated from command c
                 join command_output o on o.command_no = c.no
                 left join command_output earlier on earlier.command_no = o.repeats and earlier.stream = o.stream
-                where c.root_id = ? and c.no = ? and o.stream = ?""";
-        return database.sql(sql, runId, number, stream)
+                where c.no = ? and o.stream = ? and\s""";
+        return database.sql(sql + OF_RUN_OR_CHILD, number, stream, runId, runId)
                 .optional((row, index) -> row.getString("repeated") == null
                         ? row.getString("text")
                         : OutputDelta.restore(row.getString("text"), row.getString("repeated")));
@@ -284,8 +318,8 @@ public final class Evidence {
                 """
                 select coalesce(t.text, c.input) from command c
                 left join script_text t on t.sha256 = c.script_sha256
-                where c.root_id = ? and c.no = ? and (c.input <> '' or t.sha256 is not null)""";
-        return database.sql(sql, runId, number).optional(String.class);
+                where c.no = ? and (c.input <> '' or t.sha256 is not null) and\s""";
+        return database.sql(sql + OF_RUN_OR_CHILD, number, runId, runId).optional(String.class);
     }
 
     /** Returns the distinct standard inputs and scripts of a run's commands. */
@@ -313,6 +347,30 @@ public final class Evidence {
                 order by no desc fetch first %s rows only"""
                         .formatted(limit);
         return database.sql(sql, runId).list((row, index) -> decision(row, names));
+    }
+
+    /** Returns the decisions of a run and of its children for its log, the oldest first. */
+    List<RunDecision> decisionsForLog(String runId) {
+        String sql =
+                """
+                select no, decided_at, turn, person, coalesce(nullif(choice_label, ''), choice) as label,
+                    coalesce(t.NAME_, '') as question, coalesce(comment_text, '') as comment_text
+                from (select id, '' as turn from run where id = :root
+                    union all select child_id, turn from child_run where parent_id = :root) r
+                join decision d on d.root_id = r.id
+                left join ACT_HI_TASKINST t on t.ID_ = d.task_id
+                where r.id = :root or d.task_id = '' or t.ID_ is not null
+                order by no""";
+        return database.sql(sql)
+                .param("root", runId)
+                .list((row, index) -> new RunDecision(
+                        row.getLong("no"),
+                        SqlTimes.read(row, "decided_at"),
+                        row.getString("turn").isEmpty() ? "" : TurnProgress.nameIn(row.getString("turn")),
+                        row.getString("person"),
+                        row.getString("label"),
+                        row.getString("question"),
+                        row.getString("comment_text")));
     }
 
     /** Returns the latest decisions in the children of a series, the newest first. A standing approval has no task. */
@@ -444,6 +502,13 @@ public final class Evidence {
                 .optional(String.class)
                 .map(Evidence::jsonOrText)
                 .map(ShownTables::asInForm);
+    }
+
+    /** Like {@link #formValues}, by the id of the task. */
+    public Optional<JsonNode> formValuesOfTask(String runId, String taskId) {
+        return database.sql("select max(no) from decision where root_id = ? and task_id = ?", runId, taskId)
+                .optional(Long.class)
+                .flatMap(number -> formValues(runId, number));
     }
 
     /** Returns the latest notes, the newest first. */

@@ -3,6 +3,7 @@ package io.quiesce.web.evidence;
 import io.quiesce.core.api.ChangePage;
 import io.quiesce.core.api.RunChange;
 import io.quiesce.core.api.RunChange.Lines;
+import io.quiesce.core.api.RunDecision;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.transcript.LiveOutput;
@@ -39,8 +40,10 @@ public final class RunChanges {
 
     private final SqlClient database;
     private final LiveOutput live;
+    private final Evidence evidence;
 
-    RunChanges(JdbcClient jdbc, LiveOutput live) {
+    RunChanges(JdbcClient jdbc, LiveOutput live, Evidence evidence) {
+        this.evidence = evidence;
         this.database = new SqlClient(jdbc);
         this.live = live;
     }
@@ -76,7 +79,10 @@ public final class RunChanges {
             changes.add(change);
             characters += change.out().text().length() + change.err().text().length();
         }
-        return new ChangePage(changes, changes.size() < entries.size());
+        List<RunDecision> decisions = evidence.decisionsForLog(runId).stream()
+                .filter(decision -> node.isEmpty() || List.of("", node).contains(decision.turn()))
+                .toList();
+        return new ChangePage(changes, changes.size() < entries.size(), decisions);
     }
 
     private List<String> withChildren(String runId) {

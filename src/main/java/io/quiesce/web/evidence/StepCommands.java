@@ -18,7 +18,8 @@ public final class StepCommands {
 
     private static final String REPEATS =
             """
-            select min(no) as first_no, max(no) as last_no, count(*) as times from command c
+            select min(no) as first_no, max(no) as last_no, count(*) as times, sum(count(*)) over () as total
+            from command c
             where root_id = :root%s and work_id in (
                 select w.id from work w where w.root_id = :root
                     and (w.instance_id = :root and w.step in (:activities) or w.instance_id in (:called)))
@@ -47,10 +48,13 @@ public final class StepCommands {
      */
     public record CommandRow(long first, long times, ListedCommand command) {}
 
-    /** @param rows in the order in which each was first sent */
-    public record CommandPage(List<CommandRow> rows, boolean hasEarlier) {}
+    /**
+     * @param rows in the order in which each was first sent
+     * @param count how many commands match, on all pages
+     */
+    public record CommandPage(List<CommandRow> rows, boolean hasEarlier, long count) {}
 
-    private record RepeatCount(long firstNo, long lastNo, long times) {}
+    private record RepeatCount(long firstNo, long lastNo, long times, long total) {}
 
     /** @param page 0 for the latest rows, which hold the failure if the step has failed */
     public CommandPage find(StepScope step, CommandQuery query, int page, UnaryOperator<String> names) {
@@ -72,7 +76,10 @@ public final class StepCommands {
                 })
                 .sorted(Comparator.comparing(CommandRow::first))
                 .toList();
-        return new CommandPage(rows, found.size() > PAGE_ROWS);
+        return new CommandPage(
+                rows,
+                found.size() > PAGE_ROWS,
+                found.isEmpty() ? 0 : found.get(0).total());
     }
 
     /** SQL has no empty list. */

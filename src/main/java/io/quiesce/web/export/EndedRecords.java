@@ -7,7 +7,7 @@ import java.io.Writer;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Supplies the records of ended runs for sealing, as the same JSON that users download. */
+/** Supplies the records of ended runs for sealing, as the JSON that users download, without the children of a series. */
 @Component
 final class EndedRecords implements RecordsToSeal {
 

@@ -1,5 +1,6 @@
 package io.quiesce.web.export;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.record.results.StepResult;
 import io.quiesce.web.evidence.DrainChart;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param missing one sentence for each part that could no longer be read
  * @param commands all commands with their whole stored output, the oldest first; loaded during iteration
  * @param inputs the distinct standard inputs of the commands; loaded after the commands
+ * @param children what the children of a series have done, by turn; loaded during iteration. Null for other runs, and
+ *     in a sealed record: each child has a seal of its own
+ * @param inputsOfChildren like {@code inputs}; null if {@code children} is
  */
 public record RunExport(
         Instant made,
@@ -43,7 +47,9 @@ public record RunExport(
         Map<String, String> diagrams,
         List<String> missing,
         Iterable<ListedCommand> commands,
-        Iterable<ExportedInput> inputs) {
+        Iterable<ExportedInput> inputs,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Iterable<ChildRecord> children,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Iterable<ExportedInput> inputsOfChildren) {
 
     public RunExport {
         drains = List.copyOf(drains);

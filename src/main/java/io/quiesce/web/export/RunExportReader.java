@@ -3,11 +3,17 @@ package io.quiesce.web.export;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.record.results.StepResults;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.series.TurnProgress;
 import io.quiesce.web.evidence.Evidence;
+import io.quiesce.web.evidence.ExportedInput;
 import io.quiesce.web.evidence.ListedCommand;
 import io.quiesce.web.evidence.ListedDecision;
+import io.quiesce.web.history.ActivityQueries;
+import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.live.LiveRun;
 import io.quiesce.web.live.RunReader;
@@ -20,12 +26,15 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
@@ -48,6 +57,8 @@ public final class RunExportReader {
     private final RepositoryService repository;
     private final IdentityService identity;
     private final Clock clock;
+    private final ChildRuns childRuns;
+    private final ActivityQueries activities;
 
     RunExportReader(
             RunReader reader,
@@ -58,7 +69,11 @@ public final class RunExportReader {
             Plans plans,
             RepositoryService repository,
             IdentityService identity,
-            Clock clock) {
+            Clock clock,
+            ChildRuns childRuns,
+            ActivityQueries activities) {
+        this.childRuns = childRuns;
+        this.activities = activities;
         this.reader = reader;
         this.runs = runs;
         this.evidence = evidence;
@@ -72,11 +87,22 @@ public final class RunExportReader {
 
     /** Returns empty if there is no such run. */
     public Optional<RunExport> read(String runId) {
-        Instant made = Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
-        return reader.readInFull(runId).map(run -> export(runId, run, made));
+        return read(runId, List.of());
     }
 
-    private RunExport export(String runId, LiveRun run, Instant made) {
+    /** Like {@link #read}, with all that the children of a series have done. */
+    public Optional<RunExport> readWithChildren(String runId) {
+        Map<String, List<ChildRun>> byTurn = childRuns.findByParent(runId).stream()
+                .collect(Collectors.groupingBy(TurnProgress::nameOf, LinkedHashMap::new, Collectors.toList()));
+        return read(runId, byTurn.values().stream().flatMap(List::stream).toList());
+    }
+
+    private Optional<RunExport> read(String runId, List<ChildRun> children) {
+        Instant made = Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
+        return reader.readInFull(runId).map(run -> export(runId, run, made, children));
+    }
+
+    private RunExport export(String runId, LiveRun run, Instant made, List<ChildRun> children) {
         Map<String, String> names = new HashMap<>();
         run.grid().forEach(tally -> names.put(tally.step(), tally.stepName()));
         List<String> definitions = run.instances().stream()
@@ -101,7 +127,37 @@ public final class RunExportReader {
                 Stream.concat(missingDiagrams(definitions, diagrams), runs.deletedPhases(runId).stream())
                         .toList(),
                 () -> allCommands(runId, step -> names.getOrDefault(step, step)),
-                () -> evidence.inputs(runId).iterator());
+                () -> evidence.inputs(runId).iterator(),
+                children.isEmpty() ? null : () -> recordsOf(children),
+                children.isEmpty() ? null : () -> inputsOf(children));
+    }
+
+    private Iterator<ChildRecord> recordsOf(List<ChildRun> children) {
+        return children.stream()
+                .flatMap(child -> runs.find(child.id()).map(facts -> recordOf(child, facts)).stream())
+                .iterator();
+    }
+
+    private ChildRecord recordOf(ChildRun child, RunFacts facts) {
+        UnaryOperator<String> names = activities.visited(child.id())::name;
+        List<ListedDecision> decisions = evidence.decisions(child.id(), ALL, names);
+        return new ChildRecord(
+                TurnProgress.nameOf(child),
+                child.planOnly(),
+                facts,
+                decisions,
+                formValues(child.id(), decisions),
+                evidence.notes(child.id(), ALL),
+                results.findAll(child.id()),
+                () -> allCommands(child.id(), names));
+    }
+
+    private Iterator<ExportedInput> inputsOf(List<ChildRun> children) {
+        Set<String> seen = new HashSet<>();
+        return children.stream()
+                .flatMap(child -> evidence.inputs(child.id()).stream())
+                .filter(input -> seen.add(input.sha256()))
+                .iterator();
     }
 
     private Map<Long, JsonNode> formValues(String runId, List<ListedDecision> decisions) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
@@ -207,6 +208,41 @@ public final class ActivityQueries {
                 group by w.instance_id, c.node order by min(c.no)"""
                         .formatted(Transcript.CHANGES),
                 (row, index) -> row.getString(2));
+    }
+
+    /** Maps each process instance's id to the steps of Quiesce that have run in it without sending a command. */
+    public Map<String, List<String>> idleSteps(String runId) {
+        return byInstance(
+                runId,
+                """
+                select instance_id, step from work where root_id = :root and instance_id is not null
+                except
+                select w.instance_id, w.step from command c join work w on w.id = c.work_id where c.root_id = :root
+                order by 1, 2""",
+                (row, index) -> row.getString(2));
+    }
+
+    /** Returns when an ended run and its children waited for an answer, or for the time of a scheduled start. */
+    public List<Period> waitsForPeople(String runId) {
+        String sql =
+                """
+                select START_TIME_ as began, END_TIME_ as ended from ACT_HI_TASKINST
+                where END_TIME_ is not null and ROOT_PROC_INST_ID_ = :root
+                union all
+                select T.START_TIME_, T.END_TIME_ from child_run k join ACT_HI_TASKINST T on T.ROOT_PROC_INST_ID_ = k.child_id
+                where T.END_TIME_ is not null and k.parent_id = :root""";
+        String scheduled =
+                """
+                select created_at as began, ended_at as ended from work
+                where root_id = :root and bean = 'renewOldPlan' and ended_at is not null""";
+        return Stream.of(sql, scheduled)
+                .flatMap(query -> jdbc
+                        .sql(query)
+                        .param("root", runId)
+                        .query((row, index) -> new Period(SqlTimes.read(row, "began"), SqlTimes.read(row, "ended")))
+                        .list()
+                        .stream())
+                .toList();
     }
 
     /** Steps that a job is about to begin: history does not know them yet. */

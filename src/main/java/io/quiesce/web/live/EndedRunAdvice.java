@@ -84,14 +84,18 @@ record EndedRunAdvice(
                 .isPresent();
     }
 
+    /** Restoring service comes first. A failed patch is repaired last, because the rest of its series includes that node. */
     private Optional<StartButton> button(Optional<ClusterState> present, List<ShownChange> open) {
         return present.flatMap(this::remedy)
-                .or(() -> open.stream()
-                        .flatMap(change -> Stream.ofNullable(change.repair()))
-                        .findFirst())
-                .or(() -> next(present))
+                .or(() -> firstRepair(open.stream().filter(change -> !change.isFailedPatch())))
+                .or(() -> next(present).filter(any -> open.stream().noneMatch(ShownChange::isFailedPatch)))
                 .or(offers::remaining)
-                .or(() -> again().filter(any -> offers.rejected()));
+                .or(() -> firstRepair(open.stream()))
+                .or(() -> offers.again().filter(any -> offers.rejected() && isLast));
+    }
+
+    private static Optional<StartButton> firstRepair(Stream<ShownChange> changes) {
+        return changes.flatMap(change -> Stream.ofNullable(change.repair())).findFirst();
     }
 
     private Optional<StartButton> remedy(ClusterState state) {
@@ -112,17 +116,16 @@ record EndedRunAdvice(
         return offers.next().filter(any -> isNeeded);
     }
 
-    /** Prefers continuing a series to repeating it, which would disrupt the finished nodes again. */
-    private Optional<StartButton> again() {
-        return offers.remaining().or(() -> offers.again().filter(any -> isLast && tone == Tone.bad));
-    }
-
     private List<StartButton> others(Optional<StartButton> button, Optional<ClusterState> present) {
         List<StartButton> others = new ArrayList<>();
         next(present).filter(any -> tone == Tone.remarks).ifPresent(others::add);
-        again().ifPresent(others::add);
         button.ifPresent(main -> others.removeIf(
                 other -> other.runbook().equals(main.runbook()) && other.node().equals(main.node())));
+        Stream.of(offers.remaining(), offers.again())
+                .flatMap(Optional::stream)
+                .filter(other -> button.filter(main -> main.action().equals(other.action()))
+                        .isEmpty())
+                .forEach(others::add);
         return others;
     }
 }

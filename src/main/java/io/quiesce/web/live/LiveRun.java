@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param answer the summary at the top of the page
  * @param cluster the state of the cluster and what to start next; empty while the run is at work
  * @param plan the summary of the plan; null unless the run waits for its approval or was plan-only
+ * @param failure null unless a failure has kept the ended run from doing all its work
  * @param finalCheck null unless the run has made its final check
  * @param series null unless the run is a series that has listed its turns
  * @param partOf the id of the series that has started the run; usually null
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param running the changes that have not ended, the oldest first. They may be older than the last commands
  * @param grid the command outcomes per node and step, ordered by their first command
  * @param spans the periods in which steps, tasks and called processes were active, ordered by start
+ * @param idle the steps that have sent no command, by process instance
  * @param leftOut the work that people decided to skip, force or accept as it is, the earliest first
  * @param decisions the latest decisions, the newest first
  * @param reports the bug reports that can be fetched, the newest first
@@ -57,6 +59,7 @@ public record LiveRun(
         ClusterView cluster,
         @Nullable PlanVerdict plan,
         boolean hasPlan,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ShownFailure failure,
         @Nullable FinalCheck finalCheck,
         @Nullable SeriesView series,
         @Nullable String partOf,
@@ -76,6 +79,7 @@ public record LiveRun(
         long commandCount,
         List<CommandTally> grid,
         List<TimelineSpan> spans,
+        Map<String, List<String>> idle,
         List<LeftOut> leftOut,
         List<ListedDecision> decisions,
         long decisionCount,

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param powersOff the nodes that the plan powers off
  * @param powersOn the nodes that it powers on
  * @param remedies the remedies of the pre-flight checks that can be started, the worst check's first
+ * @param lastTime how long the last comparable run took, as a sentence; empty if there was none
  * @param again makes a new plan with the same values; null if this run cannot be repeated
  */
 public record PlanVerdict(
@@ -23,6 +24,7 @@ public record PlanVerdict(
         List<String> powersOff,
         List<String> powersOn,
         List<OfferedRemedy> remedies,
+        String lastTime,
         @Nullable StartButton again) {
 
     /** The button for the remedy of the check with this name and subject. */
@@ -36,7 +38,7 @@ public record PlanVerdict(
 
     /** For the child of a series. The series keeps the cluster lock, so no other run could start. */
     PlanVerdict withoutButtons() {
-        return new PlanVerdict(blocked, headline, madeAt, powersOff, powersOn, List.of(), null);
+        return new PlanVerdict(blocked, headline, madeAt, powersOff, powersOn, List.of(), lastTime, null);
     }
 
     Optional<StartButton> remedyOfBlock() {

@@ -31,6 +31,7 @@ final class PlanVerdicts {
     private final StartButtons buttons;
     private final PlanAtApproval approvals;
     private final RepeatedRun again;
+    private final LastDurations durations;
 
     PlanVerdicts(
             Plans plans,
@@ -38,7 +39,9 @@ final class PlanVerdicts {
             PlanTypes planTypes,
             StartButtons buttons,
             PlanAtApproval approvals,
-            RepeatedRun again) {
+            RepeatedRun again,
+            LastDurations durations) {
+        this.durations = durations;
         this.plans = plans;
         this.views = views;
         this.planTypes = planTypes;
@@ -85,7 +88,8 @@ final class PlanVerdicts {
                 nodesOf(all, PlannedPower.OFF),
                 nodesOf(all, PlannedPower.ON),
                 remedies,
-                again.button(run).orElse(null));
+                durations.sentence(run).orElse(""),
+                again.withSameValues(run).orElse(null));
     }
 
     private Optional<OfferedRemedy> remedy(RunFacts run, JsonNode check, List<StartableRunbook> runbooks) {

@@ -105,6 +105,20 @@ public final class RunReader {
                         evidence.count(runId, query)));
     }
 
+    /**
+     * Like {@link #commands}, among those of a series and its children.
+     *
+     * @param turn the node, batch or cluster whose runs to search; empty for all
+     */
+    public Optional<FoundCommands> commandsOfSeries(
+            String runId, String turn, CommandQuery query, int max, long before) {
+        return inOneTransaction(
+                runId,
+                1,
+                instances -> evidence.commandsOfRuns(
+                        series.runsOf(runId, turn), query, bounded(max), before, series.stepNames(runId)));
+    }
+
     private <T> Optional<T> inOneTransaction(String runId, int max, Function<List<HistoricProcessInstance>, T> read) {
         return oneConnection.execute(status -> {
             List<HistoricProcessInstance> instances = runs.instances(runId, max);
@@ -155,6 +169,7 @@ public final class RunReader {
                 runPageHeader.cluster(),
                 runPageHeader.plan(),
                 plans.exists(runId),
+                runPageHeader.failure(),
                 finalCheck,
                 progress.series(),
                 progress.partOf(),
@@ -176,6 +191,7 @@ public final class RunReader {
                 evidence.count(runId, CommandQuery.ALL),
                 evidence.grid(runId, progress.labels()),
                 progress.spans(),
+                activityQueries.idleSteps(runId),
                 evidence.leftOut(runId),
                 evidence.decisions(runId, entries, progress.labels()),
                 evidence.decisionCount(runId),

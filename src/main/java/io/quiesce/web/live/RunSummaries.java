@@ -34,6 +34,7 @@ final class RunSummaries {
     private final ActivityQueries activities;
     private final WaitingRuns waiting;
     private final Plans approvals;
+    private final ShownFailures failures;
 
     RunSummaries(
             RunList runs,
@@ -44,7 +45,9 @@ final class RunSummaries {
             Clock clock,
             ActivityQueries activities,
             WaitingRuns waiting,
-            Plans approvals) {
+            Plans approvals,
+            ShownFailures failures) {
+        this.failures = failures;
         this.runs = runs;
         this.clusters = clusters;
         this.plans = plans;
@@ -56,8 +59,17 @@ final class RunSummaries {
         this.approvals = approvals;
     }
 
-    /** @param plan null unless the run waits for its approval or was plan-only */
-    record RunPageHeader(RunSummary summary, ClusterView cluster, @Nullable PlanVerdict plan) {}
+    /**
+     * @param plan null unless the run waits for its approval or was plan-only
+     * @param failure null unless a failure has kept the ended run from doing all its work
+     */
+    record RunPageHeader(
+            RunSummary summary, ClusterView cluster, @Nullable PlanVerdict plan, @Nullable ShownFailure failure) {
+
+        RunPageHeader(RunSummary summary, ClusterView cluster, @Nullable PlanVerdict plan) {
+            this(summary, cluster, plan, null);
+        }
+    }
 
     /** @param forRecord whether to tell how the run left the cluster, instead of how the cluster is now */
     RunPageHeader summarize(
@@ -106,8 +118,13 @@ final class RunSummaries {
         RunSummary ofEnd = leavesNodes
                 ? new RunSummary(summary.tone(), summary.sentence(), "Review the nodes that were left out.")
                 : summary;
+        Optional<ShownFailure> failure =
+                summary.tone() == Tone.good ? Optional.empty() : failures.find(run.id(), progress.series());
         return new RunPageHeader(
-                ofEnd.withClusterState(run, cluster, runs.endReason(run.id()), leavesWork), cluster, null);
+                ofEnd.withClusterState(run, cluster, runs.endReason(run.id()), leavesWork),
+                cluster,
+                null,
+                failure.orElse(null));
     }
 
     private Optional<WaitingRun> scheduled(RunFacts run) {

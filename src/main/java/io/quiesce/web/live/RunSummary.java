@@ -1,5 +1,6 @@
 package io.quiesce.web.live;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quiesce.core.api.FinalCheck;
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.Naming;
@@ -39,7 +40,7 @@ public record RunSummary(
     private static final String BROKEN = "%s: a step is stuck, and the run cannot continue.";
     private static final String TRY_AGAIN = "Fix the cause of the error, then choose Try again.";
     static final String ANSWER = "Answer the question. The run waits until somebody does.";
-    private static final String NO_ACTION = "No action needed.";
+    static final String NO_ACTION = "No action needed.";
 
     private static final String STILL_IN_EFFECT = "Review what is still in effect.";
     private static final int MAX_NAMED = 5;
@@ -73,9 +74,19 @@ public record RunSummary(
         }
         String activity =
                 tasks.isEmpty() ? currentActivity(run, spans) : tasks.get(0).name() + " is waiting for an answer";
-        String sentence = "%s: %s.%s".formatted(run.place(), activity, drainProgress(drain, spans, now));
+        Optional<DrainChart> awaited = Optional.ofNullable(drain)
+                .filter(its -> its.left() > 0 && !NOT_COUNTED.contains(its.unit()) && its.isInProgress(spans));
+        String progress =
+                awaited.map(its -> " %s.".formatted(its.progressSentence(now))).orElse("");
+        String sentence = "%s: %s.%s".formatted(run.place(), activity, progress);
+        String headline = "%s: %s."
+                .formatted(
+                        run.place(),
+                        awaited.map(DrainChart::waitingFor)
+                                .filter(text -> !text.isEmpty())
+                                .orElse(activity));
         return tasks.isEmpty()
-                ? new RunSummary(Tone.work, sentence, NO_ACTION)
+                ? new RunSummary(Tone.work, Tone.work.label(), sentence, headline, NO_ACTION, null)
                 : new RunSummary(Tone.waits, sentence, ANSWER);
     }
 
@@ -145,9 +156,7 @@ public record RunSummary(
         if (state != null) {
             return state.problems().isEmpty() ? NO_ACTION : "Fix the problems that the cluster's page lists.";
         }
-        return cluster.state() == null || cluster.state().problems().isEmpty()
-                ? todo
-                : "No action needed for this run.";
+        return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : NO_ACTION;
     }
 
     /**
@@ -202,9 +211,15 @@ public record RunSummary(
                 : "%s: waiting for the cluster lock until %s."
                         .formatted(run.place(), TimeFormat.text(waiting.missedAt()));
         String todo = waiting.obstacle().isEmpty()
-                ? "No action needed. Until then other runs may work on the cluster. Abort cancels this run."
+                ? NO_ACTION + " Until then other runs may work on the cluster. Abort cancels this run."
                 : waiting.obstacle();
         return new RunSummary(Tone.work, "Scheduled", sentence, sentence, todo, null);
+    }
+
+    /** Whether the advice asks anything of the reader. The page shows no other. */
+    @JsonProperty
+    boolean needsAttention() {
+        return tone != Tone.good && !todo.isEmpty() && !todo.startsWith(NO_ACTION);
     }
 
     private static @Nullable NextRunbook nextOf(@Nullable StartButton button) {
@@ -214,7 +229,7 @@ public record RunSummary(
     /** Adds that a step waits for a free worker. Changes nothing if the run needs a person. */
     RunSummary waitingForWorker() {
         String turn = " A step is queued, because all workers are busy.";
-        return tone == Tone.work ? new RunSummary(tone, sentence + turn, todo) : this;
+        return tone == Tone.work ? new RunSummary(tone, word, sentence + turn, headline + turn, todo, next) : this;
     }
 
     private static RunSummary ofEnded(RunFacts run, RunbookEnds ends) {
@@ -258,12 +273,5 @@ public record RunSummary(
         return named.isEmpty()
                 ? run.runbook().name()
                 : named.get(named.size() - 1).name();
-    }
-
-    /** Describes the progress of the current drain. Ignores a drain that an earlier phase left unfinished. */
-    private static String drainProgress(@Nullable DrainChart drain, List<TimelineSpan> spans, Instant now) {
-        return drain == null || drain.left() == 0 || NOT_COUNTED.contains(drain.unit()) || !drain.isInProgress(spans)
-                ? ""
-                : " %s.".formatted(drain.progressSentence(now));
     }
 }

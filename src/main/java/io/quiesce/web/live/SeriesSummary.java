@@ -16,7 +16,7 @@ import java.util.Locale;
 final class SeriesSummary {
 
     private static final String LET_IT_WORK =
-            "No action needed. If a step fails or times out, the run stops and asks you.";
+            RunSummary.NO_ACTION + " If a step fails or times out, the run stops and asks you.";
 
     private static final String ENDING = "Wait. A run that is past its point of no return brings its node back first,"
             + " and asks you if the node stays down. Then the cluster lock is released.";

@@ -18,13 +18,17 @@ public record ShownChange(
 
     static final String WAIT_OR_REBOOT = "Wait until the node has gone down, or reboot it.";
 
+    boolean isFailedPatch() {
+        return kind.equals(OpenChange.FAILED_PATCH);
+    }
+
     /** Tells the user how to clear the change. */
     @JsonProperty
     public String advice() {
         return switch (kind) {
             case OpenChange.SHUTDOWN, OpenChange.REBOOT -> WAIT_OR_REBOOT;
             case OpenChange.PATCH, OpenChange.COMMAND -> "Wait until it has ended, then check the cluster again.";
-            case OpenChange.FAILED_PATCH -> "Fix the cause, then reboot the node with patching turned on.";
+            case OpenChange.FAILED_PATCH -> "Fix the cause, then patch the node again.";
             default ->
                 repair == null
                         ? "Undo it by hand, then check the cluster again."

@@ -4,6 +4,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.web.control.RepeatedRun;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.RunFacts;
@@ -28,8 +29,10 @@ public final class ShownChanges {
     private final ChildRuns children;
     private final RunList runs;
     private final StartButtons buttons;
+    private final RepeatedRun again;
 
-    ShownChanges(OpenChanges changes, ChildRuns children, RunList runs, StartButtons buttons) {
+    ShownChanges(OpenChanges changes, ChildRuns children, RunList runs, StartButtons buttons, RepeatedRun again) {
+        this.again = again;
         this.changes = changes;
         this.children = children;
         this.runs = runs;
@@ -67,23 +70,33 @@ public final class ShownChanges {
                 .sorted(Comparator.comparing(entry -> entry.change().is(OpenChange.FAILED_PATCH)))
                 .map(entry -> {
                     OpenChange change = entry.change();
-                    StartButton repair = remedy(change, makers.get(entry.runId()), ends)
-                            .flatMap(remedy -> buttons.findForRemedy(cluster, remedy, ends.runbooks()))
-                            .map(button -> button.withReasonFrom(reasonFrom.apply(entry)))
-                            .orElse(null);
+                    RunFacts maker = makers.get(entry.runId());
+                    Optional<StartButton> repair = change.is(OpenChange.FAILED_PATCH)
+                            ? Optional.ofNullable(maker).flatMap(this::patchAgain)
+                            : remedy(change, maker, ends)
+                                    .flatMap(remedy -> buttons.findForRemedy(cluster, remedy, ends.runbooks()))
+                                    .map(button -> button.withReasonFrom(reasonFrom.apply(entry)));
                     return new ShownChange(
-                            change.node(), change.kind(), change.phrase(), entry.runId(), entry.since(), repair);
+                            change.node(),
+                            change.kind(),
+                            change.phrase(),
+                            entry.runId(),
+                            entry.since(),
+                            repair.orElse(null));
                 })
                 .toList();
+    }
+
+    /** Keeps the options of the run that patched: without them, the half patched node would only be rebooted. */
+    private Optional<StartButton> patchAgain(RunFacts patcher) {
+        String label = "Patch %s again".formatted(patcher.node().isEmpty() ? patcher.cluster() : patcher.node());
+        return again.button(patcher)
+                .map(its -> new StartButton(label, its.purpose(), its.runbook(), its.node(), its.action()));
     }
 
     private static Optional<Remedy> remedy(OpenChange change, @Nullable RunFacts maker, RunbookEnds ends) {
         if (change.isRunningCommand() || change.mayTakeNodeDown()) {
             return Optional.empty();
-        }
-        if (change.is(OpenChange.FAILED_PATCH)) {
-            return Optional.ofNullable(maker)
-                    .map(patcher -> new Remedy(patcher.runbook().key(), change.node()));
         }
         return Optional.ofNullable(change.remedy()).or(() -> Optional.ofNullable(maker)
                 .flatMap(ends::findReachedBy)

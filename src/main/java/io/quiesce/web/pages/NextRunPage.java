@@ -17,6 +17,8 @@ import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.search.LastRuns;
+import io.quiesce.web.starting.StartForm;
+import io.quiesce.web.starting.StartFormReader;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
 import jakarta.servlet.http.HttpServletRequest;
@@ -45,6 +47,7 @@ final class NextRunPage {
     private final StartButtons buttons;
     private final NextRunStarter starter;
     private final ClusterPrivileges privileges;
+    private final StartFormReader forms;
 
     NextRunPage(
             RunList runs,
@@ -54,7 +57,9 @@ final class NextRunPage {
             RemainingNodes remaining,
             StartButtons buttons,
             NextRunStarter starter,
-            ClusterPrivileges privileges) {
+            ClusterPrivileges privileges,
+            StartFormReader forms) {
+        this.forms = forms;
         this.runs = runs;
         this.startable = startable;
         this.lastRuns = lastRuns;
@@ -95,7 +100,7 @@ final class NextRunPage {
         privileges.requireOnRun(visitor, Privilege.START, runId);
         RunFacts run = find(runId);
         if (again.isRejected(run)) {
-            return again(runId, visitor, request);
+            return again(runId, true, visitor, request);
         }
 
         StartButton button = buttons.findFollowUp(run, startable.ends())
@@ -108,16 +113,29 @@ final class NextRunPage {
                 });
     }
 
-    /** Starts the runbook of an ended run with the same values. */
+    /**
+     * Starts the runbook of an ended run with the same values. GET leads to its start form, which shows them.
+     *
+     * @param same whether GET asks only for the reason
+     */
     @RequestMapping(
             path = "/runs/{runId}/again",
             method = {GET, POST})
-    ModelAndView again(@PathVariable String runId, Visitor visitor, HttpServletRequest request) {
+    ModelAndView again(
+            @PathVariable String runId,
+            @RequestParam(defaultValue = "false") boolean same,
+            Visitor visitor,
+            HttpServletRequest request) {
         privileges.requireOnRun(visitor, Privilege.START, runId);
         RunFacts run = find(runId);
         StartButton button = again.button(run)
                 .filter(any -> !run.isActive())
                 .orElseThrow(() -> RequestRefused.notNow("This run cannot be started again."));
+        if (!same
+                && !isPost(request)
+                && forms.read(button.runbook(), run.cluster(), Map.of()).isPresent()) {
+            return toForm(button, Map.of(StartForm.CLUSTER, run.cluster(), StartPage.LIKE, run.id()));
+        }
         if (run.state() == RunState.planned) {
             return askOrStart(button, run.cluster(), run.reason(), again.values(runId), request);
         }
@@ -152,7 +170,14 @@ final class NextRunPage {
                     button, cluster, offered, NextRunStarter.startValues(button, cluster, NO_REASON), request);
         }
 
-        Map<String, Object> values = NextRunStarter.startValues(button, cluster, offered);
+        return toForm(button, NextRunStarter.startValues(button, cluster, offered));
+    }
+
+    private static boolean isPost(HttpServletRequest request) {
+        return request.getMethod().equals("POST");
+    }
+
+    private static ModelAndView toForm(StartButton button, Map<String, Object> values) {
         UriComponentsBuilder form = UriComponentsBuilder.fromPath("/start/" + button.runbook());
         values.keySet().forEach(name -> form.queryParam(name, "{" + name + "}"));
         return new ModelAndView(
@@ -166,7 +191,7 @@ final class NextRunPage {
             String offered,
             Map<String, Object> values,
             HttpServletRequest request) {
-        if (!request.getMethod().equals("POST")) {
+        if (!isPost(request)) {
             return new ModelAndView(
                     "reason",
                     Map.of(

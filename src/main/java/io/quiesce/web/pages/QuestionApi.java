@@ -38,8 +38,9 @@ final class QuestionApi {
             @PathVariable String runId,
             @PathVariable String taskId,
             @RequestParam Optional<String> plan,
-            @RequestBody Map<String, @Nullable Object> answer) {
-        questions.answer(runId, taskId, plan, answer);
+            @RequestBody Map<String, @Nullable Object> answer,
+            Visitor visitor) {
+        questions.answer(runId, taskId, plan, answer, visitor);
         return new AnswerReceipt(runId, taskId, "Your answer was recorded.");
     }
 }

@@ -3,6 +3,7 @@ package io.quiesce.web.pages;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.web.evidence.CommandQuery;
+import io.quiesce.web.evidence.CommandQuery.Effect;
 import io.quiesce.web.evidence.CommandQuery.OutcomeFilter;
 import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.evidence.FoundCommands;
@@ -10,6 +11,7 @@ import io.quiesce.web.history.RunList;
 import io.quiesce.web.live.LiveRun;
 import io.quiesce.web.live.RunFeed;
 import io.quiesce.web.live.RunReader;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
@@ -58,7 +60,11 @@ final class RunApi {
                 .body(events);
     }
 
-    /** Returns one page of the run's matching commands, the newest first. */
+    /**
+     * Returns one page of the run's matching commands, the newest first.
+     *
+     * @param turn if given, the children of a series are searched too: those of this turn alone, unless it is empty
+     */
     @GetMapping("/runs/{runId}/commands")
     FoundCommands commands(
             @PathVariable String runId,
@@ -67,11 +73,14 @@ final class RunApi {
             @RequestParam(defaultValue = "") String step,
             @RequestParam(defaultValue = "") String how,
             @RequestParam(defaultValue = "") String changed,
+            @RequestParam(required = false) @Nullable String turn,
             @RequestParam(defaultValue = "100") int limit,
             @RequestParam(defaultValue = "" + RunReader.NEWEST) long before) {
-        CommandQuery query =
-                new CommandQuery(text, node, step, OutcomeFilter.of(how), CommandQuery.isChangesOnly(changed));
-        return reader.commands(runId, query, limit, before).orElseThrow(() -> RequestRefused.unknown("run", runId));
+        CommandQuery query = new CommandQuery(text, node, step, OutcomeFilter.of(how), Effect.of(changed));
+        Optional<FoundCommands> found = turn == null
+                ? reader.commands(runId, query, limit, before)
+                : reader.commandsOfSeries(runId, turn, query, limit, before);
+        return found.orElseThrow(() -> RequestRefused.unknown("run", runId));
     }
 
     /** Returns the data that a task showed when a person answered it, keyed by variable name. */

@@ -2,6 +2,7 @@ package io.quiesce.web.pages;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.api.ChangeLog;
+import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.evidence.RunChanges;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import org.springframework.http.CacheControl;
@@ -102,12 +104,21 @@ final class RunDownloads {
         writer.writeJson(export, response.getWriter());
     }
 
-    /** The changes of a run with their output, as {@code quiesce logs} prints them. */
+    /** The facts of a run, and then what {@code quiesce logs} prints. */
     @GetMapping("/runs/{runId}/log.txt")
     void log(@PathVariable String runId, HttpServletResponse response) throws IOException {
-        beginDownload(runs.find(runId).orElseThrow(() -> runs.unknown(runId)), response, MediaType.TEXT_PLAIN, "txt");
+        RunFacts run = runs.find(runId).orElseThrow(() -> runs.unknown(runId));
+        beginDownload(run, response, MediaType.TEXT_PLAIN, "txt");
         PrintWriter out = response.getWriter();
-        new ChangeLog(line -> out.append(line).append('\n')).addAll(after -> changes.find(runId, "", after, Set.of()));
+        ChangeLog log = new ChangeLog(line -> out.append(line).append('\n'));
+        log.addLine("%s on %s, run %s".formatted(run.runbook().name(), run.place(), run.id()));
+        log.addLine("%s  %s started the run: %s".formatted(TimeFormat.text(run.started()), run.person(), run.reason()));
+        log.addAll(after -> changes.find(runId, "", after, Set.of()));
+        Instant ended = run.ended();
+        log.addLine(
+                ended == null
+                        ? "The run has not ended yet."
+                        : "%s  The run ended: %s".formatted(TimeFormat.text(ended), run.ending()));
     }
 
     /** Returns a command's standard input as plain text. */
@@ -158,7 +169,7 @@ final class RunDownloads {
 
     /** Reads the record of a run and sets the headers of its download. */
     private RunExport beginDownload(String runId, HttpServletResponse response, MediaType type) {
-        RunExport export = exports.read(runId).orElseThrow(() -> runs.unknown(runId));
+        RunExport export = exports.readWithChildren(runId).orElseThrow(() -> runs.unknown(runId));
         beginDownload(export.run().run(), response, type, type.getSubtype());
         return export;
     }

@@ -6,13 +6,16 @@ import io.quiesce.run.approval.Holds;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.control.NextRunStarter;
 import io.quiesce.web.control.PlanOnlyStarter;
+import io.quiesce.web.control.RepeatedRun;
 import io.quiesce.web.control.StartButtons;
+import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.StartableRunbook;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.releasing.ReleaseRequests;
 import io.quiesce.web.starting.GivenValues;
 import io.quiesce.web.starting.StartForm;
 import io.quiesce.web.starting.StartFormReader;
+import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +35,9 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 final class StartPage {
 
+    /** The parameter that names an earlier run, whose values the form then shows. No form field can have this name. */
+    static final String LIKE = "like-run";
+
     /** The fields that a link may fill in. Others keep the defaults of the form's author. */
     private static final Set<String> PREFILLED = Set.of("node", "reason");
 
@@ -43,6 +49,8 @@ final class StartPage {
     private final ClusterPrivileges privileges;
     private final Holds holds;
     private final PlanOnlyStarter plans;
+    private final RepeatedRun again;
+    private final RunList runs;
 
     StartPage(
             StartableRunbooks startable,
@@ -52,7 +60,11 @@ final class StartPage {
             ReleaseRequests releases,
             ClusterPrivileges privileges,
             Holds holds,
-            PlanOnlyStarter plans) {
+            PlanOnlyStarter plans,
+            RepeatedRun again,
+            RunList runs) {
+        this.again = again;
+        this.runs = runs;
         this.startable = startable;
         this.buttons = buttons;
         this.forms = forms;
@@ -71,9 +83,20 @@ final class StartPage {
         StartableRunbook runbook = runbook(key, cluster);
         Map<String, String> given = new HashMap<>(query);
         given.keySet().retainAll(PREFILLED);
+        if (query.containsKey(LIKE)) {
+            visitor.require(Privilege.SEE_RUNS);
+            given.putAll(valuesOf(query.getOrDefault(LIKE, ""), key, cluster));
+        }
         return forms.read(key, cluster, given)
                 .map(form -> page(runbook, form, planOnly))
                 .orElseGet(() -> inTasklist(key, cluster, planOnly));
+    }
+
+    private Map<String, String> valuesOf(String runId, String key, String cluster) {
+        return runs.find(runId)
+                .filter(run -> run.runbook().key().equals(key) && run.cluster().equals(cluster))
+                .map(run -> again.texts(run.id()))
+                .orElseThrow(() -> RequestRefused.unknown("run of this runbook on this cluster", runId));
     }
 
     /** Leads to the new run. A refused start shows the form again, with the reason and all that was typed. */

@@ -45,8 +45,7 @@ final class StepApi {
         if (page < 0) {
             throw RequestRefused.unexpected("page", String.valueOf(page), "0 or more");
         }
-        var query =
-                new CommandQuery("", node, "", CommandQuery.OutcomeFilter.of(how), CommandQuery.isChangesOnly(changed));
+        var query = new CommandQuery("", node, "", CommandQuery.OutcomeFilter.of(how), CommandQuery.Effect.of(changed));
         List<HistoricProcessInstance> instances = runs.instances(runId, Integer.MAX_VALUE);
         if (instances.isEmpty()) {
             throw RequestRefused.unknown("run", runId);

@@ -45,7 +45,7 @@ final class AnswerApi {
             Visitor visitor) {
         Map<String, @Nullable Object> answer =
                 QuestionBodies.answer(questions.requireOpen(runId, taskId, visitor), request);
-        questions.answer(runId, taskId, Optional.ofNullable(request.planHash()), answer);
+        questions.answer(runId, taskId, Optional.ofNullable(request.planHash()), answer, visitor);
         return new Receipt(runId, "Your answer was recorded.");
     }
 }

@@ -11,6 +11,7 @@ import io.quiesce.core.api.RunPage;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.control.RunAbort;
+import io.quiesce.web.live.LastDurations;
 import io.quiesce.web.live.LiveRun;
 import io.quiesce.web.live.RunReader;
 import io.quiesce.web.live.WholePlans;
@@ -45,6 +46,7 @@ final class FollowApi {
     private final RunEntries entries;
     private final WholePlans plans;
     private final RunAbort aborts;
+    private final LastDurations durations;
     private final ZoneId zone;
 
     FollowApi(
@@ -54,7 +56,9 @@ final class FollowApi {
             RunEntries entries,
             WholePlans plans,
             RunAbort aborts,
+            LastDurations durations,
             ZoneId zone) {
+        this.durations = durations;
         this.rows = rows;
         this.search = search;
         this.reader = reader;
@@ -122,7 +126,7 @@ final class FollowApi {
     @Operation(summary = "Read the latest plan of a run. The answer is 404 while there is none.")
     @GetMapping(Routes.PLAN)
     Plan readPlan(@PathVariable String runId) {
-        return PlanBodies.plan(plans.requireByRun(runId));
+        return PlanBodies.plan(plans.requireByRun(runId), durations.sentence(runId));
     }
 
     @Operation(summary = "Abort a run. This undoes nothing, and is refused past a point of no return.")

@@ -6,6 +6,8 @@ import io.quiesce.core.api.Plan;
 import io.quiesce.core.basics.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts the stored view of a plan to the API's type. The view omits fields that do not apply. Pure. */
 final class PlanBodies {
@@ -23,7 +25,8 @@ final class PlanBodies {
 
     private PlanBodies() {}
 
-    static Plan plan(JsonNode view) {
+    /** @param lastTime how long the last comparable run took, as a sentence */
+    static Plan plan(JsonNode view, Optional<String> lastTime) {
         List<Plan.Finding> findings = list(view, "findings", Plan.Finding[].class);
         return new Plan(
                 view.path("hash").asText(),
@@ -31,10 +34,15 @@ final class PlanBodies {
                 view.path("reason").asText(),
                 view.path("startedBy").asText(),
                 findings.stream().anyMatch(finding -> finding.severity().equals("blocks")),
-                NOTES.stream()
-                        .filter(note -> !view.path(note.getKey()).asText().isEmpty())
-                        .map(note -> note.getValue()
-                                .formatted(view.path(note.getKey()).asText()))
+                Stream.concat(
+                                NOTES.stream()
+                                        .filter(note -> !view.path(note.getKey())
+                                                .asText()
+                                                .isEmpty())
+                                        .map(note -> note.getValue()
+                                                .formatted(
+                                                        view.path(note.getKey()).asText())),
+                                lastTime.stream())
                         .toList(),
                 findings,
                 list(view, "checks", Check[].class),

@@ -23,6 +23,7 @@ final class QuestionBodies {
 
     static Question question(OpenQuestion open) {
         QuestionPlan plan = open.plan();
+        FormField skipField = open.skipField();
         List<FormPart> parts = plan != null && plan.repeatedByForm() ? List.of() : open.parts();
         return new Question(
                 open.run(),
@@ -49,6 +50,7 @@ final class QuestionBodies {
                                 choice.whyNot()))
                         .toList(),
                 fields(open.fields()),
+                skipField == null ? null : fields(List.of(skipField)).get(0),
                 plan == null ? null : plan.view().path("hash").asText(),
                 plan == null ? null : plan.starts());
     }

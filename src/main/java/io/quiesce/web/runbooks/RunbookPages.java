@@ -5,11 +5,15 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.deploy.DeployedVersion;
 import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.StartableRunbook;
 import io.quiesce.web.history.StartableRunbooks;
+import io.quiesce.web.overview.RunTones;
+import io.quiesce.web.search.RunSearch;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -29,13 +33,19 @@ final class RunbookPages {
     private final CustomStartFields diagrams;
     private final Inventory inventory;
     private final ClusterPrivileges privileges;
+    private final RunSearch search;
+    private final RunTones tones;
 
     RunbookPages(
             RunbookViews views,
             StartableRunbooks startable,
             CustomStartFields diagrams,
             Inventory inventory,
-            ClusterPrivileges privileges) {
+            ClusterPrivileges privileges,
+            RunSearch search,
+            RunTones tones) {
+        this.search = search;
+        this.tones = tones;
         this.views = views;
         this.startable = startable;
         this.diagrams = diagrams;
@@ -47,8 +57,15 @@ final class RunbookPages {
     public record PlanTarget(String cluster, String refusal) {}
 
     @GetMapping("/runbooks")
-    String list(Model model) {
-        model.addAttribute("runbooks", views.findCurrent());
+    String list(Model model, Visitor visitor) {
+        List<VersionView> current = views.findCurrent();
+        Map<String, RunFacts> last = visitor.mayView()
+                ? search.lastByRunbook(
+                        current.stream().map(each -> each.version().runbook()).toList())
+                : Map.of();
+        model.addAttribute("runbooks", current);
+        model.addAttribute("last", last);
+        model.addAttribute("tones", tones.byRunId(List.copyOf(last.values())));
         return "runbooks";
     }
 

@@ -1,12 +1,16 @@
 package io.quiesce.web.search;
 
+import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.transcript.SearchWords;
 import io.quiesce.run.row.RunRows;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.visitor.Visitor;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -98,6 +102,32 @@ public final class RunSearch {
                                 .formatted(RunRows.WITHOUT_PARENT, limit))
                 .query(String.class)
                 .list();
+    }
+
+    /** Returns the ids of a runbook's ended runs on one cluster that started before this time, the latest first. */
+    public List<String> latestEnded(String runbook, String cluster, Instant before, int limit) {
+        String sql =
+                """
+                select id from run
+                where runbook = ? and started_at < ? and cluster = ? and state = 'ended' and kind = 'MAINTENANCE'
+                order by runbook, started_at desc fetch first ? rows only""";
+        return jdbc.sql(sql)
+                .params(runbook, SqlTimes.toParameter(before), cluster, limit)
+                .query(String.class)
+                .list();
+    }
+
+    /** Maps each runbook to its latest run that has ended. Plan-only runs do not count. */
+    public Map<String, RunFacts> lastByRunbook(List<String> runbooks) {
+        String sql =
+                """
+                select id from run where runbook = ? and ended_at is not null and kind <> 'PLAN_ONLY'
+                order by runbook, started_at desc fetch first 1 rows only""";
+        List<String> ids = runbooks.stream()
+                .flatMap(runbook -> jdbc.sql(sql).param(runbook).query(String.class).list().stream())
+                .toList();
+        return runs.facts(ids).stream()
+                .collect(Collectors.toMap(run -> run.runbook().key(), run -> run, (one, other) -> one));
     }
 
     /** Includes the node filter, because a run's nodes are indexed among its words. */

@@ -1,5 +1,6 @@
 package io.quiesce.web.turns;
 
+import io.quiesce.web.evidence.ListedCommand;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress what its wait last saw; null unless it is in a wait that takes samples
  * @param timeout when its wait or its reboot times out; null if that is not known
  * @param changes what it has sent so far, the earliest first
+ * @param commands its changes that have not ended, with their latest output
  */
 public record CurrentChild(
         String run,
@@ -23,7 +25,8 @@ public record CurrentChild(
         boolean broken,
         @Nullable Progress progress,
         @Nullable Instant timeout,
-        List<String> changes) {
+        List<String> changes,
+        List<ListedCommand> commands) {
 
     public record Progress(String sentence, long left, long total, Instant at) {}
 }

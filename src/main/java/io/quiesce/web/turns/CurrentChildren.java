@@ -23,6 +23,8 @@ final class CurrentChildren {
     /** Enough to tell the pace of a wait. */
     private static final int SAMPLES = 100;
 
+    private static final int RUNNING_CHANGES = 3;
+
     private final ActivityQueries activities;
     private final Evidence evidence;
     private final Inventory inventory;
@@ -56,7 +58,8 @@ final class CurrentChildren {
                         .sorted(Comparator.comparing(ChildChange::at))
                         .map(ChildChange::what)
                         .distinct()
-                        .toList());
+                        .toList(),
+                evidence.runningChanges(id, RUNNING_CHANGES, stages::name));
         return new Found(current, stage);
     }
 

@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param pausesNext whether it will pause before it begins another turn
  * @param restsUntil when the wait between two turns is over; null unless it is in one
  * @param forecast null before a turn is done, and once the run has ended
+ * @param stageSteps for each of the stages, the id of its first activity
  * @param untouched the clusters of a site that have no turn
  * @param current null unless a child is at work; of several, one that needs a person
  * @param running all children at work; only a site has more than one
  * @param children all runs that have worked on a node, the earliest first; a turn that was retried has several
  * @param changes the latest changes of the children, the newest first
+ * @param commandCount how many commands the children have sent
  * @param decisions the latest decisions in the children, the newest first
  */
 public record SeriesView(
@@ -33,6 +35,7 @@ public record SeriesView(
         @Nullable Instant restsUntil,
         @Nullable Forecast forecast,
         List<String> stages,
+        List<String> stageSteps,
         List<TurnRow> turns,
         List<String> untouched,
         @Nullable CurrentChild current,
@@ -40,6 +43,7 @@ public record SeriesView(
         List<Child> children,
         List<ChildChange> changes,
         int changeCount,
+        long commandCount,
         List<ChildDecision> decisions) {
 
     /** @param notAfter null if a turn may begin at any time */

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -77,11 +78,7 @@ public final class SeriesViews {
         Optional<ChildRun> latest = started.stream().reduce((earlier, later) -> later);
         boolean patches = latest.filter(this::patches).isPresent();
         Stages drawn = series.coversSite()
-                ? Stages.namesOf(started.stream()
-                        .map(ChildRun::definitionId)
-                        .distinct()
-                        .map(diagrams::readStages)
-                        .toList())
+                ? namesIn(started)
                 : latest.map(child -> diagrams.readStages(child.definitionId())).orElse(Stages.NONE);
         Stages stages = patches ? drawn : drawn.withoutPatch();
         List<NodeReboot> known =
@@ -114,6 +111,7 @@ public final class SeriesViews {
                         .orElse(null),
                 isActive && !series.coversSite() ? Forecast.of(series, now).orElse(null) : null,
                 stages.columns(),
+                stages.all().stream().map(Stages.Stage::activity).toList(),
                 rows(series, stages, known, current.map(Found::stage).orElse(0)),
                 untouched(series),
                 current.map(Found::child).orElse(null),
@@ -124,7 +122,30 @@ public final class SeriesViews {
                         .toList(),
                 changes.stream().limit(LATEST_CHANGES).toList(),
                 changes.size(),
+                evidence.countOfChildren(series.runId()),
                 evidence.decisionsOfChildren(series.runId(), decisions, stages::name));
+    }
+
+    /** Returns the ids of the runs of one turn, or of the series and all its children if the name is empty. */
+    public List<String> runsOf(String runId, String turn) {
+        Stream<String> ofTurns = children.findByParent(runId).stream()
+                .filter(child -> turn.isEmpty() || TurnProgress.nameOf(child).equals(turn))
+                .map(ChildRun::id);
+        return Stream.concat(turn.isEmpty() ? Stream.of(runId) : Stream.empty(), ofTurns)
+                .toList();
+    }
+
+    /** Maps the id of an activity in the children's diagrams to its name. */
+    public UnaryOperator<String> stepNames(String runId) {
+        return namesIn(children.findByParent(runId))::name;
+    }
+
+    private Stages namesIn(List<ChildRun> started) {
+        return Stages.namesOf(started.stream()
+                .map(ChildRun::definitionId)
+                .distinct()
+                .map(diagrams::readStages)
+                .toList());
     }
 
     private List<String> untouched(Series series) {

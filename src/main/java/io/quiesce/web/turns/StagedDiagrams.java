@@ -111,8 +111,10 @@ final class StagedDiagrams {
                 labels.put(node.getId(), label);
                 stages.merge(
                         label,
-                        new Stage(label, KINDS.getOrDefault(step, Kind.OTHER)),
-                        (known, further) -> known.equals(further) ? known : new Stage(label, Kind.OTHER));
+                        new Stage(label, KINDS.getOrDefault(step, Kind.OTHER), node.getId()),
+                        (known, further) -> known.kind() == further.kind()
+                                ? known
+                                : new Stage(label, Kind.OTHER, known.activity()));
             });
             if (node instanceof SubProcess) {
                 scope(node, definition);

@@ -23,7 +23,8 @@ record Stages(List<Stage> all, Map<String, String> labels, Map<String, String> n
         OTHER
     }
 
-    record Stage(String label, Kind kind) {}
+    /** @param activity the id of its first activity */
+    record Stage(String label, Kind kind, String activity) {}
 
     /** The runbooks of a site's clusters have no stages in common, so this keeps only the names. */
     static Stages namesOf(List<Stages> runbooks) {

@@ -125,7 +125,8 @@ class WorkRowsTest extends StoreFixture {
         rows.close("work");
 
         StepFailures failures = new StepFailures(jdbc);
-        assertThat(failures.findLatest("run")).contains(new StepFailures.FailedStep("run", at(-1), NOW, failure));
+        assertThat(failures.findLatest("run"))
+                .contains(new StepFailures.FailedStep("run", ITEM.bean(), at(-1), NOW, failure));
         assertThat(failures.findScope("run", Json.treeOf(failure)))
                 .map(DecisionScope::step)
                 .contains("bean");

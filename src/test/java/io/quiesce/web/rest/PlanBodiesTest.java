@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.api.Plan;
 import io.quiesce.core.basics.Json;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PlanBodiesTest {
 
     private static Plan plan(String view) {
-        return PlanBodies.plan(Json.readTree("a view", view));
+        return PlanBodies.plan(Json.readTree("a view", view), Optional.empty());
     }
 
     @Test

@@ -37,6 +37,7 @@ class QuestionBodiesTest {
                 List.of(),
                 "",
                 List.of(),
+                null,
                 plan,
                 "",
                 "");

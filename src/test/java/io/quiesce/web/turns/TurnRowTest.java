@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 
 class TurnRowTest {
 
-    private static final List<Stage> STAGES =
-            List.of(new Stage("Check", Kind.OTHER), new Stage("Reboot", Kind.REBOOT), new Stage("Health", Kind.OTHER));
+    private static final List<Stage> STAGES = List.of(
+            new Stage("Check", Kind.OTHER, ""),
+            new Stage("Reboot", Kind.REBOOT, ""),
+            new Stage("Health", Kind.OTHER, ""));
     private static final Kernel REBOOTED = new Kernel("a", "6.1", "6.2", true, false);
     private static final Kernel SPARED = new Kernel("b", "6.2", "", true, true);
 

@@ -8,6 +8,7 @@ import io.quiesce.core.api.Field;
 import io.quiesce.core.api.Plan;
 import io.quiesce.core.api.Question;
 import io.quiesce.core.api.Question.Choice;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +138,13 @@ final class Dialogue {
             }
         }
         Map<String, Object> fields = new LinkedHashMap<>();
-        for (Field field : question.fields()) {
+        List<Field> asked = new ArrayList<>(question.fields());
+        Field skipField = "skip".equals(decision) ? question.skipField() : null;
+        if (skipField != null) {
+            asked.add(skipField);
+            fields.put(skipField.key(), skipField.initial());
+        }
+        for (Field field : asked) {
             String value = ask(
                     prompt(field),
                     text -> text.isEmpty()

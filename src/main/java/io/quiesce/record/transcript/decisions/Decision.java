@@ -1,6 +1,7 @@
 package io.quiesce.record.transcript.decisions;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 
@@ -59,7 +60,12 @@ public record Decision(
 
     /** Whether a person has skipped work, and not only accepted a change. */
     public boolean skipsWork() {
-        return is(SKIP) && objects().stream().noneMatch(object -> object.startsWith(ACCEPTED));
+        return is(SKIP) && namesWork(objects());
+    }
+
+    /** Whether a skip of these objects omits work. */
+    public static boolean namesWork(Collection<String> objects) {
+        return objects.stream().noneMatch(object -> object.startsWith(ACCEPTED));
     }
 
     /** Whether something was forced, skipped or accepted after a failure. */

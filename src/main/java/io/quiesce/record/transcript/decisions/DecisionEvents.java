@@ -143,6 +143,10 @@ public final class DecisionEvents {
             case "abort" -> row.event(AuditKind.RUN_ABORTED, "Aborted the run");
             case "pause" -> row.event(AuditKind.DECISION, "Asked for a pause");
             case "resume" -> row.event(AuditKind.DECISION, "Withdrew the request for a pause");
+            case "stop" -> row.event(AuditKind.DECISION, "Chose to stop the series after a failed patch");
+            case "continue" ->
+                row.event(AuditKind.DECISION, "Chose to continue the series after a failed patch")
+                        .asForced();
             case "requeue" -> row.event(AuditKind.DECISION, "Queued a skipped part of the series again");
             case Decision.SKIP ->
                 row.event(AuditKind.DECISION, "Skipped a part of the series").asForced();

@@ -102,6 +102,7 @@ final class Bodies {
                         new Choice("approve", "Approve", "", false, false, ""),
                         new Choice("reject", "Reject", "", false, true, "")),
                 List.of(),
+                null,
                 hash,
                 "now");
     }
@@ -126,6 +127,7 @@ final class Bodies {
                         new Choice("force", "Force", "", true, true, "There is no BMC.")),
                 List.of(new Field("ticket", "textfield", "Ticket", "", true, List.of(), "")),
                 null,
+                null,
                 null);
     }
 
@@ -144,6 +146,7 @@ final class Bodies {
                 List.of(),
                 List.of(),
                 List.of(),
+                null,
                 null,
                 null);
     }

@@ -222,7 +222,7 @@ class ExpectedOutputTest {
     }
 
     private static ChangePage page(RunChange... changes) {
-        return new ChangePage(List.of(changes), false);
+        return new ChangePage(List.of(changes), false, List.of());
     }
 
     private static ObjectNode tree(Object body) {

@@ -10,7 +10,6 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
 import io.quiesce.stacks.openvstorage.health.Diagnosis;
-import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
 import io.quiesce.stacks.openvstorage.health.RepairOrder;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
@@ -81,12 +80,13 @@ public final class LookAtServices implements Step {
             return Outcome.again(BETWEEN_SAMPLES);
         }
         Diagnosis diagnosis = examiner.diagnose(answers.get(), context);
-        waits.show(
+        waits.showRows(
                 context,
-                "problems",
+                "services",
                 diagnosis.problems().stream()
                         .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
-                        .map(Problem::sentence)
+                        .map(problem -> new Waits.Obstacle(
+                                problem.where().equals(lock.cluster()) ? "" : problem.where(), problem.sentence()))
                         .toList());
         return outcome(context, lock, answers.get(), diagnosis);
     }

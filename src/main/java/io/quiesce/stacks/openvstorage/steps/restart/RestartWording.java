@@ -90,6 +90,7 @@ final class RestartWording {
                         change,
                         "start " + Naming.counted(guests.size(), "virtual machine"),
                         ShownCommands.virsh("start", guests)));
+        table.summarize("start " + Naming.counted(plan.machines().size(), "virtual machine"));
         table.nextStep("compareWithBefore");
         plan.toVerify()
                 .forEach(data -> table.add(

@@ -108,12 +108,14 @@ final class ShutdownWording {
                         change,
                         "stop " + Naming.counted(guests.size(), "virtual machine"),
                         ShownCommands.virsh("shutdown", guests)));
+        table.summarize("stop " + Naming.counted(plan.machines().size(), "virtual machine"));
         table.nextStep("beginFlush");
         plan.pools().stream()
                 .filter(pool -> !pool.volumes().isEmpty())
                 .collect(Collectors.groupingBy(PoolToFlush::node, TreeMap::new, Collectors.toList()))
                 .forEach((node, pools) ->
                         table.add(node, roles.get(node), change, flushText(pools), ShownCommands.FLUSH));
+        table.summarize("flush " + Naming.counted(plan.owners().size(), "volume"));
         addPowerOff(table, powerOffStep(plan, "extras"), plan.extras(), roles);
         for (NodeToPowerOff master : plan.masters()) {
             table.nextStep(powerOffStep(plan, "masters"));

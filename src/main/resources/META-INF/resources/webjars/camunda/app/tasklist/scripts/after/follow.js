@@ -5,7 +5,9 @@ import { showAnswer } from '../../../../../assets/runs/answer.js';
 import { fetchBar, showOpenQuestions } from '../../../../../assets/runs/bar.js';
 import { CommandList, tickCommands } from '../../../../../assets/runs/commands.js';
 import { element, show, showText } from '../../../../../assets/runs/elements.js';
+import { runningChanges } from '../../../../../assets/runs/series.js';
 import { fetchJson, RunSource } from '../../../../../assets/runs/source.js';
+import { Steps } from '../../../../../assets/runs/steps.js';
 import { loadStyle } from '../../../../../assets/runs/vendored.js';
 import { showAges } from '../../../../../assets/runs/words.js';
 
@@ -42,7 +44,7 @@ function topOf(page) {
   page.getElementById('abort')?.remove();
   const { mayStart, mayCheck } = page.getElementById('run').dataset;
   return element('div', { id: 'run', 'data-may-start': mayStart, 'data-may-check': mayCheck },
-    ...page.querySelectorAll('#answer, #effects-section, #nodes-section'));
+    ...page.querySelectorAll('#answer, #nodes-section'));
 }
 
 class FollowedRun {
@@ -55,6 +57,8 @@ class FollowedRun {
     this.link = element('p', {}, element('a', { href: this.source.address(), target: '_blank', rel: 'noopener',
       text: 'Open the run' }));
     this.host = element('div', { id: 'followed-run', class: 'q-run q-light' }, this.trouble, this.link);
+    this.steps = new Steps(element('div'), this.source);
+    this.position = element('p', { id: 'position' });
     this.running = element('section', { hidden: true });
     this.changes = new CommandList(this.running, this.source, { unfoldsRunning: true });
   }
@@ -83,16 +87,27 @@ class FollowedRun {
   async showBanner(live) {
     if (!this.banner) {
       this.banner = topOf(await this.source.page());
-      this.banner.firstChild.after(this.running, this.link);
+      this.banner.firstChild.after(this.position, this.running, this.link);
       this.host.replaceChildren(this.trouble, this.banner);
     }
     if (this.host.isConnected) {
       showAnswer(live, {});
       showAges(this.host);
-      show(this.running, Boolean(live.running));
-      this.changes.replace(live.running ?? []);
+      const running = runningChanges(live);
+      show(this.running, running.length > 0);
+      this.changes.replace(running);
       tickCommands(this.running);
+      showText(this.position, live.run.ended ? null : await this.positionOf(live));
     }
+  }
+
+  async positionOf(live) {
+    if (live.series?.begun) {
+      return live.series.running.filter(({ step }) => step).map(({ turn, step }) => `Current step on ${turn}: ${step}.`).join(' ');
+    }
+    const steps = await this.steps.find(live);
+    const index = steps.findIndex(step => step.started && !step.ended);
+    return index < 0 ? null : `Step ${index + 1} of ${steps.length}: ${steps[index].name}.`;
   }
 
   // A task that the person has opened meanwhile stays. One that is over closes a poll before the next one opens, so that
