@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.quiesce.core.basics.Json;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -70,7 +71,16 @@ public final class Desk {
 
     /** Downloads a file. Any status other than 200 fails the test. */
     public byte[] file(String path) {
-        HttpResponse<byte[]> response = exchange("GET", path, null, HttpResponse.BodyHandlers.ofByteArray());
+        return download(path, HttpResponse.BodyHandlers.ofByteArray());
+    }
+
+    /** Returns as soon as the answer begins. */
+    public InputStream stream(String path) {
+        return download(path, HttpResponse.BodyHandlers.ofInputStream());
+    }
+
+    private <T> T download(String path, HttpResponse.BodyHandler<T> reader) {
+        HttpResponse<T> response = exchange("GET", path, null, reader);
         if (response.statusCode() != 200) {
             throw new AssertionError(path + " answered " + response.statusCode());
         }

@@ -160,6 +160,7 @@ final class SiteRound {
                 Starter.IN_ADVANCE,
                 Starter.QUIESCE,
                 choice,
+                "",
                 comment,
                 event -> event.withCluster(turn.name())));
         context.note(comment);

@@ -131,7 +131,7 @@ public final class LeftOutHosts {
     }
 
     private void record(String runId, String choice, String text) {
-        transcript.recordSteering(runId, Starter.IN_ADVANCE, Starter.QUIESCE, choice, text, event -> event);
+        transcript.recordSteering(runId, Starter.IN_ADVANCE, Starter.QUIESCE, choice, "", text, event -> event);
         transcript.note(runId, text);
     }
 

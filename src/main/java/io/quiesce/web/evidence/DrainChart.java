@@ -41,11 +41,11 @@ public record DrainChart(
 
     /**
      * Such as {@code waiting for 14 services on 3 nodes}; the rows have the names. Empty if a check waits for one thing,
-     * which only its sentence can describe.
+     * or has no name for its things: only its sentence can describe those.
      */
     @JsonProperty
     public String waitingFor() {
-        if (left == 1 && !sentence.isEmpty()) {
+        if (!sentence.isEmpty() && (left == 1 || unit.equals("things"))) {
             return "";
         }
         // a large sample stores only some of its rows, so the number of nodes could be too low

@@ -8,48 +8,26 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.ExpectedMachine;
-import io.quiesce.core.command.Target;
-import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.support.Part;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The launch compares the machine in a real shell. */
 @Tag(Part.STORIES)
-final class ExpectedMachineOverSshIT {
+final class ExpectedMachineOverSshIT extends OneSshNode {
 
-    private static final Target NODE = SshServerFixture.target("n1");
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
-    private SshServerFixture servers;
-    private Server server;
-    private SshCommandRunner runner;
     private ExpectedMachine real;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        servers = new SshServerFixture(folder);
-        server = servers.start("n1");
-        runner = new SshCommandRunner(servers::find, SshSettings.DEFAULTS);
+    void readTheMachine() {
         String probe = ExpectedMachine.READ_ID + ExpectedMachine.READ_BOOT_ID
                 + "printf '%s\\n' \"$id\" \"$(uname -n)\" \"$boot\"";
         List<String> lines = ((Exited) runner.run(NODE, Command.readOnly("who", probe, PATIENCE)))
                 .out()
                 .lines();
         real = new ExpectedMachine(lines.get(0), lines.get(1), lines.get(2));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        runner.close();
-        servers.close();
     }
 
     private CommandResult launchOn(ExpectedMachine machine) {

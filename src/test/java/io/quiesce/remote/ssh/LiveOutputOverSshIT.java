@@ -12,57 +12,31 @@ import io.quiesce.core.command.CommandSecrets;
 import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.OutputListener;
-import io.quiesce.core.command.Target;
-import io.quiesce.remote.ssh.SshServerFixture.Server;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job prints in a real shell, and goes on when the test creates the file {@code go}. */
 @Tag(Part.STORIES)
-final class LiveOutputOverSshIT {
+final class LiveOutputOverSshIT extends OneSshNode {
 
-    private static final Target NODE = SshServerFixture.target("n1");
     private static final String WAIT = "; until [ -e go ]; do sleep 0.1; done; ";
     private static final Duration POLL = Duration.ofSeconds(2);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private record Printed(Output out, Output err) {}
 
     private final List<Printed> seen = new CopyOnWriteArrayList<>();
     private final OutputListener listener = (out, err) -> seen.add(new Printed(out, err));
-
-    private SshServerFixture servers;
-    private Server server;
-    private SshCommandRunner runner;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        servers = new SshServerFixture(folder);
-        server = servers.start("n1");
-        runner = new SshCommandRunner(servers::find, SshSettings.DEFAULTS);
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        runner.stop(NODE, "job");
-        runner.close();
-        servers.close();
-    }
 
     private Command change(String line) {
         return Command.change("job", line, POLL)

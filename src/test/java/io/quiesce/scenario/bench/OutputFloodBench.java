@@ -9,7 +9,6 @@ import io.quiesce.scenario.Run;
 import io.quiesce.scenario.engines.Forked;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,14 +26,7 @@ class OutputFloodBench {
         Run alone;
         Run beside;
         String flood;
-        try (Forked engine = Forked.start(
-                directory,
-                "engine",
-                List.of(
-                        "--server.port=0",
-                        "--spring.datasource.url=" + Forked.database(directory),
-                        "--quiesce.lab-directory=" + directory.resolve("lab"),
-                        "--quiesce.lab-pace=0.05"))) {
+        try (Forked engine = ShutdownBench.startEngine(directory)) {
             int port = engine.awaitPort();
             LabHosts hosts = new LabHosts(port);
             ShutdownBench.shutDown(port);

@@ -37,14 +37,7 @@ class ShutdownBench {
         long afterRuns;
         Run cold;
         Run warm;
-        try (Forked engine = Forked.start(
-                directory,
-                "engine",
-                List.of(
-                        "--server.port=0",
-                        "--spring.datasource.url=" + Forked.database(directory),
-                        "--quiesce.lab-directory=" + directory.resolve("lab"),
-                        "--quiesce.lab-pace=0.05"))) {
+        try (Forked engine = startEngine(directory)) {
             int port = engine.awaitPort();
             start = engine.sinceBegun();
             startOnProcessor = engine.onProcessor();
@@ -109,6 +102,18 @@ class ShutdownBench {
                 .as("the load of the machine; more than twice its cores and the figures are not its own")
                 .isLessThan(2 * MACHINE.getAvailableProcessors());
         assertThat(second.ownOfAll()).as("share of Quiesce itself").isLessThan(LARGEST_OWN_SHARE);
+    }
+
+    /** Starts an engine whose lab is 20 times as fast as real hosts. */
+    static Forked startEngine(Path directory) {
+        return Forked.start(
+                directory,
+                "engine",
+                List.of(
+                        "--server.port=0",
+                        "--spring.datasource.url=" + Forked.database(directory),
+                        "--quiesce.lab-directory=" + directory.resolve("lab"),
+                        "--quiesce.lab-pace=0.05"));
     }
 
     static Run shutDown(int port) {

@@ -13,7 +13,11 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.StoryWire;
 import io.quiesce.story.scripted.ScriptedCluster;
+import io.quiesce.web.evidence.Evidence;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -53,6 +57,9 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
 
     @Autowired
     private Clock clock;
+
+    @Autowired
+    private Evidence evidence;
 
     SeriesBench() {
         super(clock -> new TimedHosts(WARM_UP, clock));
@@ -181,6 +188,12 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         figures.put("database at the end, KiB", databaseKiB() - before);
         request(run, "", "the page", figures);
         request(run, "/live", "an update of the page", figures);
+        long counting = System.nanoTime();
+        evidence.countOfChildren(run.id());
+        figures.put("of which counting the children's commands, ms", (System.nanoTime() - counting) / 1e6);
+        request(run, "/commands?turn=", "the tab of all commands", figures);
+        download(run, "/log.txt", figures);
+        download(run, "/record.json", figures);
         return figures;
     }
 
@@ -199,6 +212,18 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
             figures.put(what + ", KiB", answer.length / 1024.0);
         }
         figures.put(what + ", ms", fastest);
+    }
+
+    /** A file that streams begins to arrive long before its end. */
+    private void download(StoryRun run, String file, Map<String, Double> figures) {
+        long begun = System.nanoTime();
+        try (InputStream body = new Desk(port, "auditor").stream("/runs/" + run.id() + file)) {
+            figures.put(file + ", first byte, ms", (System.nanoTime() - begun) / 1e6);
+            figures.put(file + ", KiB", body.transferTo(OutputStream.nullOutputStream()) / 1024.0);
+            figures.put(file + ", ms", (System.nanoTime() - begun) / 1e6);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The size of a dump, which does not depend on when the database compacts its file. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.ClusterState;
+import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.history.Tone;
@@ -32,7 +33,7 @@ class EndedRunAdviceTest {
     private Optional<ClusterState> afterRun = Optional.empty();
 
     private static StartButton button(String runbook, String node) {
-        return new StartButton(runbook + " " + node, "", runbook, node, "/");
+        return new StartButton(runbook + " " + node, "", runbook, node, "/" + runbook + "/" + node);
     }
 
     private static CheckResult off(String node) {
@@ -83,17 +84,28 @@ class EndedRunAdviceTest {
         ClusterView view = view(state(1, result(CheckStatus.OK)));
 
         assertThat(view.button()).isEqualTo(repair);
-        assertThat(view.others()).containsExactly(rest);
+        assertThat(view.others()).containsExactly(rest, AGAIN);
     }
 
     @Test
-    void aSeriesOffersItsRemainingNodesAfterTheRemedyAndIsNotRepeated() {
+    void aFailedPatchIsRepairedByTheRestOfItsSeriesIfThereIsOne() {
+        StartButton patch = button("reboot-host", "ce-1");
+        open = List.of(new ShownChange("ce-1", OpenChange.FAILED_PATCH, "a patch failed", "child", ENDED, patch));
+        assertThat(view(null).button()).isEqualTo(patch);
+
+        remaining = Optional.of(button("rolling", ""));
+
+        assertThat(view(null).button()).isEqualTo(remaining.get());
+    }
+
+    @Test
+    void aSeriesOffersItsRemainingNodesAfterTheRemedyAndBeforeARepeat() {
         StartButton rest = button("rolling", "");
         remaining = Optional.of(rest);
 
-        assertThat(view(state(1, off("ce-1"))).others()).containsExactly(rest);
+        assertThat(view(state(1, off("ce-1"))).others()).containsExactly(rest, AGAIN);
         assertThat(view(state(1, result(CheckStatus.OK))).button()).isEqualTo(rest);
-        assertThat(view(state(1, result(CheckStatus.OK))).others()).isEmpty();
+        assertThat(view(state(1, result(CheckStatus.OK))).others()).containsExactly(AGAIN);
     }
 
     @Test

@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunSummaryTest {
 
@@ -103,6 +105,25 @@ class RunSummaryTest {
                 .isEqualTo(
                         "ovs: Flush volumes. 2 of 5 volumes left, root.raw of web01 and 1 more, up to 700 MiB in 1 of"
                                 + " them; the last one finished 58 s ago.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "services | [{'node': 'a'}, {'node': 'b'}] | ovs: waiting for 2 services on 2 nodes.",
+                "services | [{'node': 'a'}, {'node': 'a'}] | ovs: waiting for 2 services on a.",
+                "volumes | [{'node': 'a'}] | ovs: waiting for 2 volumes.",
+                "nodes | [{'node': 'a'}, {'node': 'b'}] | ovs: waiting for 2 nodes.",
+                "reasons | [] | ovs: Start."
+            })
+    void theHeadlineCountsWhatIsAwaited(String unit, String rows, String headline) {
+        RunSummary summary = RunSummary.of(
+                RUNNING, List.of(), false, drain(unit, rows), List.of(phase("Start", 0, null)), ENDS, THEN);
+
+        assertThat(summary.headline()).isEqualTo(headline);
+        assertThat(summary.needsAttention()).isFalse();
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.quiesce.core.api.ChangePage;
 import io.quiesce.core.api.HoldEntry;
 import io.quiesce.core.api.Receipt;
 import io.quiesce.core.api.RunChange;
+import io.quiesce.core.api.RunDecision;
 import io.quiesce.core.api.RunDetail;
 import io.quiesce.core.api.RunStatus;
 import io.quiesce.core.basics.Json;
@@ -222,7 +223,8 @@ class ExpectedOutputTest {
     }
 
     private static ChangePage page(RunChange... changes) {
-        return new ChangePage(List.of(changes), false, List.of());
+        var approval = new RunDecision(3, Instant.EPOCH, "", "ada", "Approve", "Approve plan", "go\ndb-1 | forged");
+        return new ChangePage(List.of(changes), false, changes.length == 0 ? List.of() : List.of(approval));
     }
 
     private static ObjectNode tree(Object body) {
