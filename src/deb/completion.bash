@@ -18,7 +18,7 @@ _quiesce() {
   elif [[ $current == -* ]]; then
     case "${COMP_WORDS[1]} ${COMP_WORDS[2]}" in
       'lab '*) words="--directory --port --pace $shared" ;;
-      'init '*) words="--cluster --user --ssh-config --output $shared" ;;
+      'init '*) words="--cluster --custom --user --ssh-config --output $shared" ;;
       'check '*) words="--inventory --connect --cluster $shared" ;;
       'lint '*) words="--inventory $shared" ;;
       'diagram '*) words=$shared ;;

@@ -91,7 +91,7 @@ function why({ run, answer, cluster, decisions, failure }) {
     left && (isNews || isRecord) && line(element('strong', { text: 'After this run: ' }), left),
     isLeftHalfDone && line(element('strong', { text: 'Nothing was rolled back.' })),
     cluster.reboots && line(cluster.reboots),
-    ...cautions.filter(caution => caution.kind === 'ALL_CLEAR' && (wentWrong || isRecord)).map(({ text }) => line(statusSign('ok'), text)),
+    ...cautions.filter(caution => caution.kind === 'ALL_CLEAR').map(({ text }) => line(statusSign('ok'), text)),
     heldBy && wentWrong && line(runLink(heldBy, 'Open the run that holds the cluster.')),
   ].filter(Boolean);
 }

@@ -81,7 +81,7 @@ export class Approval {
     const { drainLimit } = this.view;
     const cost = value === 'approve' && hasOrder(this.live.series) ? approvalSentence(this.live.series) : ofForm;
     return value === 'approve' && drainLimit
-      ? `${cost} You are asked again if a step fails, or a wait stalls or exceeds ${drainLimit}.`
+      ? `${cost} You are asked again if a step fails, stalls or waits over ${drainLimit}.`
       : cost;
   }
 

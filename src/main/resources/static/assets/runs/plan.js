@@ -10,13 +10,14 @@ import { loadStyle } from './vendored.js';
 import { age, capitalized, counted, listed, shortTime } from './words.js';
 
 const MAX_NAMED_NODES = 10;
+const MAX_NODES_OF_ROW = 3;
 const MAX_NAMED_OBJECTS = 5;
 const MAX_FINDING_LENGTH = 600;
 const MAX_REASONS = 2;
 
 // The notes that tell of an outage or of data at risk. The others need no decision, and are folded.
-const UNFOLDED_NOTES = ['application.runs', 'open-change.still-in-effect', 'openvstorage.restart.guests-stay-off',
-  'openvstorage.restart.unflushed', 'site.stays-as-it-is'];
+const UNFOLDED_NOTES = ['application.runs', 'openvstorage.restart.guests-stay-off', 'openvstorage.restart.unflushed',
+  'site.stays-as-it-is'];
 
 const KINDS = { change: 'Change', check: 'Check', wait: 'Wait', read: 'Read-only' };
 const MARKS = { added: 'Added', changed: 'Changed', removed: 'Removed' };
@@ -80,7 +81,7 @@ function powerSentence({ plan, nodes, run }) {
   return [
     powersOff.length > 0 && `${powers} off ${named(powersOff)}.`,
     toPowerOn.length > 0 && `${powers} on ${named(toPowerOn)}.`,
-    alreadyOn.length > 0 && `${named(alreadyOn)} ${alreadyOn.length === 1 ? 'is' : 'are'} already on.`,
+    toPowerOn.length === 0 && alreadyOn.length > 0 && `${named(alreadyOn)} ${alreadyOn.length === 1 ? 'is' : 'are'} already on.`,
     staying.length > 0 && `Staying on: ${named(staying)}.`,
   ].filter(Boolean).join(' ');
 }
@@ -262,7 +263,8 @@ class PlanLists {
       return null;
     }
     loadStyle('runs/answer.css');
-    const isFolded = nodes.every(node => node.presence === 'UP') && !state?.problems.length;
+    const isAsExpected = ({ name, presence }) => presence === 'UP' || (presence === 'DOWN' && this.live.plan?.powersOn.includes(name));
+    const isFolded = nodes.every(isAsExpected) && (nodes.some(node => node.presence === 'DOWN') || !state?.problems.length);
     const summary = state && !isFolded ? [state.headline, checkedAgo(state.checkedAt, ' \u00b7 ')] : [countsByPresence(nodes)];
     return this.section('nodes', 'Nodes', summary, nodeCells(nodes, state), { isFolded });
   }
@@ -273,10 +275,10 @@ class PlanLists {
     const isPast = step => step.drawn?.status && step.kind !== 'change' && !markOf(step);
     const past = steps.filter(isPast);
     const rows = joinedByStep(joinedByNode(steps.filter(step => !isPast(step))));
-    const count = new Set(rows.map(step => step.order).filter(Boolean)).size;
+    const count = new Set(steps.filter(step => !isPast(step)).map(step => step.order).filter(Boolean)).size;
     const { series } = this.live;
     const summary = (cut?.steps ? 'shown here: ' : '')
-      + (isOfSite(series) ? 'cluster by cluster' : `${counted(count, 'step', 'steps')}, in this order`);
+      + (isOfSite(series) ? 'cluster by cluster' : counted(count, 'step', 'steps'));
     const list = items => element('ol', {}, ...items.map(step => this.step(step)));
     // The status checks before a shutdown have no number, and would push its steps off the screen.
     const withFoldedChecks = items => {
@@ -301,17 +303,25 @@ class PlanLists {
     const mark = markOf(step);
     const classes = [`plan-kind-${step.kind}`, mark && `plan-edited plan-${mark}`, drawn?.status && 'plan-past'];
     return element('li', { class: classes.filter(Boolean).join(' ') },
-      element('span', { class: 'plan-order', text: step.order ? `${step.order}.` : '' }),
+      element('span', { class: 'plan-order', text: step.order ? numberOf(step) : '' }),
       element('span', { class: 'plan-label', text: KINDS[step.kind] }),
       element('div', { class: 'plan-wide' }, ...(drawn ? drawnSentence(drawn) : [capitalized(step.what)]),
         step.irreversible ? element('span', { class: 'plan-tag plan-forceful', text: 'Irreversible' }) : null,
         this.needsCommand(step) ? element('code', { text: ` ${abridged(drawn.command)}` }) : null),
-      element('div', { class: 'plan-where' },
-        step.parts ? `on ${counted(step.nodes.length, 'node', 'nodes')}` : this.nodeNames(drawn?.nodes ?? step.nodes ?? [step.node]),
+      element('div', { class: 'plan-where' }, this.whereOf(step),
         drawn?.pace || step.role ? small(` (${drawn?.pace ?? step.role})`) : null),
       drawn ? this.more(drawn.script ? 'Script' : 'Command', this.commandOf(drawn), Boolean(mark)) : null,
       step.parts ? this.more('Nodes', step.parts.flatMap(partOfStep)) : null,
       step.command ? this.more('Command', [element('pre', { text: step.command })]) : null);
+  }
+
+  // The headline names the node of a run that is about one, so a row names only others.
+  whereOf(step) {
+    const nodes = step.drawn?.nodes ?? step.nodes ?? [step.node];
+    if (step.parts && nodes.length > MAX_NODES_OF_ROW) {
+      return `on ${nodes.length} nodes`;
+    }
+    return nodes.join() === this.live.run.node && !step.role ? null : this.nodeNames(nodes);
   }
 
   // Two steps of one phase, such as the patch and the reboot, may differ only in their commands.
@@ -375,14 +385,26 @@ function joinedByNode(steps) {
 
 // The rows of one step, which differ from node to node, become one row that unfolds to them.
 function joinedByStep(rows) {
-  const steps = new Map();
-  rows.forEach((row, index) => {
-    const key = row.summary ? JSON.stringify([row.order, row.summary]) : index;
-    steps.set(key, [...steps.get(key) ?? [], row]);
-  });
-  return [...steps.values()].map(parts => (parts.length === 1 ? parts[0] : {
+  const steps = [];
+  for (const row of rows) {
+    const last = steps.at(-1)?.at(-1);
+    if (row.summary && row.summary === last?.summary && clusterOf(row) === clusterOf(last)) {
+      steps.at(-1).push(row);
+    } else {
+      steps.push([row]);
+    }
+  }
+  return steps.map(parts => (parts.length === 1 ? parts[0] : {
     ...parts[0], parts, what: parts[0].summary, nodes: parts.flatMap(part => part.nodes), role: null, command: null }));
 }
+
+function numberOf({ order, parts }) {
+  const last = parts?.at(-1).order ?? order;
+  return last === order ? `${order}.` : `${order}\u2013${last}.`;
+}
+
+// Empty unless the plan is that of a site.
+const clusterOf = ({ node }) => node.slice(0, Math.max(0, node.indexOf('/')));
 
 function partOfStep({ nodes, what, command }) {
   return [element('p', { text: `${nodes.join(', ')}: ${what}` }), command ? element('pre', { text: command }) : null];
@@ -390,15 +412,15 @@ function partOfStep({ nodes, what, command }) {
 
 // The plan of a site names a node as cluster/node. Under the heading of its cluster, the node is enough.
 function byCluster(rows, { turns }) {
-  const clusterOf = row => row.node.split('/')[0];
+  const headingOf = row => clusterOf(row) || row.node;
   const short = nodes => nodes.map(name => name.slice(name.indexOf('/') + 1));
-  return [...new Set(rows.map(clusterOf))].map(cluster => {
+  return [...new Set(rows.map(headingOf))].map(cluster => {
     const { tier, runbook } = turns.find(turn => turn.name === cluster) ?? {};
     const others = turns.filter(turn => turn.tier === tier && turn.name !== cluster).map(turn => turn.name);
     const together = others.length > 0 ? `, together with ${listed(others, MAX_NAMED_NODES)}` : '';
     return {
       heading: [element('strong', { text: cluster }), tier ? small(` ${runbook}, tier ${tier}${together}`) : null],
-      own: rows.filter(row => clusterOf(row) === cluster).map(row =>
+      own: rows.filter(row => headingOf(row) === cluster).map(row =>
         ({ ...row, nodes: short(row.nodes), drawn: row.drawn && { ...row.drawn, nodes: short(row.drawn.nodes) } })),
     };
   });

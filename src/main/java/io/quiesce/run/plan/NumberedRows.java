@@ -30,7 +30,7 @@ public final class NumberedRows {
         isNumberUsed = true;
     }
 
-    /** Says in one sentence what the rows with the current number do together. */
+    /** Says in one sentence what the rows with the current number do. Neighbours with the same sentence become one row. */
     public void summarize(String summary) {
         rows.replaceAll(row -> Integer.valueOf(number).equals(row.order()) ? row.withSummary(summary) : row);
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param drawn the parts of {@code node} and {@code what}, if the step comes from the diagram
  * @param command the lines that a step of a stack in Java sends
  * @param step the {@link StepPosition#step} that does it; null once the row has its place in the plan
- * @param summary what all rows with its number do together; null if the rows are shown one by one
+ * @param summary what it does together with the neighbours that have the same summary; usually null
  * @param irreversible whether it is the point of no return
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

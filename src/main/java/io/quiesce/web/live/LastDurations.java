@@ -50,7 +50,7 @@ public final class LastDurations {
 
     /**
      * Returns a sentence for the plan of this run; empty if there is no comparable one. That is an earlier run of the
-     * same runbook on the same cluster, with the same options, which did all its work.
+     * same runbook on the same cluster, with the same options, which did all its work. Its time waiting for people does not count.
      */
     public Optional<String> sentence(String runId) {
         return runs.find(runId).flatMap(this::sentence);
@@ -65,8 +65,7 @@ public final class LastDurations {
                 .filter(earlier -> !options.containsKey(ONLY_REMAINING)
                         && optionsOf(earlier).equals(options))
                 .findFirst()
-                .map(earlier -> "The last such run took %s, without waiting for people."
-                        .formatted(Durations.text(workingTime(earlier))));
+                .map(earlier -> "Last time, this took %s.".formatted(Durations.roughText(workingTime(earlier))));
     }
 
     private Map<String, String> optionsOf(RunFacts run) {

@@ -145,6 +145,8 @@ class FrontPageIT {
         pages.press(Keys.ENTER);
 
         pages.see(By.name("reason")).sendKeys("a drill");
+        pages.focus(By.cssSelector("#more-options summary"));
+        pages.press(Keys.ENTER);
         pages.focus(By.name("planOnly"));
         pages.press(Keys.SPACE);
         pages.onASmallScreen();

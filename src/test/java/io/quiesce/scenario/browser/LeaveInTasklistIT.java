@@ -23,6 +23,7 @@ abstract class LeaveInTasklistIT extends LayoutScenarioIT {
         tasklist.openStartForm(runbook, cluster());
         tasklist.select("Node", "vf-2");
         tasklist.fill("Reason", "New HBA");
+        tasklist.unfoldOptions();
         tasklist.fill("Timeout", drainLimit);
         tasklist.start();
         tasklist.opensWithAnswersInSight("Approve plan");

@@ -262,8 +262,8 @@ class PageScriptsIT {
 
         assertThat(run(PLAN + script))
                 .isEqualTo(List.of(
-                        List.of("Critical", "Warning", "Note", "OK"),
-                        List.of("Is silent.", "n1, n2: <b>Clock</b>", "Is up.", "Flags, Disks")));
+                        List.of("Critical", "Warning", "OK", "Note"),
+                        List.of("Is silent.", "n1, n2: <b>Clock</b>", "Flags, Disks", "Is up.")));
     }
 
     @Test
@@ -280,8 +280,8 @@ class PageScriptsIT {
                         "Stop n2 now?",
                         "Not checked",
                         "pool: <b>Clients</b> are unknown.",
-                        "Is up.",
-                        "The other checks passed."));
+                        "The other checks passed.",
+                        "Is up."));
     }
 
     @Test

@@ -21,7 +21,8 @@ import org.openqa.selenium.WebElement;
 @Tag(Part.BROWSER)
 class ShortPlansIT {
 
-    private static final int MAX_WORDS = 200;
+    /** 200, less the sentence on how long the last such run took. */
+    private static final int MAX_WORDS = 194;
 
     @RegisterExtension
     final RealBrowser browser = new RealBrowser();

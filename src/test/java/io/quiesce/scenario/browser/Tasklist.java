@@ -169,6 +169,10 @@ final class Tasklist {
         type(By.xpath(fieldXpath(label) + "//*[self::textarea or self::input]"), text);
     }
 
+    void unfoldOptions() {
+        click(By.cssSelector(".more-options:not([open]) summary"));
+    }
+
     /** Waits for a task in the list, and answers it with the button whose name starts with this text. */
     void answer(String task, String choice) {
         comeBack();

@@ -214,7 +214,7 @@ class TasklistIT extends ScenarioIT {
         try {
             tasklist.opensWithAnswersInSight("Approve plan");
             tasklist.showsWithoutScrolling(".plan-steps li:nth-child(5)");
-            screen.sees(By.className("plan-irreversible"), "leave the cluster");
+            screen.sees(By.className("plan-irreversible"), "cannot be undone");
             assertThat(screen.questionOutOfSight()).isEmpty();
             assertThat(screen.text(By.className("task-card")))
                     .containsOnlyOnce("GAB ports")

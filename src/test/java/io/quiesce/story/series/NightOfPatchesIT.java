@@ -159,7 +159,7 @@ class NightOfPatchesIT extends SeriesStory<ScriptedHosts> {
                         "The run ended");
         JsonNode record = run.page("record.json");
         List<JsonNode> children = record.path("children").valueStream().toList();
-        assertThat(record.path("commands")).isEmpty();
+        assertThat(record.path("commands").findValuesAsText("step")).containsOnly("Task_PlanSeries");
         assertThat(children)
                 .extracting(child -> child.path("turn").asText())
                 .containsExactly("db-1", "db-1", "db-2", "db-2");
@@ -168,7 +168,8 @@ class NightOfPatchesIT extends SeriesStory<ScriptedHosts> {
                         .mapToInt(child -> child.path("commands").size())
                         .sum())
                 .isEqualTo(run.page("live").at("/series/commandCount").asInt())
-                .isEqualTo(run.page("commands?turn=").path("count").asInt());
+                .isEqualTo(run.page("commands?turn=").path("count").asInt()
+                        - record.path("commands").size());
     }
 
     @Test
@@ -183,7 +184,9 @@ class NightOfPatchesIT extends SeriesStory<ScriptedHosts> {
         assertThat(download(run, output)).contains(CAUSE);
         assertThat(other.statusOf(output)).isEqualTo(404);
         assertThat(run.page("commands?turn=db-2&changed=yes").path("commands")).isEmpty();
-        assertThat(run.page("commands").path("count").asInt()).isZero();
+        assertThat(run.page("commands?changed=yes").path("commands"))
+                .as("without a turn")
+                .isEmpty();
     }
 
     @Test
@@ -198,7 +201,7 @@ class NightOfPatchesIT extends SeriesStory<ScriptedHosts> {
         second.asks("Task_ApprovePlan");
 
         String sentence = second.page("live").at("/plan/lastTime").asText();
-        assertThat(sentence).startsWith("The last such run took ");
+        assertThat(sentence).startsWith("Last time, this took ");
         assertThat(new Desk(port, "auditor")
                         .get("/api/v1/runs/%s/plan".formatted(second.id()))
                         .body()

@@ -209,6 +209,7 @@ class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
         OurPages pages = new OurPages(browser);
         pages.logIn(port, "operator", "lab");
         pages.open(port, "/start/%s?cluster=hosts".formatted(RUNBOOK));
+        pages.see(By.cssSelector("#more-options summary")).click();
         pages.see(By.name("pauseAfterFirst"));
         StoryRun run = start(RUNBOOK);
         run.asks("Task_ApprovePlan");

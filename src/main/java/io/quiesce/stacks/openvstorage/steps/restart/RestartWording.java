@@ -120,6 +120,9 @@ final class RestartWording {
                             change,
                             action + " and wait until " + goal,
                             hasBmc ? ShownCommands.POWER_ON : null);
+                    if (hasBmc && role.equals("master")) {
+                        table.summarize("power on the masters, one at a time");
+                    }
                 } else if (!isShort) {
                     table.add(node, role, StepKind.wait, "is on already; wait until " + goal);
                 }

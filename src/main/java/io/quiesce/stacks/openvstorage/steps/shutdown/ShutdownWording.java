@@ -125,6 +125,7 @@ final class ShutdownWording {
                     change,
                     "power off after the nodes above are off",
                     ShownCommands.POWER_OFF);
+            table.summarize("power off the masters, one at a time");
         }
         addPowerOff(table, powerOffStep(plan, "backend"), plan.backends(), roles);
         return table.rows();
