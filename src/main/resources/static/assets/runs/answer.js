@@ -83,7 +83,9 @@ function why({ run, answer, cluster, decisions, failure }) {
   const left = leads ? [state.headline, ...further.map(problem => problem.sentence)].join(' ') : afterRun;
   const isNews = wentWrong && (leads ? state.problems.length > 0 && !state.off : !failure);
   const isLeftHalfDone = leads && (state.problems.length > 0 || cluster.openChanges.length > 0) && decisions.some(isAbort);
-  const runLink = (id, text, hash = '') => !isRecord && element('a', { href: urlOf(`runs/${encodeURIComponent(id)}${hash}`), text });
+  // Tasklist's router would swallow a link without a target.
+  const runLink = (id, text, hash = '') => !isRecord
+    && element('a', { href: urlOf(`runs/${encodeURIComponent(id)}${hash}`), text, target: '_self' });
   const line = (...parts) => element('p', {}, ...parts.filter(Boolean));
   return [
     failure && line(`${abridged(failure.cause)} `, runLink(failure.run, 'Show its output.', '#view=steps')),

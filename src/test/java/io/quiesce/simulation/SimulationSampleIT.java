@@ -57,6 +57,7 @@ class SimulationSampleIT extends Simulation {
             "ovs/reboot/Task_AskVirtualMachinesToStop-1/command-stalls/ovs-m1/skip/skip/insist",
             "hosts/reboot/Task_DownloadPatches-1/command-stalls/db-1/skip",
             "hosts/battery/Task_ShutDownHosts-1/launch-is-lost/db-1",
+            "vcs+clusterware/leave/Task_LeaveCluster-1/launch-is-lost/vb-2",
             "site/seed/50",
             "site/seed/66",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");

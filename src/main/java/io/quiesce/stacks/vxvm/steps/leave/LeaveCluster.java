@@ -115,7 +115,7 @@ final class LeaveCluster implements Step {
     }
 
     private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
-        Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
+        Reading<VolumeUsage> volumeUsage = LeaveProbe.readVolumeUsage(round, plan);
         if (mayAskAgain(round, plan, record, volumeUsage)) {
             Optional<Outcome> no = record.leave() == LeaveProgress.ASKED ? round.checkMayStop() : Optional.empty();
             Optional<Outcome> refused = no.or(() -> recordAnswer(round, plan, record, sendRequest(round, plan)));

@@ -18,6 +18,11 @@ final class LeaveProbe {
 
     private LeaveProbe() {}
 
+    /** Leaves out the unused mounts of the CVM group, which only the leave itself unmounts. */
+    static Reading<VolumeUsage> readVolumeUsage(NodeRound round, LeavePlan plan) {
+        return round.readVolumeUsage().map(open -> open.withoutMounts(plan.pointsOfCvmGroup()));
+    }
+
     /** @param own the membership that the caller has just read from the node */
     static BeforeLeave read(NodeRound round, LeavePlan plan, Reading<Membership> own) {
         if (own instanceof NotRead<Membership> silent) {
@@ -25,8 +30,7 @@ final class LeaveProbe {
                     own, Optional.empty(), new NotRead<>(silent.why(), silent.result()), false, List.of());
         }
         ForcedLeaveConsent agreed = round.forcedLeaveConsent();
-        Reading<VolumeUsage> volumeUsage =
-                round.readVolumeUsage().map(open -> open.withoutMounts(plan.pointsOfCvmGroup()));
+        Reading<VolumeUsage> volumeUsage = readVolumeUsage(round, plan);
         List<DrainRow> holders = volumeUsage
                 .asOptional()
                 .map(open -> HeldVolumes.all(plan.node(), open))
