@@ -78,10 +78,11 @@ export class Approval {
   }
 
   cost({ value, cost: ofForm = '' }) {
-    const { drainLimit } = this.view;
+    const { drainLimit, stallLimit } = this.view;
+    const stall = stallLimit ? ` or makes no progress for ${stallLimit}` : '';
     const cost = value === 'approve' && hasOrder(this.live.series) ? approvalSentence(this.live.series) : ofForm;
     return value === 'approve' && drainLimit
-      ? `${cost} You are asked again if a step fails, stalls or waits over ${drainLimit}.`
+      ? `${cost} You are asked again if a step fails, or if a wait exceeds ${drainLimit}${stall}.`
       : cost;
   }
 

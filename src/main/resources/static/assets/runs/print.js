@@ -18,7 +18,8 @@ const OVERLAP = 40;
 const page = byId('run');
 
 addEventListener('beforeprint', () => {
-  const { commands, results } = JSON.parse(byId('record').textContent);
+  const record = JSON.parse(byId('record').textContent);
+  const [commands, results] = ['commands', 'results'].map(list => [record, ...record.children ?? []].flatMap(run => run[list]));
   byId('printed-results').replaceChildren(...results.map(each => new ResultTable(Infinity).update(each).element));
   byId('printed-count').textContent = String(commands.length);
   byId('printed-commands').replaceChildren(...groupRepeatedReads(commands).map(entry));

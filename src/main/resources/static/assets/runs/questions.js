@@ -135,10 +135,11 @@ export class Questions {
 }
 
 // The section of the manual; and the support bundle, except at a plan that can be approved.
-export function supportOffer({ run, plan, help }) {
+// hasExport: whether the page offers the bundle already
+export function supportOffer({ run, plan, help }, hasExport = false) {
   return [element('p', { class: 'ask-hint ask-help' },
     element('a', { href: urlOf(help.slice(1)), target: '_blank', rel: 'noopener', text: 'Help with this question' }),
-    ...(plan && !isBlocked(plan.view) ? [] : [' \u00b7 ', bundleLink(run)]))];
+    ...(hasExport || (plan && !isBlocked(plan.view)) ? [] : [' \u00b7 ', bundleLink(run)]))];
 }
 
 // Tasklist's router would swallow a link without a target.
@@ -167,7 +168,7 @@ class Question {
         ? [...top, this.parts, element('div', { class: 'ask-approval' }, this.choices, this.formHost)]
         : [element('div', { class: 'ask-screen' }, ...top, this.items, this.choices), this.formHost, this.parts,
           element('p', {}, link(commands, 'Commands of this step'))]),
-      ...supportOffer(question));
+      ...supportOffer(question, !questions.only));
   }
 
   // Rebuilds only what differs: somebody may be reading, or typing.

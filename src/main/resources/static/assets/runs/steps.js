@@ -18,6 +18,9 @@ const APPROVAL = 'Task_ApprovePlan';
 const STEP_TAG = /^(task|.+Task|callActivity)$/;
 const STATE_REMARKS = { waits: 'waiting for an answer', stuck: 'stuck', cancelled: 'stopped here', next: '' };
 
+// These steps usually have nothing to do, so they are not announced.
+const UNANNOUNCED = ['${renewOldPlan}', '${checkForSkips}'];
+
 // A step this far above or below the start event handles an exception. It is listed only once the run reaches it.
 const LINE_TOLERANCE = 5;
 
@@ -155,7 +158,8 @@ function mainLineSteps(xml) {
       if (each.localName === 'subProcess') {
         return each.getAttribute('triggeredByEvent') === 'true' ? [] : steps(each);
       }
-      return STEP_TAG.test(each.localName) && isOnLine(each)
+      const isAnnounced = ![...each.attributes].some(({ value }) => UNANNOUNCED.includes(value));
+      return STEP_TAG.test(each.localName) && isOnLine(each) && isAnnounced
         ? [{ id: each.id, name: each.getAttribute('name') ?? each.id, x: middles.get(each.id).x }]
         : [];
     });

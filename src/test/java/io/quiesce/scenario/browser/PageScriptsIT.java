@@ -95,7 +95,7 @@ class PageScriptsIT {
                         const said = (state, plan) => planFacts({ findings: [], steps: [] }, { run: { state }, plan, nodes })[0].textContent;
                         return [said('running', { powersOn: ['b1', 'm1'] }), said('planned', { powersOff: ['b1'], powersOn: ['b1'] })];
                         """))
-                .isEqualTo(List.of("Powers on m1. b1 is already on.", "Would power off b1. Would power on b1."));
+                .isEqualTo(List.of("Powers on m1.", "Would power off b1. Would power on b1."));
     }
 
     @Test

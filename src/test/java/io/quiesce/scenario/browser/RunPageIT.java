@@ -69,8 +69,7 @@ class RunPageIT extends ScenarioIT {
         pages.open(port, "/runs/" + run.id());
         pages.openTab("reports");
         pages.sees(By.id("reports"), "Report and logs (zip)");
-        pages.sees(By.id("answer"), "Bug report 1");
-        pages.sees(By.id("answer"), "Support bundle");
+        pages.sees(By.id("reports"), "Bug report 1");
         pages.see(By.id("export")).click();
         pages.sees(By.id("export"), "Support bundle");
         pages.openRecord(port, run, directory);

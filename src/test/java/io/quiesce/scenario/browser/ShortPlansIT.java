@@ -52,7 +52,7 @@ class ShortPlansIT {
         assertThat(shutdown.end()).isEqualTo("End_EnvironmentIsOff");
         leave.end();
         isShort(port, Run.start(port, "open-vstorage-restart", ovs), "Start 5 virtual machines");
-        isShort(port, Run.start(port, "vxvm-rejoin", vx), "vx-2");
+        isShort(port, Run.start(port, "vxvm-rejoin", vx), "Join the cluster");
         pages.seesNoError();
     }
 

@@ -157,7 +157,7 @@ class TasklistIT extends ScenarioIT {
         onlyRun("ovs-lab").decide("approver", "Task_ConfirmForce", "confirm");
 
         assertThat(tasklist.warning()).contains("ovs-e1 may hold data");
-        tasklist.follows("Support bundle");
+        tasklist.follows("Export");
         screen.sees(By.cssSelector("#followed-run #next button"), "Restart");
         screen.reads(By.cssSelector(".q-top a[href$='/questions']"), "Questions");
 

@@ -125,7 +125,7 @@ class DownAndBackIT extends SharedRunIT {
                 .click();
         pages.sees(By.id("state"), "Environment is off");
         pages.open(port, "/runs/" + shutdown.id() + "#changes");
-        pages.sees(By.id("commands"), "Shut the node down");
+        pages.sees(By.id("commands"), "Shut down the host");
         pages.waitUntil(
                 page -> page.findElements(By.cssSelector("#commands .q-read")).isEmpty());
         pages.see(By.cssSelector("#command-search [name=text]")).sendKeys("shutdown -h");
