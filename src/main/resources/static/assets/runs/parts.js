@@ -44,9 +44,10 @@ export function renderPart(part) {
 }
 
 // Replaces the parts, and keeps what the reader has folded or unfolded.
-export function replaceParts(host, parts) {
+// isFailure: the situation then starts unfolded, since it says what stays out of service while nobody answers
+export function replaceParts(host, parts, isFailure) {
   const folds = () => [...host.querySelectorAll('details')];
   const before = folds().map(fold => fold.open);
-  host.replaceChildren(...parts.map(renderPart));
+  host.replaceChildren(...parts.map(part => Object.assign(renderPart(part), isFailure && part.kind === 'situation' && { open: true })));
   folds().forEach((fold, index) => { fold.open = before[index] ?? fold.open; });
 }

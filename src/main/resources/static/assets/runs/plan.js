@@ -82,7 +82,7 @@ function powerSentence({ plan, nodes, run }) {
     powersOff.length > 0 && `${powers} off ${named(powersOff)}.`,
     toPowerOn.length > 0 && `${powers} on ${named(toPowerOn)}.`,
     toPowerOn.length === 0 && alreadyOn.length > 0 && `${named(alreadyOn)} ${alreadyOn.length === 1 ? 'is' : 'are'} already on.`,
-    staying.length > 0 && `Staying on: ${named(staying)}.`,
+    staying.length > 0 && `Staying on, and still needing power: ${named(staying)}.`,
   ].filter(Boolean).join(' ');
 }
 

@@ -233,7 +233,8 @@ class Question {
     this.items.replaceChildren(...(items ? [table(items)] : []));
     show(this.items, items?.rows.length > 0);
     const rest = parts.filter(part => part !== facts && part !== items);
-    replaceParts(this.parts, [...rest.filter(part => !part.label), ...rest.filter(part => part.label)]);
+    replaceParts(this.parts, [...rest.filter(part => !part.label), ...rest.filter(part => part.label)],
+      this.question.question === 'Task_ResolveFailure');
   }
 
   // The plan comes from the database. What an editor's form shows is set apart, because it may contradict the plan.
@@ -275,8 +276,9 @@ class Question {
   }
 
   renderChoice(choice, index) {
+    const further = choice.value === 'skip' && this.question.skipField ? ' You also choose whether the series goes on.' : '';
     const cost = element('p', { id: `${this.id}-${index}`,
-      text: choice.whyNot || (this.approval?.cost(choice) ?? choice.cost) });
+      text: choice.whyNot || (this.approval?.cost(choice) ?? `${choice.cost ?? ''}${further}`) });
     const refusal = element('p', { class: 'ask-refused', role: 'alert', hidden: true });
     const newButton = () => element('button', {
       type: 'button', class: choiceClass(choice, this.question.choices), 'aria-describedby': cost.id,

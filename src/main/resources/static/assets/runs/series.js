@@ -53,7 +53,7 @@ export const runningChanges = ({ running = [], series }) => [...running, ...seri
 function factsOf({ run, series: { forecast, restsUntil }, cluster: { state } }) {
   const [fastest, slowest] = forecast ? [forecast.fastestMillis, forecast.slowestMillis].map(roughly) : [];
   return run.ended ? '' : [
-    state && `${state.duringRun} Checked at ${shortTime(state.checkedAt)}${state.checkedAt < run.started ? ', before this run' : ''}.`,
+    state && `Last check at ${shortTime(state.checkedAt)}${state.checkedAt < run.started ? ', before this run' : ''}: ${state.duringRun}`,
     restsUntil && `Waiting until ${shortTime(restsUntil)} before the next node.`,
     forecast && `So far, each took ${fastest === slowest ? fastest : `${fastest} to ${slowest}`}.`,
   ].filter(Boolean).join(' ');

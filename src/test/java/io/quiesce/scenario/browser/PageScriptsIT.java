@@ -289,6 +289,8 @@ class PageScriptsIT {
         String script =
                 """
                 const links = () => [...document.querySelectorAll('a[download]')].map(link => link.pathname);
+                // as in Tasklist, which has no Export menu
+                questions.only = 't';
                 askAbout([check('Quorum', 'c', 'critical', 'blocks')]);
                 const ofPlan = links();
                 ask({ task: 'f', run: 'child', question: 'Task_ResolveFailure' });
@@ -297,6 +299,27 @@ class PageScriptsIT {
 
         assertThat(run(PLAN + script))
                 .isEqualTo(List.of("/runs/r/support-bundle.json", "/runs/child/support-bundle.json"));
+    }
+
+    @Test
+    void aFailureShowsWhatIsStillInEffectAndThatItsSkipDecidesOnTheSeries() {
+        String script =
+                """
+                const parts = [{ kind: 'situation', label: 'Still in effect: 1 change', lines: ['osd.3 is stopped.'] }];
+                const choices = [{ value: 'skip', label: 'Skip', cost: 'It is not rebooted.', whyNot: '' }];
+                const shown = () => [document.querySelector('.ask-parts details').open, document.querySelector('.ask-choice p').textContent];
+                ask({ task: 'w', question: 'Task_DecideOnLongWait', parts, choices });
+                const ofWait = shown();
+                ask({ task: 'f', question: 'Task_ResolveFailure', parts, choices, skipField: { key: 'series' } });
+                return [...ofWait, ...shown()];
+                """;
+
+        assertThat(run(ASK + script))
+                .isEqualTo(List.of(
+                        false,
+                        "It is not rebooted.",
+                        true,
+                        "It is not rebooted. You also choose whether the series goes on."));
     }
 
     @Test

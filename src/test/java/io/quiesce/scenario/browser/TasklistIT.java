@@ -215,6 +215,7 @@ class TasklistIT extends ScenarioIT {
             tasklist.opensWithAnswersInSight("Approve plan");
             tasklist.showsWithoutScrolling(".plan-steps li:nth-child(5)");
             screen.sees(By.className("plan-irreversible"), "cannot be undone");
+            assertThat(screen.text(By.tagName("body"))).doesNotContain("Create task", "Set due date");
             assertThat(screen.questionOutOfSight()).isEmpty();
             assertThat(screen.text(By.className("task-card")))
                     .containsOnlyOnce("GAB ports")

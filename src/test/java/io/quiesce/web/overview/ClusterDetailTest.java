@@ -13,8 +13,12 @@ import org.junit.jupiter.api.Test;
 class ClusterDetailTest {
 
     private static String advice(Remedy named) {
+        return advice(new CephCluster("a"), named);
+    }
+
+    private static String advice(CephCluster cluster, Remedy named) {
         var button = new MainButton(MainButton.Kind.START, new StartButton("Start m1", "", "start", "m1", "/"));
-        var row = new ClusterRow(new CephCluster("a").now(), null, button, null, null);
+        var row = new ClusterRow(cluster.now(), null, button, null, null);
         return new ClusterDetail(null, null, null, row, List.of(), List.of(), List.of(), Map.of())
                 .adviceFor(new ShownState.Problem(
                         CheckStatus.WARNING, "It is off.", List.of(), CephCluster.NOW, "Switch it on.", named));
@@ -25,5 +29,11 @@ class ClusterDetailTest {
         assertThat(advice(new Remedy("start", "m1"))).isEqualTo("Use “Start m1”. Switch it on.");
         assertThat(advice(new Remedy("start", "m2"))).isEqualTo("Switch it on.");
         assertThat(advice(null)).isEqualTo("Switch it on.");
+    }
+
+    @Test
+    void thereIsNoAdviceWhileARunHoldsTheCluster() {
+        assertThat(advice(new CephCluster("a").running("ceph-stop-host"), new Remedy("start", "m1")))
+                .isEmpty();
     }
 }

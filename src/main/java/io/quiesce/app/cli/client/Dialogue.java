@@ -46,7 +46,7 @@ final class Dialogue {
         }
         console.line();
         String title = plan == null ? question.title() : approvalTitle(question, plan);
-        console.line(Text.bold(title + (question.node().isEmpty() ? "" : " (" + question.node() + ")")));
+        console.line(Text.bold(title.contains(question.node()) ? title : title + " (" + question.node() + ")"));
         question.parts().forEach(part -> print(console, part));
         if (!question.parts().isEmpty()) {
             console.line();
@@ -80,9 +80,11 @@ final class Dialogue {
             return Text.faint("Not available. " + choice.whyNot());
         }
         String meaning = choice.cost().isEmpty() ? choice.label() : choice.label() + ": " + choice.cost();
-        return choice.force()
-                ? Text.warning(meaning + " A second person must confirm this.")
-                : new Text(meaning, Text.Style.PLAIN);
+        if (!choice.force()) {
+            return new Text(meaning, Text.Style.PLAIN);
+        }
+        // the shipped forms say so themselves
+        return Text.warning(meaning.contains("second person") ? meaning : meaning + " A second person must confirm.");
     }
 
     private static void print(Console console, Question.Part part) {

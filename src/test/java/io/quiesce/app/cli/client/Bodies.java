@@ -109,6 +109,14 @@ final class Bodies {
 
     /** The child run {@code c1} asks. */
     static Question failure() {
+        return failure(null);
+    }
+
+    static Question failedPatch() {
+        return failure(new Field("series", "select", "After db-1", "", true, List.of("stop", "continue"), "stop"));
+    }
+
+    private static Question failure(Field skipField) {
         return new Question(
                 "c1",
                 "db-1",
@@ -126,7 +134,7 @@ final class Bodies {
                         new Choice("skip", "Skip", "", false, true, ""),
                         new Choice("force", "Force", "", true, true, "There is no BMC.")),
                 List.of(new Field("ticket", "textfield", "Ticket", "", true, List.of(), "")),
-                null,
+                skipField,
                 null,
                 null);
     }

@@ -202,6 +202,19 @@ class RemoteCommandsTest {
         assertThat(sent("/runs/c1/questions/t2", "fields/ticket")).containsExactly("CHG-7");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', stop", "continue, continue"})
+    void theSkipOfAFailedPatchAsksWhetherTheSeriesGoesOn(String typed, String chosen) {
+        server.on("GET /runs/r1", run(waiting), run(waiting), run(done));
+        server.on("GET /runs/r1/questions", List.of(Bodies.failedPatch()));
+        server.on("POST /runs/c1/questions/t2", TAKEN);
+
+        Session session = typing("skip\nknown\nCHG-7\n" + typed + "\n", "follow r1");
+
+        assertThat(session.out()).contains("After db-1 (stop, continue) [stop]:");
+        assertThat(sent("/runs/c1/questions/t2", "fields/series")).containsExactly(chosen);
+    }
+
     @Test
     void followingSurvivesARestartOfTheServer() {
         Reply cut = ScriptedServer.CUT;
