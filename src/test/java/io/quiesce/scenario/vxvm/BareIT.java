@@ -105,6 +105,7 @@ class BareIT extends VxScenarioIT {
         assertEnd(leave, "End_NodeHasLeftCleanly");
         assertThat(notes(leave)).contains("vb-2 has left cleanly: confirmed by the node and by vb-1");
         assertAskedOnce("vb-2");
+        assertThat(unansweredLines(leave)).isEmpty();
         assertThat(happened("unmounted")).containsExactly("/data_nightly", "/data");
         assertThat(hosts.effects("forced unmount")).isEmpty();
     }
@@ -130,7 +131,8 @@ class BareIT extends VxScenarioIT {
             assertThat(pause(leave)).isBetween(Duration.ofSeconds(25), Duration.ofSeconds(31));
             assertThat(hosts.atWork("vb-2")).as("sessions that somebody holds").isEmpty();
             assertThat(hosts.atWork("vb-1")).isEmpty();
-            assertThat(unansweredLines(leave)).isEmpty();
+            // the request is one entry, which runs until the node has left
+            assertThat(unansweredLines(leave)).singleElement().asString().endsWith("vxclustadm stopnode");
         });
         assertThat(leave.tasks()).isEmpty();
         assertThat(flowNodes(leave)).isEqualTo(nodesReached).isLessThan(600);
