@@ -12,7 +12,7 @@
 
   <groupId>io.quiesce</groupId>
   <artifactId>quiesce</artifactId>
-  <version>1.3.0</version>
+  <version>1.4.0</version>
   <name>Quiesce</name>
   <description>Runbook automation for clustered storage, drawn as BPMN.</description>
   <!-- without these, Quiesce would inherit Spring Boot's page, licence, authors and repository -->
