@@ -45,6 +45,9 @@ public record RunSummary(
     private static final String STILL_IN_EFFECT = "Review what is still in effect.";
     private static final int MAX_NAMED = 5;
 
+    /** A wait without a count gives its reason in the headline, as long as that fits on one line. */
+    private static final int MAX_HEADLINE = 90;
+
     /** Drain units whose amount is not shown. They are not items that are worked off one by one. */
     private static final Set<String> NOT_COUNTED = Set.of("reasons", "doubts");
 
@@ -79,12 +82,10 @@ public record RunSummary(
         String progress =
                 awaited.map(its -> " %s.".formatted(its.progressSentence(now))).orElse("");
         String sentence = "%s: %s.%s".formatted(run.place(), activity, progress);
-        String headline = "%s: %s."
-                .formatted(
-                        run.place(),
-                        awaited.map(DrainChart::waitingFor)
-                                .filter(text -> !text.isEmpty())
-                                .orElse(activity));
+        String headline = awaited.map(DrainChart::waitingFor)
+                .filter(count -> !count.isEmpty())
+                .map(count -> "%s: %s.".formatted(run.place(), count))
+                .orElse(sentence.length() <= MAX_HEADLINE ? sentence : "%s: %s.".formatted(run.place(), activity));
         return tasks.isEmpty()
                 ? new RunSummary(Tone.work, Tone.work.label(), sentence, headline, NO_ACTION, null)
                 : new RunSummary(Tone.waits, sentence, ANSWER);

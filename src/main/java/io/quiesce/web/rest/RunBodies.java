@@ -72,7 +72,8 @@ final class RunBodies {
         return new RunDetail(
                 entry,
                 summary.sentence(),
-                summary.headline(),
+                // only the pages shorten what a working run waits for
+                summary.tone() == Tone.work ? summary.sentence() : summary.headline(),
                 advice(summary),
                 // a stuck clean-up waits for a person, perhaps for days
                 !live.mayChange() || live.kept() == RetainedLockReason.stuck,

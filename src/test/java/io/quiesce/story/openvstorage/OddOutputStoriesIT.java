@@ -34,8 +34,8 @@ class OddOutputStoriesIT extends Story<ScriptedOpenVStorage> {
         return run.asks("Task_ApprovePlan").shows("planView").toString();
     }
 
-    private static String headlineOf(StoryRun run) {
-        return run.page("live").at("/answer/headline").asText();
+    private static String sentenceOf(StoryRun run) {
+        return run.page("live").at("/answer/sentence").asText();
     }
 
     @Test
@@ -54,7 +54,7 @@ class OddOutputStoriesIT extends Story<ScriptedOpenVStorage> {
 
         run.passes("Timer_NextLook");
 
-        assertThat(headlineOf(run)).contains("ovs-e2", "vpool1", "not mounted");
+        assertThat(sentenceOf(run)).contains("ovs-e2", "vpool1", "not mounted");
         hosts.fix("ovs-e2", Fault.VPOOL_NOT_MOUNTED);
         run.endsAt(HEALTHY);
         assertThat(run.page("live").at("/drain/left").asInt(-1)).isZero();
@@ -157,7 +157,7 @@ class OddOutputStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun run = start(REBOOT, Map.of("node", "ovs-m2")).approve();
         run.until("the wait for the log", () -> !run.lastSample("transaction logs")
                 .isEmpty());
-        assertThat(headlineOf(run)).contains("transaction log");
+        assertThat(sentenceOf(run)).contains("transaction log");
         Instant before = hosts.timeOn("ovs-m1");
 
         hosts.nodes().forEach(node -> hosts.rewriteOutput(node, INIT, "|odd-init"));
@@ -175,9 +175,9 @@ class OddOutputStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.fault("ovs-m3", Fault.RABBITMQCTL_HANGS);
         StoryRun run = start("open-vstorage-restart").approve();
 
-        run.until("the node", () -> headlineOf(run).contains("ovs-m2: up, but ovs-arakoon-ovsdb is stop/waiting"));
+        run.until("the node", () -> sentenceOf(run).contains("ovs-m2: up, but ovs-arakoon-ovsdb is stop/waiting"));
         hosts.rewriteOutput("ovs-m2", "(arakoon-\\w+).start/running", "$0");
-        run.until("the broker", () -> headlineOf(run).contains("RabbitMQ on ovs-m3"));
+        run.until("the broker", () -> sentenceOf(run).contains("RabbitMQ on ovs-m3"));
         hosts.fix("ovs-m3", Fault.RABBITMQCTL_HANGS);
 
         run.endsAt("End_EnvironmentIsBack");

@@ -2,8 +2,10 @@ package io.quiesce.story.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
+import io.quiesce.scenario.Desk;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
@@ -19,14 +21,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag(Part.STORIES)
 class WaitStoriesIT extends BatteryStory {
 
-    private static void showsUntilItAsks(StoryRun run, String reason) {
+    private void showsUntilItAsks(StoryRun run, String reason) {
         run.until(
                 reason,
                 () -> run.column("select sentence from sample where root_id = ?")
                                 .toString()
                                 .contains(reason)
                         || run.questions().contains("Task_ResolveFailure"));
-        assertThat(run.page("live").at("/answer/headline").asText()).contains(reason);
+        JsonNode detail =
+                new Desk(port, "operator").get("/api/v1/runs/" + run.id()).body();
+        assertThat(detail.path("headline").asText()).contains(reason);
 
         run.asks("Task_ResolveFailure");
         assertThat(run.page("live").at("/drain/left").asInt(-1)).isZero();
