@@ -62,6 +62,19 @@ class ManualTest {
     }
 
     @Test
+    void theLinksOfEarlierReleasesStillLeadToTheirSections() throws IOException {
+        Page links = new Page(
+                Path.of("docs/README.md"),
+                """
+                [](audit.md#verify-an-export) [](edit-runbooks.md) [](power-failure.md) [](reference/rules.md)
+                [](scripts.md#the-scripts-of-a-stack) [](stacks/veritas.md#unreadable-output)
+                [](stacks/veritas.md#your-first-run)
+                """);
+
+        assertThat(links.brokenLinks()).isEmpty();
+    }
+
+    @Test
     void findsMissingFilesAndHeadingsButIgnoresCode(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("b.md"), "# Wait until (phase)\n## Same\n## Same\n```\n# comment\n```\n");
         Path page = Files.writeString(

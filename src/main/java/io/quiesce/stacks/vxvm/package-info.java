@@ -70,7 +70,7 @@
  * <li>An answer may be cut off, or empty because {@code vxconfigd} is disabled. So a parser asks for every part that
  *     another answer names, such as each volume or each member.
  * <li>An exit code proves nothing about the cluster. After each request the run probes the cluster again.
- * <li>No command uses force. {@code docs/stacks/veritas.md} lists the commands that are never sent.
+ * <li>No command uses force. {@code docs/reference/veritas.md} lists the commands that are never sent.
  * <li>Most layouts come from public documents, and some from other programs that read them.
  *     {@code stacks/vxvm/ASSUMPTIONS.md} lists what no document confirms, and which class assumes it.
  * <li>A decision is a pure function of answers, such as {@code LeavePlan}, {@code LeaveFindings} and

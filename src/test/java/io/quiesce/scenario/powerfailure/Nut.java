@@ -157,7 +157,7 @@ final class Nut implements AutoCloseable {
                 .replaceAll(" /(etc|run|sbin|usr)/", " " + root + "/$1/")
                 .replace("https://quiesce.example.org", "http://127.0.0.1:" + quiescePort)
                 .replace("quiesce.example.org login ups password …", "127.0.0.1 login powersupply password lab")
-                .replaceAll("ovs-east( ovs-west)?", reported)
+                .replaceAll("\\beast\\b", reported)
                 .replace("myups@localhost", name("myups"))
                 .replace("fails 120", "fails " + TIMER_SECONDS);
     }
