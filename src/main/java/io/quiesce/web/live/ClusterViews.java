@@ -124,11 +124,11 @@ final class ClusterViews {
         return left.isEmpty() ? reboots.findByRuns(List.of(run.id())) : reboots.provedInSeries(run.id(), left);
     }
 
-    /** The last run of a cluster also repeats the open warnings of earlier runs. */
+    /** The last run of a cluster also repeats the open warnings of earlier runs, and that of a site those of its clusters. */
     private List<Caution> cautionsOf(RunFacts run, boolean isLast) {
         List<Caution> open = isLast ? cautions.findOpen() : List.of();
         return Stream.concat(cautions.findByRun(run.id()).stream(), open.stream())
-                .filter(caution -> caution.cluster().equals(run.cluster()))
+                .filter(caution -> inventory.withSites(caution.cluster()).contains(run.cluster()))
                 .distinct()
                 .toList();
     }

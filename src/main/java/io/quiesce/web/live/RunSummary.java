@@ -7,6 +7,7 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.inventory.Site;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.evidence.DrainChart;
@@ -146,7 +147,10 @@ public record RunSummary(
                     : todo;
         }
         if (cluster.button() != null) {
-            return leadToRepair(cluster, state);
+            // the changes of a site are recorded under its clusters
+            return Site.STACK.ownsRunbook(run.runbook().key())
+                    ? "To undo any changes in its clusters:"
+                    : leadToRepair(cluster, state);
         }
         if (!cluster.openChanges().isEmpty()) {
             return STILL_IN_EFFECT;

@@ -33,6 +33,18 @@ class FailureAsStateStoriesIT extends BatteryStory {
     }
 
     @Test
+    void theSiteRepeatsTheWarningsOfItsClusters() {
+        ups.approveInAdvance("cluster=campus" + GO_ON);
+        hosts.ovs.cutPower("ovs-e1");
+        StoryRun site = report("campus");
+
+        untilUnlocked(site);
+
+        assertThat(site.page("live").at("/cluster/cautions").findValuesAsText("node"))
+                .contains("ovs-e1");
+    }
+
+    @Test
     void afterAnEmptyBatteryOnlyANewReportShutsAnythingDown() {
         StoryRun site = heldUpInFirstTier(GO_ON);
 

@@ -214,6 +214,19 @@ class SiteStoriesIT extends SiteStory {
     }
 
     @Test
+    void anAbortAfterTheFirstTierPointsToTheRestart() {
+        StoryRun run = start(SHUTDOWN, Map.of("leaveOut", "ovs"));
+        run.asks(PLAN);
+        hosts.ceph.fault("ce-1", Fault.CLOCK_SKEW);
+        runOf(run.approve(), "ceph").asks(PLAN);
+
+        run.abort();
+
+        run.endsAt("End_ShutdownAborted");
+        assertThat(run.page("live").at("/answer/todo").asText()).isEqualTo("To undo any changes in its clusters:");
+    }
+
+    @Test
     void anOldPlanWithANewWarningIsAskedAgain() {
         StoryRun run = start(RESTART, ONLY_APPS);
         run.asks(PLAN);

@@ -71,7 +71,7 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
         StoryRun leave = start("vxvm-clean-leave", Map.of("node", "vb-2", "drainLimit", "PT1M"))
                 .approve();
         leave.asks("Task_DecideLongDrain");
-        assertThat(cells(checkNow())).contains("vb-2: not restored");
+        assertThat(cells(checkNow())).contains("vb-2: being drained");
         time.pass(Duration.ofMinutes(2));
 
         hosts.fix("vb-2", Fault.KERNEL_OPENER);
