@@ -305,7 +305,7 @@ class PageScriptsIT {
     void aFailureShowsWhatIsStillInEffectAndThatItsSkipDecidesOnTheSeries() {
         String script =
                 """
-                const parts = [{ kind: 'situation', label: 'Still in effect: 1 change', lines: ['osd.3 is stopped.'] }];
+                const parts = [{ kind: 'situation', label: 'Still in effect: 1 change', lines: ['osd.3 is stopped.'], rows: [] }];
                 const choices = [{ value: 'skip', label: 'Skip', cost: 'It is not rebooted.', whyNot: '' }];
                 const shown = () => [document.querySelector('.ask-parts details').open, document.querySelector('.ask-choice p').textContent];
                 ask({ task: 'w', question: 'Task_DecideOnLongWait', parts, choices });
