@@ -307,7 +307,7 @@ class PageScriptsIT {
                 """
                 const parts = [{ kind: 'situation', label: 'Still in effect: 1 change', lines: ['osd.3 is stopped.'], rows: [] }];
                 const choices = [{ value: 'skip', label: 'Skip', cost: 'It is not rebooted.', whyNot: '' }];
-                const shown = () => [document.querySelector('.ask-parts details').open, document.querySelector('.ask-choice p').textContent];
+                const shown = () => [document.querySelector('.ask-parts details').open, document.querySelector('.ask-choice').lastElementChild.textContent];
                 ask({ task: 'w', question: 'Task_DecideOnLongWait', parts, choices });
                 const ofWait = shown();
                 ask({ task: 'f', question: 'Task_ResolveFailure', parts, choices, skipField: { key: 'series' } });

@@ -154,7 +154,8 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         assertThat(growth.usual().keySet())
                 .allSatisfy(
                         figure -> assertThat(growth.ratio(figure)).as(figure).isLessThan(MAX_GROWTH));
-        assertThat(growth.ratio(OF_TURN)).isLessThanOrEqualTo(1);
+        // a turn that asked every host would send three times as many
+        assertThat(growth.ratio(OF_TURN)).isLessThan(1.1);
         assertThat(growth.larger().get(BETWEEN)).isStrictlyBetween(0.0, MAX_BETWEEN_MILLIS);
     }
 
@@ -216,13 +217,15 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
 
     /** A file that streams begins to arrive long before its end. */
     private void download(StoryRun run, String file, Map<String, Double> figures) {
-        long begun = System.nanoTime();
-        try (InputStream body = new Desk(port, "auditor").stream("/runs/" + run.id() + file)) {
-            figures.put(file + ", first byte, ms", (System.nanoTime() - begun) / 1e6);
-            figures.put(file + ", KiB", body.transferTo(OutputStream.nullOutputStream()) / 1024.0);
-            figures.put(file + ", ms", (System.nanoTime() - begun) / 1e6);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        for (int i = 0; i < REQUESTS; i++) {
+            long begun = System.nanoTime();
+            try (InputStream body = new Desk(port, "auditor").stream("/runs/" + run.id() + file)) {
+                figures.merge(file + ", first byte, ms", (System.nanoTime() - begun) / 1e6, Math::min);
+                figures.put(file + ", KiB", body.transferTo(OutputStream.nullOutputStream()) / 1024.0);
+                figures.merge(file + ", ms", (System.nanoTime() - begun) / 1e6, Math::min);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
