@@ -50,6 +50,14 @@ class RemainingHostsTest {
         assertThat(hosts.onlyCopies(GOING)).flatMap(CheckResult::objectNames).containsExactly("shop");
     }
 
+    @ParameterizedTest
+    @CsvSource({"web-2, true", "web-1, true", "web-9, false"})
+    void aHostIsAskedForWhatRanThereOrOnTheHostThatGoes(String ranOn, boolean isAsked) {
+        RemainingHosts hosts = remaining(Map.of("shop", Set.of(ranOn)));
+
+        assertThat(hosts.dependsOn("shop", "web-2", GOING)).isEqualTo(isAsked);
+    }
+
     @Test
     void consentToAStoppedApplicationDoesNotCoverTheSilenceOfItsHost() {
         HostState silent = new HostState("web-2", Optional.of("no route to host"), Set.of(), Optional.empty());
