@@ -487,10 +487,17 @@ final class Person {
             started.push(runs().get(0));
             return true;
         }
-        // the button has led to a start form
-        String node = button.path("node").asText();
-        return (answer.status() == 302
-                        && start(button.path("runbook").asText(), node.isEmpty() ? Map.of() : Map.of("node", node)))
+        // The button leads to a start form. That of an earlier run only opens for GET, which a click sends.
+        boolean hasForm = answer.status() == 302
+                || operator.get(button.path("action").asText()).status() == 302;
+        Map<String, Object> values = new HashMap<>();
+        if (!button.path("node").asText().isEmpty()) {
+            values.put("node", button.path("node").asText());
+        }
+        if (button.path("label").asText().startsWith("Patch ")) {
+            values.put("patch", true);
+        }
+        return (hasForm && start(button.path("runbook").asText(), values))
                 || stuck("the offered button starts nothing");
     }
 
