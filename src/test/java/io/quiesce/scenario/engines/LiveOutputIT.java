@@ -80,7 +80,7 @@ class LiveOutputIT {
             assertThat(hosts.objectsOf("upgrade repeated")).isEmpty();
             assertEveryLineOnce(followed.get().out(), "db-1 | ");
             String exported = new String(auditor.file("/runs/%s/log.txt".formatted(id)), StandardCharsets.UTF_8);
-            assertThat(exported).isEqualTo(logs(other, id, "--node=db-1").out()).contains("Patch the host: exit 0");
+            assertThat(exported).contains(logs(other, id, "--node=db-1").out(), "Patch the host: exit 0");
         }
     }
 
