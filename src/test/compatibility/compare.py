@@ -13,16 +13,13 @@ from server import started
 
 Answers = dict[str, set[str]]
 
-# The accepted differences from 1.2.0: a pattern of requests, and one of the facts that they have lost.
+# The accepted differences from 1.3.0: a pattern of requests, and one of the facts that they have lost.
 ACCEPTED = {
-    'a malformed query gets 400, instead of being dropped or garbled': (r'GET /runs\?(text=%ff|text=100%|=x) ', '.*'),
-    'the liveness probe shows no other health check (CVE-2026-59413)': (r'GET /actuator/health/liveness\?path=db ', '.*'),
-    '1.2.0 adds these to the no-store of an event stream only now and then':
-        (r'GET /runs/\{run}/events ', 'Cache-Control: no-cache.*|Expires: 0|Pragma: no-cache'),
-    'the final check of a turn sees every node, so none lacks a time': (r'GET .* \(paused, ', r'.*\.nodes\[]\.(at|seenAt): NoneType'),
-    'after some of its starts, 1.2.0 refuses malformed JSON in plain text':
-        (r'POST /engine-rest/.* \(malformed, ', r'\$: NoneType|Content-Type: text/plain'),
-    'nothing depends on these headers without CORS': ('.*', 'Vary: (Origin|Access-Control-Request-(Method|Headers))')}
+    'these routes are new, and got 404': (r'GET (/api/v1/runs/\{run}/changes|/runs/\{run}/log\.txt) ', '.*'),
+    'Run again leads to the start form, instead of asking only for the reason':
+        (r'GET /runs/\{run}/again ', 'status 200|Content-Type: text/html.*'),
+    'a poll of a long change is no longer an entry without an exit code':
+        (r'GET .*/support-bundle\.json', r'\$\.commands\[]\.exit: NoneType')}
 
 
 def answers(jar: str) -> Answers:

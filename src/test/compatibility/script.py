@@ -158,7 +158,7 @@ def send_wrong_bodies(server: Server) -> None:
 
 
 def exercise(server: Server) -> None:
-    server.values.update(n='1', no='1', stream='out')
+    server.values.update(n='1', no='1', page='runs', stream='out')
     release(server)
     shut_down(server)
     change_settings(server)

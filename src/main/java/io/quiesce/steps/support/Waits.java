@@ -45,6 +45,7 @@ public final class Waits {
         showRows(
                 context,
                 unit,
+                unit,
                 obstacles.stream().map(sentence -> new Obstacle("", sentence)).toList());
     }
 
@@ -56,15 +57,19 @@ public final class Waits {
      */
     public record Obstacle(String node, String what) {}
 
-    /** Like {@link #show}, with the node of each thing. */
-    public void showRows(StepContext context, String unit, List<Obstacle> obstacles) {
+    /**
+     * Like {@link #show}, with the node of each thing.
+     *
+     * @param name the key of this wait in the record
+     */
+    public void showRows(StepContext context, String name, String unit, List<Obstacle> obstacles) {
         String more = obstacles.size() > MAX_NAMED ? "; and %d more".formatted(obstacles.size() - MAX_NAMED) : "";
         String named = obstacles.stream().limit(MAX_NAMED).map(Obstacle::what).collect(Collectors.joining("; "));
         String sentence = obstacles.isEmpty()
                 ? "The wait has ended"
                 : Excerpt.truncate(SecretMask.KNOWN.hide(named), MAX_CHARACTERS) + more;
         Optional<Sample> last =
-                transcript.samples(context.runId(), unit).stream().reduce((earlier, later) -> later);
+                transcript.samples(context.runId(), name).stream().reduce((earlier, later) -> later);
         boolean isShown = last.map(sample -> sample.sentence().equals(sentence)
                         && (obstacles.isEmpty() || sample.at().plus(REFRESH).isAfter(context.now())))
                 .orElse(obstacles.isEmpty());
@@ -77,7 +82,7 @@ public final class Waits {
                     .toList();
             transcript.recordSample(
                     context.runId(),
-                    unit,
+                    name,
                     new Sample(context.now(), obstacles.size(), total, unit, Json.write(rows), sentence));
         }
     }
@@ -89,7 +94,7 @@ public final class Waits {
             new TreeMap<>(reasons)
                     .forEach((target, reason) ->
                             obstacles.add(new Obstacle(target.node(), target.node() + ": " + reason)));
-            showRows(context, unit, obstacles);
+            showRows(context, unit, unit, obstacles);
         }
     }
 

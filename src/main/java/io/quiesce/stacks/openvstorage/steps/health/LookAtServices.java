@@ -82,6 +82,7 @@ public final class LookAtServices implements Step {
         Diagnosis diagnosis = examiner.diagnose(answers.get(), context);
         waits.showRows(
                 context,
+                "problems",
                 "services",
                 diagnosis.problems().stream()
                         .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
