@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -132,11 +131,16 @@ class LocalIpmitoolTest {
         assertThat(power.read(N1)).isEqualTo(new Off());
     }
 
+    /** Java closes the pipes at the exit unless a reader already waits in them, so the answer may or may not arrive. */
     @Test
     void waitsForNobodyWhoHoldsTheStreamsOpen() {
-        ipmitool.before("sleep 5.25 &");
+        ipmitool.before("sleep 73.5 & echo $! > child");
 
-        assertThat(power.switchOn(N1)).isInstanceOf(Unclear.class);
+        SwitchResult result = power.switchOn(N1);
+
+        assertThat(isAlive("child")).isTrue();
+        process("child").ifPresent(ProcessHandle::destroy);
+        assertThat(result).isInstanceOfAny(SwitchAccepted.class, Unclear.class);
         assertThat(ipmitool.calls()).hasSize(1);
     }
 
@@ -187,10 +191,11 @@ class LocalIpmitoolTest {
     }
 
     private boolean isAlive(String file) {
-        List<String> pid = ipmitool.lines(file);
-        return ProcessHandle.of(Long.parseLong(pid.get(0)))
-                .filter(ProcessHandle::isAlive)
-                .isPresent();
+        return process(file).filter(ProcessHandle::isAlive).isPresent();
+    }
+
+    private Optional<ProcessHandle> process(String file) {
+        return ProcessHandle.of(Long.parseLong(ipmitool.lines(file).get(0)));
     }
 
     private CommandRunner runner(String password) {
