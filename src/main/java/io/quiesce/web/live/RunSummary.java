@@ -32,16 +32,14 @@ import org.jspecify.annotations.Nullable;
  * @param word the label of the status icon
  * @param sentence where the run is, or how it ended
  * @param headline the state of the cluster if this run left it so, or what its plan asks; otherwise the sentence
- * @param todo may be empty if a button or a caution says it all
  * @param next the runbook to offer next; null if there is none
  */
 public record RunSummary(
-        Tone tone, String word, String sentence, String headline, String todo, @Nullable NextRunbook next) {
+        Tone tone, String word, String sentence, String headline, Todo todo, @Nullable NextRunbook next) {
 
     private static final String BROKEN = "%s: a step is stuck, and the run cannot continue.";
     private static final String TRY_AGAIN = "Fix the cause of the error, then choose Try again.";
     static final String ANSWER = "Answer the question. The run waits until somebody does.";
-    static final String NO_ACTION = "No action needed.";
 
     private static final String STILL_IN_EFFECT = "Review what is still in effect.";
     private static final int MAX_NAMED = 5;
@@ -53,6 +51,10 @@ public record RunSummary(
     private static final Set<String> NOT_COUNTED = Set.of("reasons", "doubts");
 
     RunSummary(Tone tone, String sentence, String todo) {
+        this(tone, sentence, Todo.of(todo));
+    }
+
+    RunSummary(Tone tone, String sentence, Todo todo) {
         this(tone, tone.label(), sentence, sentence, todo, null);
     }
 
@@ -88,7 +90,7 @@ public record RunSummary(
                 .map(count -> "%s: %s.".formatted(run.place(), count))
                 .orElse(sentence.length() <= MAX_HEADLINE ? sentence : "%s: %s.".formatted(run.place(), activity));
         return tasks.isEmpty()
-                ? new RunSummary(Tone.work, Tone.work.label(), sentence, headline, NO_ACTION, null)
+                ? new RunSummary(Tone.work, Tone.work.label(), sentence, headline, Todo.NONE, null)
                 : new RunSummary(Tone.waits, sentence, ANSWER);
     }
 
@@ -109,7 +111,7 @@ public record RunSummary(
                 state == null || hasLoss(run.owed()) || (state.off() && tone != Tone.good)
                         ? sentence
                         : state.headline(),
-                reason.orElseGet(() -> advice(run, cluster, state)),
+                reason.map(Todo::of).orElseGet(() -> advice(run, cluster, state)),
                 nextOf(cluster.button()));
     }
 
@@ -125,43 +127,44 @@ public record RunSummary(
                         || cluster.heldBy() != null
                         || cluster.cautions().stream().anyMatch(Caution::stillHolds)
                 ? this
-                : new RunSummary(tone, word, sentence, headline, advice, next);
+                : new RunSummary(tone, word, sentence, headline, Todo.of(advice), next);
     }
 
-    private String advice(RunFacts run, ClusterView cluster, @Nullable ShownState state) {
+    private Todo advice(RunFacts run, ClusterView cluster, @Nullable ShownState state) {
         if (cluster.heldBy() != null) {
-            return "Another run has locked %s. It may be waiting for an answer.".formatted(run.cluster());
+            return Todo.of("Another run has locked %s. It may be waiting for an answer.".formatted(run.cluster()));
         }
         // comes before the warnings: each says when it applies, which after a good end may be after the next run
         if (tone == Tone.good && cluster.button() != null) {
-            return "When your work is done:";
+            return Todo.of("When your work is done:");
         }
         if (cluster.cautions().stream().anyMatch(Caution::stillHolds)) {
-            return "Read the warning before you work on this cluster.";
+            return Todo.of("Read the warning before you work on this cluster.");
         }
         if (tone == Tone.remarks) {
             return cluster.cautions().stream().anyMatch(caution -> caution.clearedAt() != null)
                             && run.owed().stream()
                                     .anyMatch(outstandingItem -> outstandingItem.kind() == OutstandingKind.UNFLUSHED)
-                    ? adviceAfterWarning(run)
+                    ? Todo.of(adviceAfterWarning(run))
                     : todo;
         }
         if (cluster.button() != null) {
             // the changes of a site are recorded under its clusters
-            return Site.STACK.ownsRunbook(run.runbook().key())
-                    ? "To undo any changes in its clusters:"
-                    : leadToRepair(cluster, state);
+            return Todo.of(
+                    Site.STACK.ownsRunbook(run.runbook().key())
+                            ? "To undo any changes in its clusters:"
+                            : leadToRepair(cluster, state));
         }
         if (!cluster.openChanges().isEmpty()) {
-            return STILL_IN_EFFECT;
+            return Todo.of(STILL_IN_EFFECT);
         }
         if (cluster.checking() && cluster.state() == null) {
-            return "Wait until the state is checked.";
+            return Todo.of("Wait until the state is checked.");
         }
         if (state != null) {
-            return state.problems().isEmpty() ? NO_ACTION : "Fix the problems that the cluster's page lists.";
+            return state.problems().isEmpty() ? Todo.NONE : Todo.of("Fix the problems that the cluster's page lists.");
         }
-        return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : NO_ACTION;
+        return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : Todo.NONE;
     }
 
     /**
@@ -191,14 +194,14 @@ public record RunSummary(
     RunSummary withPlan(PlanVerdict plan, boolean planOnly, @Nullable StartButton remedy) {
         if (plan.blocked()) {
             String advice = remedy == null ? "Fix what blocks the plan, then check again." : "";
-            return new RunSummary(Tone.bad, "Blocked", sentence, plan.headline(), advice, nextOf(remedy));
+            return new RunSummary(Tone.bad, "Blocked", sentence, plan.headline(), Todo.of(advice), nextOf(remedy));
         }
         if (!planOnly) {
             return new RunSummary(tone, word, sentence, plan.headline() + "?", todo, null);
         }
         boolean isReady = tone == Tone.good;
         String verdict = isReady ? ": the plan could be approved." : ": the plan has warnings.";
-        String advice = isReady ? NO_ACTION : "Read the warnings. An approver would have to accept them.";
+        Todo advice = isReady ? Todo.NONE : Todo.of("Read the warnings. An approver would have to accept them.");
         return new RunSummary(tone, isReady ? "Ready" : "Warnings", sentence, plan.headline() + verdict, advice, null);
     }
 
@@ -215,16 +218,16 @@ public record RunSummary(
                 ? "%s: approved, and starts at %s.".formatted(run.place(), TimeFormat.text(waiting.notBefore()))
                 : "%s: waiting for the cluster lock until %s."
                         .formatted(run.place(), TimeFormat.text(waiting.missedAt()));
-        String todo = waiting.obstacle().isEmpty()
-                ? NO_ACTION + " Until then other runs may work on the cluster. Abort cancels this run."
-                : waiting.obstacle();
+        Todo todo = waiting.obstacle().isEmpty()
+                ? Todo.noneBut("Until then other runs may work on the cluster. Abort cancels this run.")
+                : Todo.of(waiting.obstacle());
         return new RunSummary(Tone.work, "Scheduled", sentence, sentence, todo, null);
     }
 
     /** Whether the advice asks anything of the reader. The page shows no other. */
     @JsonProperty
     boolean needsAttention() {
-        return tone != Tone.good && !todo.isEmpty() && !todo.startsWith(NO_ACTION);
+        return tone != Tone.good && todo.asksForAction();
     }
 
     private static @Nullable NextRunbook nextOf(@Nullable StartButton button) {
@@ -240,11 +243,11 @@ public record RunSummary(
     private static RunSummary ofEnded(RunFacts run, RunbookEnds ends) {
         Tone tone = run.tone(ends.findReachedBy(run));
         String sentence = "%s: %s.".formatted(run.place(), Objects.requireNonNullElse(run.ending(), "ended"));
-        String todo =
+        Todo todo =
                 switch (tone) {
-                    case remarks -> outstandingAdvice(run.owed());
-                    case bad -> "The decisions and the last step show the reason.";
-                    default -> NO_ACTION;
+                    case remarks -> Todo.of(outstandingAdvice(run.owed()));
+                    case bad -> Todo.of("The decisions and the last step show the reason.");
+                    default -> Todo.NONE;
                 };
         return new RunSummary(tone, sentence, todo);
     }

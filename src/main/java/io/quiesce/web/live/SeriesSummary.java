@@ -15,8 +15,7 @@ import java.util.Locale;
 /** The summary of a series that is active, and has no question or incident of its own. Pure. */
 final class SeriesSummary {
 
-    private static final String LET_IT_WORK =
-            RunSummary.NO_ACTION + " If a step fails or times out, the run stops and asks you.";
+    private static final Todo LET_IT_WORK = Todo.noneBut("If a step fails or times out, the run stops and asks you.");
 
     private static final String ENDING = "Wait. A run that is past its point of no return brings its node back first,"
             + " and asks you if the node stays down. Then the cluster lock is released.";

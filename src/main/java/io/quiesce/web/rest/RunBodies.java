@@ -62,9 +62,8 @@ final class RunBodies {
     /** Advice that ends with a colon leads to a button on the page. The API names that button's runbook instead. */
     private static String advice(RunSummary summary) {
         NextRunbook next = summary.next();
-        return next != null && summary.todo().endsWith(":")
-                ? "%s run %s.".formatted(summary.todo(), next.key())
-                : summary.todo();
+        String todo = summary.todo().text();
+        return next != null && todo.endsWith(":") ? "%s run %s.".formatted(todo, next.key()) : todo;
     }
 
     static RunDetail detail(RunEntry entry, LiveRun live) {

@@ -213,8 +213,8 @@ class RunSummaryTest {
     void neverAdvisesNothingBesideAnOpenWarning() {
         Caution ports = Caution.warning("ovs", "n3", "gab", "Close the GAB ports of n3 before it reboots.");
 
-        assertThat(after(left(CheckStatus.OK), true).todo()).isEqualTo("No action needed.");
-        assertThat(after(left(CheckStatus.OK, ports), true).todo())
+        assertThat(after(left(CheckStatus.OK), true).todo().text()).isEqualTo("No action needed.");
+        assertThat(after(left(CheckStatus.OK, ports), true).todo().text())
                 .isEqualTo("Read the warning before you work on this cluster.");
     }
 
@@ -225,7 +225,7 @@ class RunSummaryTest {
         ClusterView cluster =
                 new ClusterView(null, false, null, false, null, back, List.of(), List.of(ports), List.of());
 
-        assertThat(after(cluster, true).todo()).isEqualTo("When your work is done:");
+        assertThat(after(cluster, true).todo().text()).isEqualTo("When your work is done:");
     }
 
     @Test
@@ -240,7 +240,7 @@ class RunSummaryTest {
                         Optional.empty(),
                         true);
 
-        assertThat(answer.todo()).contains("no longer applies").doesNotContain("db01.raw");
+        assertThat(answer.todo().text()).contains("no longer applies").doesNotContain("db01.raw");
     }
 
     @Test
