@@ -11,7 +11,6 @@ import io.quiesce.runbooks.forms.TaskForm;
 import java.time.Clock;
 import java.util.Optional;
 import org.camunda.bpm.engine.ProcessEngine;
-import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -49,12 +48,8 @@ public final class PlanAtApproval {
 
     /** Returns empty unless the task is open and approves a plan. The caller checks the right to look at the run. */
     public Optional<QuestionPlan> findByTask(String taskId) {
-        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
-        return configuration
-                .getCommandExecutorTxRequired()
-                .execute(context -> context.runWithoutAuthorization(
-                        () -> Optional.ofNullable(context.getTaskManager().findTaskById(taskId))
-                                .flatMap(this::findByTask)));
+        return TaskQuestions.readOpenTask(
+                engine.getObject(), taskId, (task, context) -> context.runWithoutAuthorization(() -> findByTask(task)));
     }
 
     private Optional<QuestionPlan> findByTask(TaskEntity task) {

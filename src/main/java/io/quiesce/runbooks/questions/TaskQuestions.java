@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.interceptor.Command;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.variable.VariableMap;
@@ -73,12 +75,7 @@ public final class TaskQuestions {
      * question. The person's rights decide only whether they may answer.
      */
     public Optional<TaskQuestion> findByTask(String taskId, String person, Collection<String> groups) {
-        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
-        return configuration.getCommandExecutorTxRequired().execute(context -> {
-            TaskEntity task = context.getTaskManager().findTaskById(taskId);
-            if (task == null) {
-                return Optional.empty();
-            }
+        return readOpenTask(engine.getObject(), taskId, (task, context) -> {
             boolean mayWork = TaskRights.mayWork(task, context);
             return Optional.of(context.runWithoutAuthorization(
                     () -> question(task, context, mayWork, new Respondent(person, groups))));
@@ -87,14 +84,27 @@ public final class TaskQuestions {
 
     /** Returns a sentence on who cannot approve at this task; an empty one if it is no approval, or excludes nobody. */
     public String whoCannotApprove(String taskId) {
-        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
-        return configuration.getCommandExecutorTxRequired().execute(context -> Optional.ofNullable(
-                        context.getTaskManager().findTaskById(taskId))
-                .filter(task -> AskedQuestion.choices(task)
+        return readOpenTask(engine.getObject(), taskId, (task, context) -> AskedQuestion.choices(task)
                         .filter(choices -> choices.allowed().contains(DrawnQuestion.APPROVE))
-                        .isPresent())
-                .map(task -> secondApprover.sentence(TaskRun.runId(task)))
-                .orElse(""));
+                        .map(choices -> secondApprover.sentence(TaskRun.runId(task))))
+                .orElse("");
+    }
+
+    /**
+     * Returns empty if the task has ended. The engine loads a task's execution and variables lazily, so a task that
+     * ends during the reading fails it in various ways. A second reading then finds no task, while a real fault recurs.
+     */
+    static <T> Optional<T> readOpenTask(
+            ProcessEngine engine, String taskId, BiFunction<TaskEntity, CommandContext, Optional<T>> reader) {
+        var configuration = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
+        Command<Optional<T>> reading =
+                context -> Optional.ofNullable(context.getTaskManager().findTaskById(taskId))
+                        .flatMap(task -> reader.apply(task, context));
+        try {
+            return configuration.getCommandExecutorTxRequired().execute(reading);
+        } catch (RuntimeException perhapsEnded) {
+            return configuration.getCommandExecutorTxRequired().execute(reading);
+        }
     }
 
     /** Returns the label of a choice as this person saw it; empty if the form has none. Call it inside the engine. */
