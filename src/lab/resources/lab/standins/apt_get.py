@@ -68,7 +68,8 @@ def upgrade():
     time.sleep(node_state.imposed(UPGRADE_SECONDS))
     long_patch = node_state.fault("long-patch")
     for number in range(1, 1 if long_patch is None else int(long_patch.get("packages", 90)) + 1):
-        print("Unpacking package-%d ..." % number, flush=True)
+        # apt-get gives dpkg a terminal, so its lines end with CRLF
+        print("Unpacking package-%d ..." % number, end="\r\n", flush=True)
         print(NOISE * int((long_patch or {}).get("warnings", 0)), end="", flush=True)
         time.sleep(1)
     release = newer_release()

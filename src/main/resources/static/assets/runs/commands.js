@@ -173,7 +173,7 @@ export class CommandRows {
     if (!output) {
       return [];
     }
-    const pre = text => element('pre', { class: `q-${stream}`, tabindex: '0', 'aria-label': title, text });
+    const pre = text => element('pre', { class: `q-${stream}`, tabindex: '0', 'aria-label': title, text: withPlainLineEnds(text) });
     if (!command.outcome) {
       return [element('p', { class: 'q-stream', text: `${title} so far, ${bytes(output.bytes)}${output.cut ? ', the latest lines' : ''}` }), pre(output.text)];
     }
@@ -194,6 +194,9 @@ function showEnds(details, scrolledUp) {
     pre.scrollTop = scrolledUp.get(pre.className) ?? pre.scrollHeight;
   });
 }
+
+// Programs that write to a terminal, such as dpkg, end their lines with CRLF. Any other carriage return stays visible.
+export const withPlainLineEnds = output => output.replaceAll('\r\n', '\n');
 
 export const isPrinting = command => command.change && !command.outcome && Boolean(command.out || command.err);
 

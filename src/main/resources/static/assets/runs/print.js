@@ -1,6 +1,6 @@
 // Prepares a record for printing: lists all commands with shortened output, and cuts the diagram into readable pieces.
 
-import { inOneRow, kindOf, result } from './commands.js';
+import { inOneRow, kindOf, result, withPlainLineEnds } from './commands.js';
 import { byId, element } from './elements.js';
 import { ResultTable } from './results.js';
 import { tone } from './source.js';
@@ -62,7 +62,7 @@ function entry({ command, times, last }) {
     text('q-sent', command.kind === 'read' ? inOneRow(command.line) : beginning(command.line, MORE_LINES)),
     command.detail ? element('p', { class: 'q-detail', text: command.detail }) : null,
     ...[command.out, command.err].filter(output => output?.text.trim())
-      .map(output => text('q-out', beginning(output.text, maxLines))));
+      .map(output => text('q-out', beginning(withPlainLineEnds(output.text), maxLines))));
 }
 
 function beginning(text, maxLines) {

@@ -1,7 +1,7 @@
 // Lists the commands of one step in the order in which they were sent: its changes, and then its checks as one folded
 // row. Repeated polls are one row.
 
-import { CommandRows, inWords, isPrinting, progressOf, result } from './commands.js';
+import { CommandRows, inWords, isPrinting, progressOf, result, withPlainLineEnds } from './commands.js';
 import { element, setOptions, setText, show, showText, syncChildren } from './elements.js';
 import { tone } from './source.js';
 import { addressed, hashOf } from './views.js';
@@ -18,7 +18,7 @@ const labelOf = command => (command.kind === 'read' ? command.name ?? command.se
 // The failed command may stand far down in the list, so the end of its output is repeated above it.
 function failureOf(command) {
   const endOf = stream => (stream?.end ?? stream?.text)?.trim();
-  const output = (endOf(command.err) || endOf(command.out) || command.detail).split('\n').slice(-FAILURE_LINES);
+  const output = withPlainLineEnds(endOf(command.err) || endOf(command.out) || command.detail).split('\n').slice(-FAILURE_LINES);
   return [`Last error, on ${command.node}: ${inWords(command)} (${result(command)})`, ...output].join('\n');
 }
 

@@ -373,6 +373,20 @@ class PageScriptsIT {
         assertThat(run(script)).isEqualTo(List.of("Change: Flush, ran 2 times", "Read-only: Flush", "Change: Flush"));
     }
 
+    /** dpkg ends its lines with CRLF. In a command line, the same character changes what the shell does. */
+    @Test
+    void showsCrLfAsALineEndInOutputAlone() {
+        String script =
+                """
+                const { CommandList } = await import('/assets/runs/commands.js');
+                const out = { text: '5%\\r100%\\r\\nSetting up\\r\\n', bytes: 21 };
+                new CommandList(document.body, {}).replace([{ no: 1, line: 'a\\r\\nb', out, sent: '2026-12-19T02:00:00Z', millis: 1 }]);
+                return [...document.querySelectorAll('.q-command pre')].map(pre => pre.textContent);
+                """;
+
+        assertThat(run(script)).isEqualTo(List.of("a\u240d\nb", "5%\u240d100%\nSetting up\n"));
+    }
+
     /** An editor may translate a form. */
     @Test
     void repeatsTheRisksOfAPlanWhateverTheirLabelsSay() {
