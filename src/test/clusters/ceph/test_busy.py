@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
-from harness import REBOOTED_ONCE, HarnessError, expect, say, wait_for, witness
+from harness import APPROVAL, REBOOTED_ONCE, HarnessError, Run, expect, say, wait_for, witness
 
 from .judge import CephTest
 from .shapes import FILES
@@ -84,24 +84,32 @@ class Busy(CephTest):
 
 
 class Lasting(CephTest):
-    """A passing warning begins while the first host of a series reboots, and stays until the test ends it."""
+    """A passing warning begins during or after the first host's reboot, and stays until the test ends it."""
 
-    def judge_that_the_series_stops(self, warning: str, begin: Callable[[], object], end: Callable[[], object]) -> None:
+    def judge_that_the_series_stops(self, warning: str, begin: Callable[[], object], end: Callable[[], object],
+                                    between_hosts: bool = False) -> None:
         ceph, since = self.ceph, time.time()
         self.begin_whole()
         self.spoil()
         self.remember()
-        run = self.start("ceph-rolling-reboot", onlyNodes="gravel,basalt", drainLimit="2 minutes")
+        pause = {"pauseBetween": "1 minute"} if between_hosts else {}
+        run = self.start("ceph-rolling-reboot", onlyNodes="gravel,basalt", drainLimit="2 minutes", **pause)
         run.follow(lambda: any(node.power_since(since) for node in ceph.servers))
         (first,) = (node for node in ceph.servers if node.power_since(since))
         (second,) = {ceph.gravel, ceph.basalt} - {first}
         daemons = second.processes("ceph-osd")
+        if between_hosts:
+            run.follow(lambda: "1 of 2 nodes done" in run.detail()["sentence"])
 
         begin()
 
         self.assertEqual(run.follow(may_ask="anything"), "asks")
         self.assertIn(warning, ceph.ask("health")["checks"])
-        self.assertIn(warning, json.dumps(run.questions()))
+        (question,) = run.questions()
+        # If the first host is back before Ceph warns, the next host's plan needs consent for the warning.
+        asking = Run(self.quiesce().operator, question["run"])
+        reasons = asking.findings("needs consent") if question["question"] == APPROVAL else question
+        self.assertIn(warning, json.dumps(reasons))
         self.assertEqual(second.processes("ceph-osd"), daemons, "the next host was drained")
         self.assertEqual(ceph.osd_map().down, set(), "OSDs wait for the answer")
 
@@ -112,7 +120,7 @@ class Lasting(CephTest):
         self.assert_power([first, second], since, REBOOTED_ONCE)
         self.judge_whole()
 
-    def test_clock_skew(self) -> None:
+    def judge_clock_skew(self, between_hosts: bool) -> None:
         slate = self.ceph.slate
         slate.disk.write(CLOCK_OFFSET, "+0")
         slate.disk.write("/etc/systemd/system/ceph-mon@.service.d/clock.conf", SHIFTED_CLOCK)
@@ -122,7 +130,13 @@ class Lasting(CephTest):
         slate.run("systemctl daemon-reload; systemctl restart ceph-mon@slate")
 
         self.judge_that_the_series_stops(
-            "MON_CLOCK_SKEW", lambda: slate.disk.write(CLOCK_OFFSET, "+1"), lambda: slate.disk.write(CLOCK_OFFSET, "+0"))
+            "MON_CLOCK_SKEW", lambda: slate.disk.write(CLOCK_OFFSET, "+1"), lambda: slate.disk.write(CLOCK_OFFSET, "+0"), between_hosts)
+
+    def test_clock_skew(self) -> None:
+        self.judge_clock_skew(between_hosts=False)
+
+    def test_clock_skew_between_hosts(self) -> None:
+        self.judge_clock_skew(between_hosts=True)
 
     def test_slow_host(self) -> None:
         """The only OSD of slate delays each request, and a reading client keeps its queue filled."""
