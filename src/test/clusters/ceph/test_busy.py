@@ -92,8 +92,8 @@ class Lasting(CephTest):
         self.begin_whole()
         self.spoil()
         self.remember()
-        pause = {"pauseBetween": "1 minute"} if between_hosts else {}
-        run = self.start("ceph-rolling-reboot", onlyNodes="gravel,basalt", drainLimit="2 minutes", **pause)
+        pause = "1 minute" if between_hosts else ""
+        run = self.start("ceph-rolling-reboot", onlyNodes="gravel,basalt", drainLimit="2 minutes", pauseBetween=pause)
         run.follow(lambda: any(node.power_since(since) for node in ceph.servers))
         (first,) = (node for node in ceph.servers if node.power_since(since))
         (second,) = {ceph.gravel, ceph.basalt} - {first}
