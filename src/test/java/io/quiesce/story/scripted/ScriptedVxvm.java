@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,7 @@ public class ScriptedVxvm extends ScriptedCluster {
     final ScriptedHolders holders;
 
     private final Set<String> members = new HashSet<>(nodes());
+    private final Map<String, Integer> cvmIds = new HashMap<>();
     private final Set<String> leaving = new HashSet<>();
     private final Set<String> withCfs = new HashSet<>(nodes());
     private final Set<String> leftCleanly = new HashSet<>();
@@ -145,6 +147,9 @@ public class ScriptedVxvm extends ScriptedCluster {
     public synchronized void joinByHand(String node) {
         if (members.isEmpty()) {
             master = node;
+        }
+        if (!isMember(node)) {
+            cvmIds.put(node, lowestFreeId());
         }
         members.add(node);
         leftCleanly.remove(node);
@@ -357,7 +362,7 @@ public class ScriptedVxvm extends ScriptedCluster {
         for (String other : nodes()) {
             String joined = other.equals(master) ? "Joined: Master" : "Joined: Slave";
             String state = seenBy(node).contains(other) ? joined : "Out of Cluster";
-            map.append("%s    %d    %d    %s\n".formatted(other, id(other), id(other), state));
+            map.append("%s    %d    %d    %s\n".formatted(other, id(other), lltId(other), state));
         }
         return map.toString();
     }
@@ -371,7 +376,7 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     private String ports(String node) {
         String ids = nodes().stream()
-                .map(other -> seenBy(node).contains(other) ? Integer.toString(id(other)) : " ")
+                .map(other -> seenBy(node).contains(other) ? Integer.toString(lltId(other)) : " ")
                 .collect(Collectors.joining());
         String ofCvm = "Port v gen 967916 membership %1$s\nPort w gen 967917 membership %1$s".formatted(ids);
         String all = "0123456789".substring(0, nodes().size()) + "\n";
@@ -388,7 +393,20 @@ public class ScriptedVxvm extends ScriptedCluster {
                 .toList();
     }
 
+    /** The id in CVM. A node that is out keeps its last one, although a member may have taken that since. */
     private int id(String node) {
+        return cvmIds.getOrDefault(node, lltId(node));
+    }
+
+    private int lowestFreeId() {
+        List<Integer> taken = members.stream().map(this::id).toList();
+        return IntStream.iterate(0, id -> id + 1)
+                .filter(id -> !taken.contains(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private int lltId(String node) {
         return nodes().indexOf(node);
     }
 
