@@ -21,6 +21,7 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnEdge;
 
 /** What an editor does with Camunda Modeler. The request follows {@code deployDiagram} in its {@code CamundaAPI.js}. */
 public record Modeler(int port, String person, String password) {
@@ -40,7 +41,7 @@ public record Modeler(int port, String person, String password) {
 
     /** Draws a command for all nodes after an element, with the template <i>Run command, ask if it fails</i>. */
     public static String addCommand(String diagram, String after, String name, String command) {
-        BpmnModelInstance model = Bpmn.readModelFromStream(new ByteArrayInputStream(diagram.getBytes(UTF_8)));
+        BpmnModelInstance model = read(diagram);
         FlowNode previous = model.getModelElementById(after);
         SequenceFlow onwards = previous.getOutgoing().iterator().next();
         previous.getOutgoing().remove(onwards);
@@ -51,6 +52,31 @@ public record Modeler(int port, String person, String password) {
         ChosenTemplate.choose(
                 "run-command", call, Map.of("Nodes", "all", "Command", command, "Does it change something?", "yes"));
         return Bpmn.convertToString(model);
+    }
+
+    public static String deleteArrow(String diagram, String id) {
+        BpmnModelInstance model = read(diagram);
+        SequenceFlow arrow = model.getModelElementById(id);
+        BpmnEdge drawing = arrow.getDiagramElement();
+        drawing.getParentElement().removeChildElement(drawing);
+        arrow.getParentElement().removeChildElement(arrow);
+        return Bpmn.convertToString(model);
+    }
+
+    /** Leads the arrow that enters a step to the element behind it, so that no arrow reaches the step. */
+    public static String bypass(String diagram, String id) {
+        BpmnModelInstance model = read(diagram);
+        FlowNode step = model.getModelElementById(id);
+        SequenceFlow arrow = step.getIncoming().iterator().next();
+        FlowNode next = step.getOutgoing().iterator().next().getTarget();
+        step.getIncoming().remove(arrow);
+        arrow.setTarget(next);
+        next.getIncoming().add(arrow);
+        return Bpmn.convertToString(model);
+    }
+
+    private static BpmnModelInstance read(String diagram) {
+        return Bpmn.readModelFromStream(new ByteArrayInputStream(diagram.getBytes(UTF_8)));
     }
 
     /** Presses the button Deploy. */

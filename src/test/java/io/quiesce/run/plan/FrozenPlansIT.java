@@ -34,7 +34,8 @@ class FrozenPlansIT {
         LeftBehind.FORMAT_4 + ", PERMITS",
         LeftBehind.FORMAT_5 + ", PERMITS",
         LeftBehind.FORMAT_6 + ", PERMITS",
-        LeftBehind.FORMAT_6_MIXED + ", PERMITS"
+        LeftBehind.FORMAT_6_MIXED + ", PERMITS",
+        LeftBehind.FORMAT_7 + ", PERMITS"
     })
     void eachPlanHasTheFingerprintThatWasStoredWithIt(
             String archive, PlanDocument.Format format, @TempDir Path directory) throws IOException {

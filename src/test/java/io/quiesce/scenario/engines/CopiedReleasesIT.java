@@ -56,4 +56,12 @@ class CopiedReleasesIT {
             return Store.POSTGRESQL;
         }
     }
+
+    @Nested
+    class Format7 extends UpgradeFromFormat7IT {
+        @Override
+        Store store() {
+            return Store.POSTGRESQL;
+        }
+    }
 }

@@ -49,6 +49,12 @@ public final class LeftBehind {
     /** A third archive of release 1.3.0, whose Veritas clusters have a group with both a program and a mount. */
     public static final String FORMAT_6_MIXED = "/previous-release/left-behind-6-mixed.zip";
 
+    /** The archive of release 1.4.0, commit bbfcd0522. */
+    public static final String FORMAT_7 = "/previous-release/left-behind-7.zip";
+
+    /** Another archive of release 1.4.0, with open changes, runs that wait for their time, and two faulty edits. */
+    public static final String FORMAT_7_OPEN = "/previous-release/left-behind-7-open.zip";
+
     public static final String DATABASE = "db.mv.db";
 
     private static final Set<String> MADE_ANEW = Set.of("bin", "node.json", ".lock", "vpools");

@@ -12,10 +12,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.runbooks.Modeler;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,16 +40,19 @@ final class LeftBehindMaker {
 
     @Test
     void keepsRunsInFlight() throws IOException, SQLException {
-        keep(LeftBehind.FORMAT_6, (labPort, port) -> {
+        keep(LeftBehind.FORMAT_7, (labPort, port) -> {
             startRuns(labPort, port);
-            Path list = resource(LeftBehind.FORMAT_6.replace(".zip", "-runs.json"));
+            Path list = resource(LeftBehind.FORMAT_7.replace(".zip", "-runs.json"));
             Files.writeString(list, Upgrade.listRuns(port).toPrettyString() + "\n");
         });
     }
 
     @Test
     void keepsOpenChangesAndRunsThatWaitForTheirTime() throws IOException, SQLException {
-        keep(LeftBehind.FORMAT_6_OPEN, (labPort, port) -> leaveChangesOpen(port));
+        keep(LeftBehind.FORMAT_7_OPEN, (labPort, port) -> {
+            deployFaultyEdits(port);
+            leaveChangesOpen(port);
+        });
     }
 
     @Test
@@ -120,6 +126,23 @@ final class LeftBehindMaker {
         hosts.fault(member, "frozen-group", Map.of("group", "db_grp"));
         run.approve();
         assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("db_grp is frozen");
+    }
+
+    /** Only releases up to 1.4.0 accept these. */
+    private static void deployFaultyEdits(int port) throws IOException {
+        deploy(port, "ceph-shutdown", diagram -> Modeler.deleteArrow(diagram, "Flow_Clients_Services"));
+        deploy(port, "hosts-reboot-host", diagram -> {
+            String added = Modeler.addCommand(diagram, "Call_BeforeHook", "Sync disks", "sync");
+            return Modeler.bypass(added, "Call_Added");
+        });
+    }
+
+    private static void deploy(int port, String runbook, UnaryOperator<String> edit) throws IOException {
+        String file = runbook + ".bpmn";
+        String shipped = Files.readString(Path.of("processes", file));
+        HttpResponse<String> answer =
+                new Modeler(port, "editor", "lab").deploy(runbook, Map.of(file, edit.apply(shipped)));
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     }
 
     private static void leaveChangesOpen(int port) {

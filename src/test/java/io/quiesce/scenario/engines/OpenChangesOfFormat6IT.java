@@ -13,7 +13,11 @@ import org.junit.jupiter.api.Test;
 class OpenChangesOfFormat6IT extends ChangesLeftOpen {
 
     OpenChangesOfFormat6IT() {
-        super(LeftBehind.FORMAT_6_OPEN);
+        this(LeftBehind.FORMAT_6_OPEN);
+    }
+
+    OpenChangesOfFormat6IT(String archive) {
+        super(archive);
     }
 
     @Test

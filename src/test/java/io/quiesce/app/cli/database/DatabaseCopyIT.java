@@ -38,7 +38,7 @@ class DatabaseCopyIT {
     @BeforeEach
     void unpackTheLastRelease() throws IOException {
         Files.createDirectory(folder.resolve("lab"));
-        LeftBehind.putInto(folder, LeftBehind.FORMAT_6);
+        LeftBehind.putInto(folder, LeftBehind.FORMAT_7);
         file = folder.resolve(LeftBehind.DATABASE);
     }
 
