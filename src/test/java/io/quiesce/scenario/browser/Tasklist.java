@@ -182,6 +182,18 @@ final class Tasklist {
         click(By.xpath("//*[contains(@class,'ask-all')]//button[starts-with(normalize-space(),'" + choice + "')]"));
     }
 
+    /** Clicks the task in the list that names this cluster. */
+    void openTaskOf(String cluster) {
+        click(By.xpath("//ol[contains(@class,'tasks-list')]/li[contains(.,'" + cluster + "')]//h4/a"));
+    }
+
+    /** Waits until Tasklist has read the state of the followed run, and has had the time to act on it. */
+    void awaitPollsOfFollowedRun() {
+        driver.executeScript("performance.clearResourceTimings()");
+        wait.until(page -> driver.executeScript("return performance.getEntriesByType('resource')"
+                + ".filter(one => one.name.endsWith('/live?commands=3')).length > 1"));
+    }
+
     /** Waits for a task in the list, opens its form and claims it. */
     void open(String task) {
         comeBack();

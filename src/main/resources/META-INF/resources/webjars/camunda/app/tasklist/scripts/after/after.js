@@ -1,14 +1,14 @@
 // Follows the run after a person has submitted one of Tasklist's own forms.
 
 import { fetchJson, urlOf } from '../../../../../assets/runs/source.js';
-import { followRun } from './follow.js';
+import { followRun, selectedTask } from './follow.js';
 
 const SUBMIT_PATH = /\/(process-definition|task)\/(?:key\/)?([^/]+)\/(?:submit-form|start|complete)$/;
 
-async function followSubmitted(kind, id, responseText) {
+async function followSubmitted(kind, id, responseText, leftTask) {
   const run = kind === 'task' ? (await fetchJson(urlOf(`runs/of-task/${id}`))).run : JSON.parse(responseText).id;
   if (run) {
-    followRun(run);
+    followRun(run, leftTask);
   }
 }
 
@@ -17,9 +17,10 @@ const open = XMLHttpRequest.prototype.open;
 XMLHttpRequest.prototype.open = function (method, url, ...more) {
   const submission = method.toUpperCase() === 'POST' && new URL(url, location).pathname.match(SUBMIT_PATH);
   if (submission) {
+    const leftTask = selectedTask();
     this.addEventListener('load', () => {
       if (this.status >= 200 && this.status < 300) {
-        followSubmitted(submission[1], submission[2], this.responseText).catch(error => console.error(error));
+        followSubmitted(submission[1], submission[2], this.responseText, leftTask).catch(error => console.error(error));
       } else {
         // The error message is at the top of the form.
         setTimeout(() => document.querySelectorAll('.modal, .modal-body')

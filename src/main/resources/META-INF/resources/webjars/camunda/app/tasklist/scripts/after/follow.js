@@ -20,6 +20,8 @@ let followed = null;
 
 const parameters = () => new URLSearchParams(location.hash.split('?')[1]);
 
+export const selectedTask = () => parameters().get('task');
+
 const countQuestions = () => fetchBar().then(showOpenQuestions, error => console.error(error));
 
 setInterval(countQuestions, SLOW_POLL_MILLIS);
@@ -49,10 +51,10 @@ function topOf(page) {
 
 class FollowedRun {
 
-  constructor(run) {
+  constructor(run, leftTask) {
     this.source = new RunSource(run);
     this.opened = new Set();
-    this.shownTask = parameters().get('task');
+    this.leftTask = leftTask;
     this.trouble = element('p', { class: 'q-warn', role: 'alert', hidden: true });
     this.link = element('p', {}, element('a', { href: this.source.address(), target: '_blank', rel: 'noopener',
       text: 'Open the run' }));
@@ -110,29 +112,32 @@ class FollowedRun {
     return index < 0 ? null : `Step ${index + 1} of ${steps.length}: ${steps[index].name}.`;
   }
 
-  // A task that the person has opened meanwhile stays. One that is over closes a poll before the next one opens, so that
-  // no click answers the wrong question.
+  // A task that the person has opened stays. One that is over closes a poll before the next one opens, so that no click
+  // answers the wrong question.
   showNext(questions) {
-    const selected = parameters().get('task');
-    if (followed !== this || document.querySelector('.modal') || questions.some(({ task }) => task === selected)) {
+    if (followed !== this || document.querySelector('.modal')) {
       return;
     }
+    const selected = selectedTask();
+    const isOver = selected === this.leftTask || this.opened.has(selected);
+    this.leftTask = null;
     const next = questions.find(({ task, mayAnswer }) => mayAnswer && !this.opened.has(task));
-    if (selected !== null && selected === this.shownTask) {
-      selectTask(null);
-    } else if (selected === null && next) {
+    if (selected === null && next) {
       this.opened.add(next.task);
-      this.shownTask = next.task;
       selectTask(next.task);
+    } else if (selected !== null && isOver && !questions.some(({ task }) => task === selected)) {
+      selectTask(null);
     }
   }
 }
 
-export function followRun(run) {
+// leftTask: the task that was open when the person sent the start or the answer. It closes once, as soon as no dialog is open.
+export function followRun(run, leftTask = null) {
   ['run', 'answer', 'signs'].forEach(name => loadStyle(`runs/${name}.css`));
+  const hasDialog = document.querySelector('.modal') !== null;
   followed?.host.remove();
-  followed = new FollowedRun(run);
-  if (!document.querySelector('.modal')) {
+  followed = new FollowedRun(run, hasDialog ? leftTask : null);
+  if (!hasDialog && [null, leftTask].includes(selectedTask())) {
     selectTask(null);
   }
   followed.poll();

@@ -17,7 +17,7 @@ export default runTab({
     const section = element('section', { class: 'ask-compact', 'data-run': source.run });
     host.append(section, element('button', { type: 'button', class: 'open-form', text: 'Open as a Camunda form',
       onclick: () => document.querySelector('.task-card .nav-tabs > li:nth-child(2) a').click() }));
-    const questions = new Questions(section, { only: taskId, onAnswered: () => followRun(source.run) });
+    const questions = new Questions(section, { only: taskId, onAnswered: () => followRun(source.run, taskId) });
     return () => questions.stop();
   },
 });
