@@ -77,6 +77,11 @@ public final class Replacements implements ReleasedEdits {
                 .map(row -> describe(row, versions.definition(definitionId), versions.files(definitionId)));
     }
 
+    /** Returns the files of the released edit that a version has replaced. */
+    public Optional<RunbookContent> findReplacedFiles(String definitionId) {
+        return rows.find(definitionId).map(row -> versions.files(row.replacedId()));
+    }
+
     /** Returns the id of the newest version that counts, if that is an edit. Unreleased versions hide nothing. */
     private Optional<String> findReleasedEdit(String runbook) {
         return versions.newestFirst(runbook).stream()

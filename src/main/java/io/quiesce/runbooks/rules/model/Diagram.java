@@ -143,8 +143,8 @@ public final class Diagram {
         return process;
     }
 
-    /** Returns the XML element behind a flow element. */
-    public Element xmlOf(FlowElement element) {
+    /** Returns the XML element behind a flow element or the process. */
+    public Element xmlOf(BaseElement element) {
         return Objects.requireNonNull(xmlById.get(element.getId()));
     }
 
