@@ -57,6 +57,7 @@
     <camunda.version>7.24.0</camunda.version>
     <sshj.version>0.41.2</sshj.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <springdoc.version>3.2.0</springdoc.version>
@@ -156,6 +157,12 @@
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark-ext-heading-anchor</artifactId>
       <version>${commonmark.version}</version>
+    </dependency>
+    <!-- the release page: the diff of an edited script or form -->
+    <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+      <version>${java-diff-utils.version}</version>
     </dependency>
     <!-- the command line: parsing, help and Bash completion from one description -->
     <dependency>

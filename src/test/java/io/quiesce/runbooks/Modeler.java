@@ -22,6 +22,7 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnEdge;
+import org.camunda.bpm.model.bpmn.instance.di.DiagramElement;
 
 /** What an editor does with Camunda Modeler. The request follows {@code deployDiagram} in its {@code CamundaAPI.js}. */
 public record Modeler(int port, String person, String password) {
@@ -72,6 +73,18 @@ public record Modeler(int port, String person, String password) {
         step.getIncoming().remove(arrow);
         arrow.setTarget(next);
         next.getIncoming().add(arrow);
+        return Bpmn.convertToString(model);
+    }
+
+    /** Deletes a step, and joins the arrows around it. */
+    public static String deleteStep(String diagram, String id) {
+        FlowNode drawn = read(diagram).getModelElementById(id);
+        String arrow = drawn.getOutgoing().iterator().next().getId();
+        BpmnModelInstance model = read(deleteArrow(bypass(diagram, id), arrow));
+        FlowNode step = model.getModelElementById(id);
+        DiagramElement drawing = step.getDiagramElement();
+        drawing.getParentElement().removeChildElement(drawing);
+        step.getParentElement().removeChildElement(step);
         return Bpmn.convertToString(model);
     }
 

@@ -29,6 +29,8 @@ final class ReleasePages {
     @GetMapping("/releases/{digest}")
     String show(@PathVariable String digest, Model model, Visitor visitor) {
         model.addAttribute("release", releases.read(digest, visitor));
+        model.addAttribute("fromShipped", releases.compareWithShipped(digest));
+        releases.compareWithReplaced(digest).ifPresent(changes -> model.addAttribute("fromReplaced", changes));
         model.addAttribute("longestComment", RunAbort.MAX_REASON);
         return "release";
     }

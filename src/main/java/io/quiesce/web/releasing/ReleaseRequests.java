@@ -8,16 +8,20 @@ import io.quiesce.core.basics.SamePerson;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.approval.ClusterRules;
 import io.quiesce.runbooks.deploy.Replacement;
+import io.quiesce.runbooks.folder.FileSet;
+import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runbooks.release.EditedRunbooks.Edit;
 import io.quiesce.runbooks.release.ReleaseState;
 import io.quiesce.runbooks.release.Replacements;
+import io.quiesce.runbooks.release.RunbookChanges;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;
 import io.quiesce.web.control.RunAbort;
 import io.quiesce.web.visitor.Visitor;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -55,6 +59,24 @@ public final class ReleaseRequests {
                 replacements.find(version).map(Replacement::replaced).orElse(null);
         return body(
                 edit, visitor, ReleaseContents.describe(versions.drawn(version), versions.files(version), replaced));
+    }
+
+    /** Compares an edit with the files in the jar. */
+    public RunbookChanges compareWithShipped(String digest) {
+        return compare(find(digest), ShippedFiles.inJar().readAll());
+    }
+
+    /** Compares an edit with the released one that it was deployed over; empty if there is none. */
+    public Optional<RunbookChanges> compareWithReplaced(String digest) {
+        Edit edit = find(digest);
+        return replacements
+                .findReplacedFiles(edit.definitionId())
+                .map(replaced -> compare(edit, new FileSet(replaced.files())));
+    }
+
+    private RunbookChanges compare(Edit edit, FileSet before) {
+        FileSet after = new FileSet(versions.files(edit.definitionId()).files());
+        return RunbookChanges.between(edit.runbook(), before, after);
     }
 
     /** @throws RequestRefused if this person may not release it */

@@ -102,7 +102,8 @@ class ReplacedEditStoriesIT extends Story<ScriptedHosts> {
         String page = answer.at("/warnings/0/release").asText();
         assertThat(answer.path("id").asText()).isEqualTo(current(SHUTDOWN).deploymentId());
         assertThat(answer.at("/warnings/0/removedSteps").toString()).isEqualTo("[\"Flush <disks>\"]");
-        assertThat(page("approver", page)).contains("It removes Flush &lt;disks&gt;.", "Release this runbook");
+        assertThat(page("approver", page))
+                .containsSubsequence("no longer run", "Flush &lt;disks&gt;", "Removed from", "Release this runbook");
         assertThat(AuditInMemory.entries(jdbc, AuditKind.DEPLOYED)).anyMatch(entry -> entry.text()
                 .contains("released version %d, and removes Flush <disks>".formatted(edit)));
         assertThat(tryToStart(SHUTDOWN, Map.of()).message()).contains("is not released", page);
