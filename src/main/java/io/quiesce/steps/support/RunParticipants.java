@@ -116,14 +116,14 @@ public final class RunParticipants {
 
     /**
      * Returns the nodes that a restart does not touch: those left out, and those that were down before the shutdown and
-     * are still not up. The latter applies only to the first restart after that shutdown.
+     * are still not up.
      *
      * @param downAtShutdown the present state of each node that the shutdown found down
      */
-    public Set<String> leftAloneByRestart(Map<String, NodePresence> downAtShutdown, boolean isFirstRestart) {
+    public Set<String> leftAloneByRestart(Map<String, NodePresence> downAtShutdown) {
         Set<String> nodes = leftOut();
         downAtShutdown.forEach((node, presence) -> {
-            if (isFirstRestart && presence != NodePresence.UP) {
+            if (presence != NodePresence.UP) {
                 nodes.add(node);
             }
         });

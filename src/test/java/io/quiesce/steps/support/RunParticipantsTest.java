@@ -130,10 +130,10 @@ class RunParticipantsTest {
     }
 
     @Test
-    void aRestartLeavesANodeAloneOnlyTheFirstTimeAndOnlyWhileItIsOff() {
+    void aRestartLeavesANodeAloneOnlyWhileItIsOff() {
         Map<String, NodePresence> down = Map.of("off", NodePresence.DOWN, "on", NodePresence.UP);
 
-        assertThat(absentFor().leftAloneByRestart(down, true)).containsExactly("off");
-        assertThat(absentFor(Absence.LEFT_OUT).leftAloneByRestart(down, false)).containsExactly(NODE);
+        assertThat(absentFor().leftAloneByRestart(down)).containsExactly("off");
+        assertThat(absentFor(Absence.LEFT_OUT).leftAloneByRestart(Map.of())).containsExactly(NODE);
     }
 }

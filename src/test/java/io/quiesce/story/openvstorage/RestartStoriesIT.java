@@ -1,6 +1,5 @@
 package io.quiesce.story.openvstorage;
 
-import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.stacks.openvstorage.restart.RestartCode;
@@ -57,14 +56,6 @@ class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(hosts.off()).isEmpty();
         assertThat(hosts.changes("vm-start")).containsExactly("web01");
         assertThat(hosts.changes("service-start")).isEmpty();
-    }
-
-    @Test
-    void aRecordThatWasUsedNeedsConsent() {
-        shutDown();
-        restart().endsAt(IS_BACK);
-
-        start(RESTART).findings().assertHas(RestartCode.RESTORED_BEFORE, ANY + "a restart of operator" + ANY);
     }
 
     /** The environment never went off. Without this its VMs would stay off, and no page would name them. */

@@ -37,8 +37,7 @@ public enum RestartCode implements FindingCode {
     NODE_REMOVED("The node was up before the shutdown, and the inventory does not have it any more."),
     NO_BMC("The node has no BMC that can power it on. You will be asked to power it on manually."),
     RESTORED_BEFORE(
-            "The state that this plan uses was restored before, by {run}. Virtual machines that were stopped on"
-                    + " purpose since then are started again.",
+            "Quiesce has shut nothing down since {run}. It starts only the virtual machines that it has left stopped.",
             "run"),
     VM_LOST_ITS_NODE(
             "The virtual machine {machine} ran on this node, which the inventory does not have any more: it is"

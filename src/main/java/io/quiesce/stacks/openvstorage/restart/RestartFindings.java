@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides what a person should know before a restart. Pure. */
@@ -32,21 +33,20 @@ public final class RestartFindings {
      * All findings, the most severe first.
      *
      * @param before the record that the plan was made from; empty if there is none
-     * @param usedBy a description of the run that already restored that record; empty if none did
+     * @param lastRestart a description of the last restart that brought the environment back
      */
     public static List<Finding> find(
             Cluster cluster,
             RestartPlan plan,
             Optional<PastShutdown> before,
-            Optional<String> usedBy,
+            Optional<String> lastRestart,
             Map<String, PresenceBeforeRestart> states) {
         RestartFindings rules = new RestartFindings(cluster, plan);
         if (plan.masters().isEmpty()) {
             rules.findings.add(blocks(cluster.name(), RestartCode.NO_MASTER));
         }
         before.ifPresentOrElse(
-                shutdown -> rules.checkRecord(shutdown, usedBy, states),
-                () -> rules.findings.add(needsConsent(cluster.name(), RestartCode.NO_RECORD)));
+                shutdown -> rules.checkRecord(shutdown, states), () -> rules.checkWithoutRecord(lastRestart, states));
         plan.leftAlone().forEach(node -> rules.findings.add(informs(node, RestartCode.LEFT_ALONE)));
         states.forEach(rules::checkPresence);
         plan.unflushed()
@@ -58,24 +58,48 @@ public final class RestartFindings {
         return rules.findings.stream().sorted().distinct().toList();
     }
 
-    private void checkRecord(
-            PastShutdown shutdown, Optional<String> usedBy, Map<String, PresenceBeforeRestart> states) {
+    /** Warns of each node that the plan powers on, although it has been off since before the last whole shutdown. */
+    public static List<Finding> findLateNodes(
+            RestartPlan plan,
+            PastShutdown whole,
+            Optional<PastShutdown> before,
+            Map<String, PresenceBeforeRestart> states) {
+        List<String> stoppedLater = before.filter(stop -> stop.at().isAfter(whole.at()))
+                .map(PastShutdown::stopped)
+                .orElse(List.of());
+        return Stream.concat(plan.masters().stream(), plan.extras().stream())
+                .filter(node -> whole.lacks(node) && isDown(node, states) && !stoppedLater.contains(node))
+                .map(node -> needsConsent(node, RestartCode.BROUGHT_BACK))
+                .toList();
+    }
+
+    private static boolean isDown(String node, Map<String, PresenceBeforeRestart> states) {
+        return states.containsKey(node) && states.get(node).presence() != NodePresence.UP;
+    }
+
+    private void checkWithoutRecord(Optional<String> lastRestart, Map<String, PresenceBeforeRestart> states) {
+        if (lastRestart.isEmpty()) {
+            findings.add(needsConsent(cluster.name(), RestartCode.NO_RECORD));
+            return;
+        }
+        findings.add(informs(cluster.name(), RestartCode.RESTORED_BEFORE, lastRestart.get()));
+        states.forEach(this::checkStillUp);
+        noteGuestsThatStayOff(node -> isDown(node, states));
+    }
+
+    private void checkRecord(PastShutdown shutdown, Map<String, PresenceBeforeRestart> states) {
         if (shutdown.endedBeforePowerOff()) {
             findings.add(needsConsent(cluster.name(), RestartCode.BROKEN_OFF, TimeFormat.text(shutdown.at())));
             states.forEach(this::checkStillUp);
         }
-        if (usedBy.isPresent()) {
-            findings.add(needsConsent(cluster.name(), RestartCode.RESTORED_BEFORE, usedBy.get()));
-        }
         checkMastersWentOff(shutdown);
         checkNodesAreInInventory(shutdown);
+        noteGuestsThatStayOff(node -> wentDownUnrecorded(node, shutdown, states));
+    }
+
+    private void noteGuestsThatStayOff(Predicate<String> isUnrecorded) {
         Stream.concat(plan.masters().stream(), plan.extras().stream())
-                .filter(node -> shutdown.lacks(node)
-                        && states.containsKey(node)
-                        && states.get(node).presence() != NodePresence.UP)
-                .forEach(node -> findings.add(needsConsent(node, RestartCode.BROUGHT_BACK)));
-        Stream.concat(plan.masters().stream(), plan.extras().stream())
-                .filter(node -> wentDownUnrecorded(node, shutdown, states))
+                .filter(isUnrecorded)
                 .filter(node ->
                         plan.machines().stream().noneMatch(guest -> guest.node().equals(node)))
                 .forEach(node -> findings.add(informs(node, RestartCode.GUESTS_STAY_OFF)));
@@ -84,14 +108,15 @@ public final class RestartFindings {
     /** Whether the node was missing at a whole shutdown, or is down now although only other nodes were stopped. */
     private static boolean wentDownUnrecorded(
             String node, PastShutdown shutdown, Map<String, PresenceBeforeRestart> states) {
-        boolean isDown = states.containsKey(node) && states.get(node).presence() != NodePresence.UP;
         return shutdown.lacks(node)
-                || (shutdown.isPartial() && isDown && !shutdown.stopped().contains(node));
+                || (shutdown.isPartial()
+                        && isDown(node, states)
+                        && !shutdown.stopped().contains(node));
     }
 
     /** Warns if the node is down although no run has stopped it, because a person may be working on it. */
     private void checkStillUp(String node, PresenceBeforeRestart state) {
-        if (state.presence() == NodePresence.DOWN) {
+        if (state.presence() == NodePresence.DOWN && !plan.leftAlone().contains(node)) {
             findings.add(needsConsent(node, RestartCode.DOWN_WITHOUT_A_RUN));
         }
     }

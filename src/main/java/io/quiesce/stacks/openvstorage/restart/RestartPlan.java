@@ -14,6 +14,7 @@ import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -88,6 +89,21 @@ public record RestartPlan(
 
     public RestartPlan withUnflushed(List<UnflushedWrites> data) {
         return new RestartPlan(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, data);
+    }
+
+    /**
+     * Adds the volumes of the nodes that stay off to the known problems.
+     *
+     * @param owners the node of each flushed volume; the plan has those of unflushed ones
+     */
+    public RestartPlan withVolumesOfNodesLeftAlone(Map<String, String> owners) {
+        Set<String> all = new TreeSet<>(known);
+        owners.keySet().stream()
+                .filter(volume -> leftAlone.contains(owners.get(volume)))
+                .forEach(all::add);
+        unflushed.stream().filter(data -> leftAlone.contains(data.node())).forEach(data -> all.addAll(data.volumes()));
+        return new RestartPlan(
+                cluster, shutdown, backends, masters, extras, leftAlone, machines, List.copyOf(all), unflushed);
     }
 
     /**

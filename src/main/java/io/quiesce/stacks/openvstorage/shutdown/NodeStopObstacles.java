@@ -77,7 +77,7 @@ public final class NodeStopObstacles {
 
     /** Blocks if the volumes of other nodes may depend on this node's copy of their latest writes. */
     private void checkTransactionLogs(VolumeSample sample, Set<String> owned) {
-        Dtl dtl = Dtl.of(sample, nodeToStop);
+        Dtl dtl = Dtl.of(sample.without(preflight.flushed()), nodeToStop);
         List<Volume> silent = dtl.silent().stream()
                 .filter(volume -> !owned.contains(volume.key()))
                 .toList();

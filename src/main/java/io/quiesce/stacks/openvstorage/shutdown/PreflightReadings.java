@@ -50,6 +50,7 @@ import java.util.stream.Stream;
  * @param daemons the status of memcached and nginx on each node that answered, whatever its role
  * @param disks the ALBA disks of each node that answered, and whether each is mounted
  * @param off nodes that do not answer and whose BMC says that they have no power
+ * @param flushed the keys of the volumes that were flushed when their node went off, and cannot have run since
  */
 public record PreflightReadings(
         Cluster cluster,
@@ -60,7 +61,8 @@ public record PreflightReadings(
         Map<Target, Reading<RabbitState>> rabbit,
         Map<Target, Map<String, Reading<ServiceStatus>>> daemons,
         Map<Target, Map<String, MountStatus>> disks,
-        Set<Target> off) {
+        Set<Target> off,
+        Set<String> flushed) {
 
     public PreflightReadings {
         nodes = Map.copyOf(nodes);
@@ -71,6 +73,11 @@ public record PreflightReadings(
         daemons = Map.copyOf(daemons);
         disks = Map.copyOf(disks);
         off = Set.copyOf(off);
+        flushed = Set.copyOf(flushed);
+    }
+
+    public PreflightReadings withFlushed(Set<String> keys) {
+        return new PreflightReadings(cluster, nodes, volumes, machines, arakoon, rabbit, daemons, disks, off, keys);
     }
 
     /** The nodes that answered, in the order of the inventory. */

@@ -212,7 +212,8 @@ public final class Fixtures {
             all.putAll(readings);
             // a node that does not answer gets no further probes
             arakoon.keySet().removeIf(target -> all.get(target) instanceof Reading.NotRead<NodeFacts>);
-            return new PreflightReadings(cluster(), all, volumes, machines, arakoon, rabbit, daemons, disks, off);
+            return new PreflightReadings(
+                    cluster(), all, volumes, machines, arakoon, rabbit, daemons, disks, off, Set.of());
         }
     }
 

@@ -93,9 +93,10 @@ class RestartPlanTest {
         roles.remove("e2");
 
         assertThat(allMastersStopped().orElseThrow().foundDown("e2")).isFalse();
-        assertThat(findings(
+        assertThat(RestartFindings.findLateNodes(
+                        planAfter(allMastersStopped()),
+                        allMastersStopped().orElseThrow(),
                         allMastersStopped(),
-                        Optional.empty(),
                         Map.of("e2", new PresenceBeforeRestart(NodePresence.DOWN, "down"))))
                 .contains(Finding.needsConsent("e2", RestartCode.BROUGHT_BACK));
     }
@@ -168,11 +169,16 @@ class RestartPlanTest {
     }
 
     @Test
-    void aRecordThatWasUsedAlreadyNeedsConsent() {
-        needsConsent(
-                findings(allMastersStopped(), Optional.of("the run of yesterday"), Map.of()),
-                RestartCode.RESTORED_BEFORE,
-                "the run of yesterday");
+    void withNothingToUndoOnlyANodeThatIsDownNeedsConsent() {
+        assertThat(findings(
+                        Optional.empty(),
+                        Optional.of("the run of yesterday"),
+                        Map.of("e2", new PresenceBeforeRestart(NodePresence.DOWN, "down"))))
+                .contains(
+                        Finding.informs(cluster.name(), RestartCode.RESTORED_BEFORE, "the run of yesterday"),
+                        Finding.informs("e2", RestartCode.GUESTS_STAY_OFF))
+                .filteredOn(Finding::countsOnBattery)
+                .containsExactly(Finding.needsConsent("e2", RestartCode.DOWN_WITHOUT_A_RUN));
     }
 
     @Test

@@ -468,7 +468,8 @@ class ShutdownFindingsTest {
                 s.rabbit(),
                 s.daemons(),
                 s.disks(),
-                s.off());
+                s.off(),
+                s.flushed());
 
         assertThat(ShutdownFindings.find(overIpv6, Set.of(), true))
                 .singleElement()

@@ -7,6 +7,7 @@ import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunParticipants;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Gathers the facts for {@link AbsentVolumes}. It asks about the absent nodes each time, since anybody may switch one on. */
@@ -31,6 +33,14 @@ public final class AbsentOwners {
         this.seen = seen;
         this.flushed = flushed;
         this.battery = battery;
+    }
+
+    /** Adds the volumes that need no other node, because they were flushed when their own went off. */
+    public PreflightReadings addFlushed(StepContext context, PreflightReadings preflight) {
+        Set<String> answering =
+                preflight.facts().keySet().stream().map(Target::node).collect(Collectors.toSet());
+        return preflight.withFlushed(
+                find(context, preflight.volumeSample(), answering).flushed().keySet());
     }
 
     /**

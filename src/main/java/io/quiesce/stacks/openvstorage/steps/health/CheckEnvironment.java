@@ -102,12 +102,9 @@ public final class CheckEnvironment implements Step {
      * that shut down long after the request, so the shutdown record is read too.
      */
     private List<MachineToStart> stoppedByRuns(Cluster cluster) {
-        List<MachineToStart> recorded = lastShutdown
-                .find(cluster.name())
-                .filter(shutdown ->
-                        lastShutdown.undoneBy(cluster.name(), shutdown).isEmpty())
-                .map(PastShutdown::machines)
-                .orElse(List.of());
+        List<MachineToStart> recorded =
+                lastShutdown.find(cluster.name()).map(PastShutdown::machines).orElse(List.of());
+
         return Stream.concat(recorded.stream(), changes.stoppedGuests(cluster.name()).stream())
                 .distinct()
                 .toList();

@@ -70,6 +70,11 @@ final class EarlierRuns {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the node of each volume that was flushed when a run powered that node off. */
+    Map<String, String> findFlushedOwners(Cluster cluster) {
+        return flushed.findOwners(cluster.name());
+    }
+
     /** Says what was flushed and what was not, if the last run was a shutdown on battery that did not finish. */
     List<Finding> describeUnfinishedShutdown(ClusterLock lock) {
         Optional<StoredPlan> last = plans.findLastApproved(lock.cluster(), lock.runId())

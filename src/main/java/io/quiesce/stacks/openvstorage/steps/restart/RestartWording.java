@@ -41,7 +41,7 @@ final class RestartWording {
         String title = partial.map(RestartWording::titleAfter).orElse("restart " + plan.cluster());
         return PlanView.of(lock, title, steps(cluster, plan, states, partial.isPresent()), preflightResult.findings())
                 .withFrom(before.map(record -> "Restores the state before " + description(record))
-                        .orElse("No record of a shutdown: planned from the inventory"))
+                        .orElse("No shutdown to undo: planned from the inventory"))
                 .withGuests(plan.machines().stream()
                         .map(machine -> new Guest(machine.node(), machine.name(), null, null))
                         .toList());

@@ -104,10 +104,8 @@ final class SurveyBeforeRestart implements PreflightStep {
             }
         });
         Optional<PastShutdown> before = lastShutdown.find(cluster.name());
-        Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
-        Optional<String> toUndo = before.filter(any -> undoneBy.isEmpty()).map(PastShutdown::run);
         RunParticipants run = participants.forRun(context.runId());
-        Set<String> staysOff = run.leftAloneByRestart(downAtShutdown(cluster, before, states), undoneBy.isEmpty());
+        Set<String> staysOff = run.leftAloneByRestart(downAtShutdown(cluster, before, states));
         RestartPlan recorded = RestartPlan.of(
                 cluster,
                 before,
@@ -118,9 +116,14 @@ final class SurveyBeforeRestart implements PreflightStep {
                 .filter(guest -> cluster.node(guest.node()).isPresent()
                         && !recorded.leftAlone().contains(guest.node()))
                 .toList();
-        RestartPlan plan =
-                recorded.withGuests(stopped).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
-        List<Finding> findings = new ArrayList<>(RestartFindings.find(cluster, plan, before, undoneBy, states));
+        RestartPlan plan = recorded.withGuests(stopped)
+                .withUnflushed(outstanding.stillUnflushed(cluster.name(), before.map(PastShutdown::run)))
+                .withVolumesOfNodesLeftAlone(earlier.findFlushedOwners(cluster));
+        List<Finding> findings = new ArrayList<>(
+                RestartFindings.find(cluster, plan, before, lastShutdown.describeLastRestart(cluster.name()), states));
+        lastShutdown
+                .findWhole(cluster.name())
+                .ifPresent(whole -> findings.addAll(RestartFindings.findLateNodes(plan, whole, before, states)));
         run.leftOut().stream()
                 .filter(name -> answering.contains(name) || cluster.node(name).isEmpty())
                 .forEach(name -> findings.add(Finding.blocks(name, RestartCode.CANNOT_BE_LEFT_OUT)));

@@ -65,7 +65,8 @@ final class EnvironmentProbe {
                 readings(visits, ProbedNode::rabbit),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::daemons)),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::disks)),
-                provedOff(visits, context));
+                provedOff(visits, context),
+                Set.of());
     }
 
     /** Lists only the volumes, for a wait that polls. A silent node is left out if another one lists its volumes. */

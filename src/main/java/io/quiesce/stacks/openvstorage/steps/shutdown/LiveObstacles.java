@@ -12,6 +12,7 @@ import io.quiesce.stacks.openvstorage.shutdown.NodeStopObstacles;
 import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootFindings;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.AbsentOwners;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
@@ -36,12 +37,19 @@ public final class LiveObstacles {
     private final EnvironmentProbe probe;
     private final ShutdownRecords records;
     private final Transcript transcript;
+    private final AbsentOwners absentOwners;
 
-    LiveObstacles(PlanCheck plans, EnvironmentProbe probe, ShutdownRecords records, Transcript transcript) {
+    LiveObstacles(
+            PlanCheck plans,
+            EnvironmentProbe probe,
+            ShutdownRecords records,
+            Transcript transcript,
+            AbsentOwners absentOwners) {
         this.plans = plans;
         this.probe = probe;
         this.records = records;
         this.transcript = transcript;
+        this.absentOwners = absentOwners;
     }
 
     /**
@@ -55,7 +63,7 @@ public final class LiveObstacles {
                     List.of(Finding.blocks(context.cluster().name(), NodeStopCode.ONE_AT_A_TIME, nodes)));
         }
         Target nodeToStop = going.iterator().next();
-        PreflightReadings preflight = probe.probeAll(context.cluster(), context);
+        PreflightReadings preflight = absentOwners.addFlushed(context, probe.probeAll(context.cluster(), context));
         return new StopObstacles(findings(context, nodeToStop, preflight), preflight.unreadable());
     }
 

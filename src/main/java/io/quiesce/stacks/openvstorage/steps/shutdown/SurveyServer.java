@@ -15,6 +15,7 @@ import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.shutdown.NodeStopFindings;
 import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.AbsentOwners;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.steps.machines.HostCheck;
@@ -50,13 +51,21 @@ final class SurveyServer implements PreflightStep {
     private final HostCheck hosts;
     private final ChangesInEffect changes;
     private final OwnGuest ownGuest;
+    private final AbsentOwners absentOwners;
 
-    SurveyServer(EnvironmentProbe probe, NewPlans plans, HostCheck hosts, ChangesInEffect changes, OwnGuest ownGuest) {
+    SurveyServer(
+            EnvironmentProbe probe,
+            NewPlans plans,
+            HostCheck hosts,
+            ChangesInEffect changes,
+            OwnGuest ownGuest,
+            AbsentOwners absentOwners) {
         this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
         this.ownGuest = ownGuest;
+        this.absentOwners = absentOwners;
     }
 
     @Override
@@ -74,7 +83,7 @@ final class SurveyServer implements PreflightStep {
         ClusterLock lock = context.lock();
         Cluster cluster = context.cluster();
         Target node = new Target(cluster.name(), lock.setting("node"));
-        PreflightReadings preflight = probe.probeAll(cluster, context);
+        PreflightReadings preflight = absentOwners.addFlushed(context, probe.probeAll(cluster, context));
         changes.closeUndone(context, preflight);
         QuorumVerdict quorum = MasterCount.checkQuorumWithout(node, preflight);
         boolean stopsMachines = lock.setting("vms").equals("stop");

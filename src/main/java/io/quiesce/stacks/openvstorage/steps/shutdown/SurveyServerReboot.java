@@ -11,6 +11,7 @@ import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootFindings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootPlan;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.flush.AbsentOwners;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
@@ -41,6 +42,7 @@ final class SurveyServerReboot implements PreflightStep {
     private final ChangesInEffect changes;
     private final SeriesReadings shared;
     private final OwnGuest ownGuest;
+    private final AbsentOwners absentOwners;
 
     SurveyServerReboot(
             EnvironmentProbe probe,
@@ -48,13 +50,15 @@ final class SurveyServerReboot implements PreflightStep {
             HostCheck hosts,
             ChangesInEffect changes,
             SeriesReadings shared,
-            OwnGuest ownGuest) {
+            OwnGuest ownGuest,
+            AbsentOwners absentOwners) {
         this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
         this.shared = shared;
         this.ownGuest = ownGuest;
+        this.absentOwners = absentOwners;
     }
 
     @Override
@@ -96,7 +100,7 @@ final class SurveyServerReboot implements PreflightStep {
      * readings, not those that a series shares between its plans.
      */
     private PreflightReadings probeAndCloseChanges(StepContext context) {
-        PreflightReadings preflight = probe.probeAll(context.cluster(), context);
+        PreflightReadings preflight = absentOwners.addFlushed(context, probe.probeAll(context.cluster(), context));
         changes.closeUndone(context, preflight);
         return preflight;
     }

@@ -17,11 +17,14 @@ import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.volumes.Dtl;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
@@ -86,6 +89,16 @@ public final class ChangesInEffect {
                 .map(ChangesInEffect::machine)
                 .sorted(Comparator.comparing(MachineToStart::node).thenComparing(MachineToStart::name))
                 .toList();
+    }
+
+    /** Returns a test of whether a run has seen a guest shut down after some time, and a probe has since seen it back. */
+    BiPredicate<MachineToStart, Instant> hasReturned(String cluster) {
+        Set<MachineToStart> stopped = Set.copyOf(stoppedGuests(cluster));
+        return (guest, since) -> !stopped.contains(guest)
+                && changes.findLatest(cluster, guest.node(), GUEST, guest.name())
+                        .filter(entry -> !entry.change().detail().equals(ASKED))
+                        .filter(entry -> !entry.since().isBefore(since.truncatedTo(ChronoUnit.MILLIS)))
+                        .isPresent();
     }
 
     /** Closes the entries of the guests that are back, apart from those that may still be shutting down. */

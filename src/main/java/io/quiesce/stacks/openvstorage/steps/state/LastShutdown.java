@@ -15,7 +15,7 @@ import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Looks up the last shutdown of a cluster, and whether a restart has already undone it. */
+/** Looks up the shutdown and the stops of a cluster that no restart has undone yet. */
 @Component
 public final class LastShutdown {
 
@@ -25,22 +25,32 @@ public final class LastShutdown {
     private final ShutdownRecords records;
     private final Plans plans;
     private final ObjectProvider<HistoryService> history;
+    private final ChangesInEffect changes;
 
-    LastShutdown(ShutdownRecords records, Plans plans, ObjectProvider<HistoryService> history) {
+    LastShutdown(
+            ShutdownRecords records, Plans plans, ObjectProvider<HistoryService> history, ChangesInEffect changes) {
         this.records = records;
         this.plans = plans;
         this.history = history;
+        this.changes = changes;
     }
 
     public Optional<PastShutdown> find(String cluster) {
         Instant broughtBack =
                 lastRestart(cluster).map(run -> run.getEndTime().toInstant()).orElse(Instant.EPOCH);
-        return records.findToUndo(cluster, broughtBack).map(this::pastShutdown);
+        return records.findToUndo(cluster, broughtBack, changes.hasReturned(cluster))
+                .map(this::pastShutdown);
+    }
+
+    /** Returns the last shutdown of the whole environment, even if it is undone. */
+    public Optional<PastShutdown> findWhole(String cluster) {
+        return records.findLastShutdown(cluster).map(this::pastShutdown);
     }
 
     /** Returns the names of the volumes, as the last shutdown's plan has them. No node lists those of a node that is off. */
     public Map<String, String> findDiskNames(String cluster) {
         return find(cluster)
+                .or(() -> findWhole(cluster))
                 .flatMap(shutdown -> plans.find(shutdown.run()))
                 .map(plan -> plan.document()
                         .stackPlan(ShutdownPreflightResult.class)
@@ -65,12 +75,10 @@ public final class LastShutdown {
                 record.knownWithSilentNodes());
     }
 
-    /** Describes the last restart that brought the environment back; empty if none began after this shutdown. */
-    public Optional<String> undoneBy(String cluster, PastShutdown before) {
-        return lastRestart(cluster)
-                .filter(run -> run.getStartTime().toInstant().isAfter(before.at()))
-                .map(run -> "a restart of %s that ended at %s"
-                        .formatted(person(run), TimeFormat.text(run.getEndTime().toInstant())));
+    /** Describes the last restart that brought the environment back. */
+    public Optional<String> describeLastRestart(String cluster) {
+        return lastRestart(cluster).map(run -> "a restart of %s that ended at %s"
+                .formatted(person(run), TimeFormat.text(run.getEndTime().toInstant())));
     }
 
     /** The last run that brought the environment back. */

@@ -3,6 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.state;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -149,6 +150,13 @@ public record ShutdownRecord(
 
     public ShutdownRecord withProgress(FlushProgress now) {
         return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, stopped, secondFlush, now);
+    }
+
+    ShutdownRecord withoutMachines(Predicate<MachineToStart> isDropped) {
+        List<MachineToStop> left = machines.stream()
+                .filter(machine -> !isDropped.test(machine.toStart()))
+                .toList();
+        return new ShutdownRecord(left, roles, services, known, flushed, leftOut, stopped, secondFlush, progress);
     }
 
     public ShutdownRecord withMachinesUnlessMoved(List<MachineToStop> earlier) {

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
@@ -104,15 +105,55 @@ public final class ShutdownRecords {
     }
 
     /**
-     * Returns the record that the next restart undoes: the stops since the last shutdown, or else that shutdown.
+     * Returns what the next restart undoes: the shutdown or the stops since the last restart, and the nodes which that
+     * restart has left off.
      *
      * @param broughtBack when the last restart ended
+     * @param hasReturned whether a guest has been stopped since this time, and seen running again
      */
-    Optional<DatedShutdownRecord> findToUndo(String cluster, Instant broughtBack) {
-        List<DatedShutdownRecord> latestFirst = latest(cluster);
+    Optional<DatedShutdownRecord> findToUndo(
+            String cluster, Instant broughtBack, BiPredicate<MachineToStart, Instant> hasReturned) {
+        List<DatedShutdownRecord> latestFirst = latest(cluster).stream()
+                .map(dated -> new DatedShutdownRecord(
+                        dated.run(),
+                        dated.at(),
+                        dated.record().withoutMachines(guest -> hasReturned.test(guest, dated.at()))))
+                .toList();
+        Set<String> stillOff = seen.findShutDown(cluster);
+        Optional<DatedShutdownRecord> leftOff = leftOff(latestFirst, broughtBack, stillOff);
         return stoppedSince(latestFirst, broughtBack)
-                .or(() -> lastShutdown(latestFirst, broughtBack))
-                .map(last -> withUnfinishedRestart(last, latestFirst, broughtBack, seen.findShutDown(cluster)));
+                .or(() -> lastShutdown(latestFirst, broughtBack)
+                        .filter(last -> last.at().isAfter(broughtBack)))
+                .map(last -> withUnfinishedRestart(last, latestFirst, broughtBack, stillOff))
+                .map(last -> last.record().isOfOneServer()
+                        ? leftOff.map(earlier -> earlier.with(last)).orElse(last)
+                        : last)
+                .or(() -> leftOff);
+    }
+
+    /** Returns the last shutdown of the whole environment, whether it is undone or not. */
+    Optional<DatedShutdownRecord> findLastShutdown(String cluster) {
+        return lastShutdown(latest(cluster), Instant.EPOCH);
+    }
+
+    /** Returns the stops of the nodes that a restart has left off. Their guests are known from the open changes. */
+    private static Optional<DatedShutdownRecord> leftOff(
+            List<DatedShutdownRecord> latestFirst, Instant broughtBack, Set<String> stillOff) {
+        Set<String> unexplained = new HashSet<>(stillOff);
+        DatedShutdownRecord merged = null;
+        for (DatedShutdownRecord dated : latestFirst) {
+            ShutdownRecord stops = ShutdownRecord.EMPTY;
+            for (ShutdownRecord.Stopped stop : dated.record().stopped()) {
+                if (unexplained.remove(stop.node()) && !dated.at().isAfter(broughtBack)) {
+                    stops = stops.withStopped(stop.node(), stop.at());
+                }
+            }
+            if (stops.isOfOneServer()) {
+                DatedShutdownRecord own = new DatedShutdownRecord(dated.run(), dated.at(), stops);
+                merged = merged == null ? own : own.with(merged);
+            }
+        }
+        return Optional.ofNullable(merged);
     }
 
     /**
