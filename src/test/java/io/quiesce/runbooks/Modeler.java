@@ -19,6 +19,7 @@ import java.util.zip.ZipInputStream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnEdge;
@@ -52,6 +53,22 @@ public record Modeler(int port, String person, String password) {
         call.getOutgoing().add(onwards);
         ChosenTemplate.choose(
                 "run-command", call, Map.of("Nodes", "all", "Command", command, "Does it change something?", "yes"));
+        return Bpmn.convertToString(model);
+    }
+
+    /** Draws a gateway behind the added command, which leads to this end unless the command is done. */
+    public static String endUnlessDone(String diagram, String end) {
+        CallActivity call = read(diagram).getModelElementById("Call_Added");
+        SequenceFlow onwards = call.getOutgoing().iterator().next();
+        String next = onwards.getTarget().getId();
+        BpmnModelInstance model = read(deleteArrow(diagram, onwards.getId()));
+        ExclusiveGateway gateway = model.<CallActivity>getModelElementById("Call_Added")
+                .builder()
+                .exclusiveGateway("Gateway_Done")
+                .getElement();
+        gateway.builder().condition("yes", "${commandOutcome == 'done'}").connectTo(next);
+        gateway.builder().sequenceFlowId("Flow_NotDone").connectTo(end);
+        gateway.setDefault(model.getModelElementById("Flow_NotDone"));
         return Bpmn.convertToString(model);
     }
 

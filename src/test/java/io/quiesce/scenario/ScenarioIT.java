@@ -74,8 +74,12 @@ public abstract class ScenarioIT {
 
     /** Runs a command line on a node outside any run, and returns its output. */
     public String byHand(String node, String line) {
+        return byHand(cluster(), node, line);
+    }
+
+    public String byHand(String cluster, String node, String line) {
         Command command = Command.readOnly("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30));
-        return ((Exited) wire.run(new Target(cluster(), node), command)).out().text();
+        return ((Exited) wire.run(new Target(cluster, node), command)).out().text();
     }
 
     public Desk.Answer tryToStart(String person, Map<String, Object> values) {
