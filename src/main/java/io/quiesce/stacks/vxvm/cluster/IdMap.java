@@ -42,17 +42,26 @@ public record IdMap(List<MappedNode> entries) {
         for (String line : filled.subList(1, filled.size())) {
             Matcher row = printed.match(
                     ROW, line, "a name, two ids and 'Joined: Master', 'Joined: Slave' or 'Out of Cluster'");
-            if (!seen.add(row.group(1)) | !seen.add("cvm " + row.group(2)) | !seen.add("cm " + row.group(3))) {
+            MappedNode node = new MappedNode(
+                    row.group(1), Integer.parseInt(row.group(2)), Integer.parseInt(row.group(3)), row.group(4));
+            if (!seen.add(node.host())
+                    || !seen.add("cm " + node.monitorId())
+                    || (node.isJoined() && !seen.add("cvm " + node.cvmId()))) {
                 throw printed.refuse(line, "each name and each id once");
             }
-            entries.add(new MappedNode(
-                    row.group(1), Integer.parseInt(row.group(2)), Integer.parseInt(row.group(3)), row.group(4)));
+            entries.add(node);
         }
         return new IdMap(entries);
     }
 
     public Optional<MappedNode> findByHost(String host) {
         return entries.stream().filter(entry -> entry.host().equals(host)).findFirst();
+    }
+
+    /** A node that is out keeps its last CVM id, which a member may have taken since. The id then means the member. */
+    List<MappedNode> findByCvmId(int cvmId) {
+        List<MappedNode> members = joined().stream().filter(entry -> entry.cvmId() == cvmId).toList();
+        return members.isEmpty() ? entries.stream().filter(entry -> entry.cvmId() == cvmId).toList() : members;
     }
 
     public List<MappedNode> joined() {

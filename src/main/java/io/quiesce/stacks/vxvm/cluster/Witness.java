@@ -68,10 +68,9 @@ public record Witness(String name, Member view) {
     }
 
     private boolean isIn(Set<Integer> mask, String host) {
-        return view.ids()
-                .findByHost(host)
-                .filter(entry -> mask.contains(entry.cvmId()))
-                .isPresent();
+        return mask.stream()
+                .flatMap(id -> view.ids().findByCvmId(id).stream())
+                .anyMatch(entry -> entry.host().equals(host));
     }
 
     /** Returns the CVM ids that are in the member mask but are not joined according to the node map. */
@@ -87,8 +86,7 @@ public record Witness(String name, Member view) {
     }
 
     public String hostOf(int cvmId) {
-        return view.ids().entries().stream()
-                .filter(entry -> entry.cvmId() == cvmId)
+        return view.ids().findByCvmId(cvmId).stream()
                 .map(MappedNode::host)
                 .findFirst()
                 .orElse("CVM id " + cvmId);
