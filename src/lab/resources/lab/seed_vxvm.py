@@ -88,6 +88,9 @@ def start_resources(saved, cluster, names):
     for where, name, managed in cvm.mount_definitions():
         for node in names if managed is None else initial_systems(managed):
             changes.add_mount(node, where, name, managed is not None)
+    for each in cvm.resources_of_type("Mount"):
+        for node in initial_systems(each["name"]):
+            changes.add_local_mount(node, each)
     for each in cluster.get("applications", []):
         saved["applications"][each["name"]] = {node: {"state": "running" if node in each["nodes"] else "stopped", "at": None} for node in names}
         for node in each["nodes"]:

@@ -220,7 +220,7 @@ def fsclustadm(arguments):
     found = vx_programs.here()
     where = words[1].rstrip("/") or "/"
     mounted = found.mount_at(node_state.NODE, where)
-    if mounted is None:
+    if mounted is None or mounted["options"] == inferred_vxvm.LOCAL_OPTIONS:
         return fail(inferred_vxvm.CFS_NOT_PRIMARY % words[1])
     if "bind" in mounted:
         where = mounted["bind"]["of"]

@@ -92,6 +92,10 @@ def resources_of_type(kind):
     return [found for each in groups() for found in each["resources"] if found["type"] == kind]
 
 
+def mount_resources():
+    return resources_of_type("CFSMount") + resources_of_type("Mount")
+
+
 def has_vcs():
     return node_state.cluster().get("monitor") == "vcs"
 

@@ -41,12 +41,22 @@ class Changes(cvm.Cvm):
         self.add_mount(node, where, volume, by_vcs)
         self.tell("mounted", where, node)
 
+    def add_local_mount(self, node: str, resource: dict) -> None:
+        """What the agent Mount does: it binds the directory "bindOf", or mounts a volume without the option cluster."""
+        if "bindOf" in resource:
+            self._add_bind(self.mount_containing(node, resource["bindOf"]), resource["bindOf"], resource["mountPoint"])
+        else:
+            self.saved["mounts"].append({"node": node, "mount": resource["mountPoint"], "volume": resource["volume"], "options": inferred_vxvm.LOCAL_OPTIONS, "byVcs": False})
+
     def bind(self, source: dict, directory: str, point: str) -> None:
+        self._add_bind(source, directory, point)
+        self.tell("bound", point, source["node"])
+
+    def _add_bind(self, source: dict, directory: str, point: str) -> None:
         """Mounts a directory of `source` again. "bind" holds its path in the file system, and that file system's mount point and options."""
         origin = source.get("bind", {"root": "/", "of": source["mount"], "options": source["options"]})
         root = origin["root"].rstrip("/") + directory[len(source["mount"]):]
         self.saved["mounts"].append({**source, "mount": point, "byVcs": False, "bind": {**origin, "root": root or "/"}})
-        self.tell("bound", point, source["node"])
 
     def checkpoints_of(self, mount):
         return [each for each in self.mounts(mount["node"]) if each.get("checkpoint") and each["volume"] == mount["volume"]]

@@ -44,6 +44,10 @@ def print_display(kind, rows):
         print((ROW % row).rstrip())
 
 
+def pairs(association: dict[str, int]) -> str:
+    return " ".join("%s %d" % each for each in association.items())
+
+
 def options(arguments, *known):
     """Splits arguments into (words, {option: values}). An option takes all values up to the next option."""
     words, found = [], {}
@@ -154,7 +158,10 @@ def hasys_verb(found, arguments, verb, words, given):
         return 0
     if verb == "-display":
         rows = [row for node in wanted for row in system_rows(found, node)]
-        print_table("System", [row for row in rows if not given.get("-attribute") or row[1] in given["-attribute"]])
+        print(inferred_vxvm.HASYS_ROW % ("#System", "Attribute", "Value"))
+        for node, attribute, _, value in rows:
+            if not given.get("-attribute") or attribute in given["-attribute"]:
+                print((inferred_vxvm.HASYS_ROW % (node, attribute, value)).rstrip())
         return 0
     if verb == "-value" and len(words) == 2:
         return print_value(system_rows(found, words[0]), words[1], [])
@@ -167,8 +174,8 @@ def hasys_verb(found, arguments, verb, words, given):
 def system_rows(found, node):
     busy = sum(1 for each in found.saved["operations"] if each["node"] == node)
     values = {
-        "AgentsStopped": "0", "AvailableCapacity": "100", "Capacity": "100", "CurrentLimits": "", "EngineRestarted": "0", "EngineVersion": "7.4.20.0", "Frozen": "%d" % found.is_frozen(node),
-        "GUIIPAddr": "", "LLTNodeId": str(cvm.llt_id(node)), "NodeId": str(cvm.llt_id(node)), "NoAutoDisable": "0", "OnGrpCnt": str(len(found.groups_online(node))),
+        "AgentsStopped": "0", "AvailableCapacity": "100", "Capacity": "100", "CurrentLimits": pairs(found.current_limits(node)), "EngineRestarted": "0", "EngineVersion": "7.4.20.0", "Frozen": "%d" % found.is_frozen(node),
+        "GUIIPAddr": "", "Limits": pairs(found.limits(node)), "LLTNodeId": str(cvm.llt_id(node)), "NodeId": str(cvm.llt_id(node)), "NoAutoDisable": "0", "OnGrpCnt": str(len(found.groups_online(node))),
         "ShutdownTimeout": "600", "SysName": node, "SysState": found.engine(node), "SystemLocation": "", "TFrozen": "0", "TRSE": "0", "UpDownState": "Up" if found.is_up(node) else "Down",
         "UserInt": "0", "VCSFeatures": "NONE", "WaitingOperations": str(busy),
     }

@@ -71,7 +71,7 @@ def rows(found, name, systems):
     values = [
         ("AutoFailOver", "0" if group["parallel"] else "1"), ("AutoStart", "1" if group["autoStart"] else "0"), ("AutoStartList", " ".join(nodes if group["autoStart"] else [])),
         ("FailOverPolicy", "Priority"), ("FaultPropagation", "1"), ("Frozen", "1" if frozen == "persistent" else "0"), ("ManageFaults", "ALL"),
-        ("Parallel", "1" if group["parallel"] else "0"), ("SystemList", " ".join("%s %d" % each for each in nodes.items())),
+        ("Parallel", "1" if group["parallel"] else "0"), ("Prerequisites", hacli.pairs(group.get("prerequisites", {}))), ("SystemList", hacli.pairs(nodes)),
         ("TFrozen", "1" if frozen == "temporary" else "0"),
     ]
     found_rows = [(name, attribute, "global", value) for attribute, value in values]

@@ -94,8 +94,8 @@ def resource_rows(found, name, systems):
         (name, "Critical", "global", "0" if group["name"] == "cvm" else "1"), (name, "Enabled", "global", "%d" % vcs_resources.is_enabled(resource)),
         (name, "OfflineTimeout", "global", str(inferred_vxvm.OFFLINE_TIMEOUT_SECONDS)),
     ]
-    if resource["type"] == "CFSMount":
-        rows += [(name, "MountPoint", "global", resource["mountPoint"]), (name, "BlockDevice", "global", "/dev/vx/dsk/" + resource["volume"])]
+    if "mountPoint" in resource:
+        rows += [(name, "MountPoint", "global", resource["mountPoint"]), (name, "BlockDevice", "global", resource.get("bindOf") or "/dev/vx/dsk/" + resource["volume"])]
     elif resource["type"] == "CVMVolDg":
         volumes = " ".join(each["name"] for each in cvm.disk_group(resource["diskGroup"])["volumes"])
         rows += [

@@ -70,6 +70,7 @@ VCS_GROUP_DISABLED = "VCS WARNING V-16-1-10000 Group %s is not enabled on system
 VCS_AUTO_DISABLED = "VCS WARNING V-16-1-10159 Group %s is auto-disabled in cluster\n"
 VCS_PARALLEL = "VCS WARNING V-16-1-10166 Group %s is a parallel group: it cannot be switched\n"
 VCS_SYSTEM_FROZEN = "VCS WARNING V-16-1-10000 System %s is frozen\n"
+VCS_PREREQUISITES = "VCS WARNING V-16-1-10000 System %s does not meet the prerequisites of group %s\n"
 VCS_FAULTED = "VCS WARNING V-16-1-10167 Group %s is faulted on system %s: clear the fault first\n"
 VCS_ADMIN_WAIT = "VCS WARNING V-16-1-40155 Resource %s of group %s is waiting for administrator: operation is rejected\n"
 VCS_STOP_DISABLED = "VCS WARNING V-16-1-11025 hastop is rejected: EngineShutdown is %s\n"
@@ -91,6 +92,8 @@ VCS_ISTATES = {"NOT_WAITING": "not waiting", "W_OFFLINE": "waiting to go offline
 # The types whose Operations are not OnOff [V: CVMVxconfigd, NFS, NIC; K: the others], and the layout of `hatype -display` [K].
 VCS_OPERATIONS = {"CVMVxconfigd": "OnOnly", "ProcessOnOnly": "OnOnly", "NFS": "OnOnly", "NIC": "None", "PrivNIC": "None", "Proxy": "None", "ApplicationNone": "None"}
 HATYPE_ROW = "%-20s %-22s %s"
+# The layout of `hasys -display` [K].
+HASYS_ROW = "%-10s %-22s %s"
 # Default of OfflineTimeout [K].
 OFFLINE_TIMEOUT_SECONDS = 300
 # The heads of hastatus's further sections [K].
@@ -100,6 +103,7 @@ HASTATUS_OFFLINING = "-- RESOURCES OFFLINING\n-- Group           Type           
 HASTATUS_ONLINING = "-- RESOURCES ONLINING\n-- Group           Type                 Resource             System               IState\n"
 
 # CFS: what a mount says in the mount table, and what its programs answer.
+LOCAL_OPTIONS = "rw,delaylog,largefiles,ioerror=mwdisable"
 CFS_OPTIONS = "rw,cluster,delaylog,largefiles,ioerror=mdisable"
 CFS_LOCAL_OPTIONS = "rw,delaylog,largefiles,ioerror=mwdisable"
 CFS_CHECKPOINT_OPTIONS = "ro,ckpt=%s,cluster,delaylog,largefiles,ioerror=mdisable"

@@ -66,6 +66,14 @@ class Vcs(Operations):
         """VCS cannot tell what runs on a system that has power but no engine (the vendor's article 100018634)."""
         return self.is_up(node) and self.engine(node) not in (RUNNING, LEAVING) and name not in self.node(node).get("autoEnabled", [])
 
+    def limits(self, node: str) -> dict[str, int]:
+        return node_state.cluster().get("limits", {}).get(node, {})
+
+    def current_limits(self, node: str) -> dict[str, int]:
+        """What the Prerequisites of the active groups leave of a system's Limits."""
+        needs = [each["prerequisites"] for each in groups() if "prerequisites" in each and self.is_active(each["name"], node)]
+        return {key: limit - sum(each.get(key, 0) for each in needs) for key, limit in self.limits(node).items()}
+
     # Requests; each returns a refusal, or None
 
     def refuses(self, group, node):
@@ -89,6 +97,8 @@ class Vcs(Operations):
             return inferred_vxvm.VCS_AUTO_DISABLED % name
         if "FAULTED" in self.group_state(name, node):
             return inferred_vxvm.VCS_FAULTED % (name, node)
+        if any(amount > self.current_limits(node).get(key, 0) for key, amount in cvm.group(name).get("prerequisites", {}).items()) and not self.is_active(name, node):
+            return inferred_vxvm.VCS_PREREQUISITES % (node, name)
         other = group_links.blocks_online(name, node, self.fully_online(), self.active())
         return None if other is None else inferred_vxvm.VCS_LINK_VIOLATED % (name, node, other)
 

@@ -14,7 +14,7 @@ class Agents(Changes):
             return True
         if kind in ("CVMCluster", "CFSfsckd"):
             return self.node(node)["cvm"] == MEMBER
-        if kind == "CFSMount":
+        if "mountPoint" in resource:
             return self.mount_at(node, resource["mountPoint"]) is not None
         if kind == "CVMVolDg":
             return any(each["volume"].startswith(resource["diskGroup"] + "/") for each in self.mounts(node))
@@ -24,7 +24,7 @@ class Agents(Changes):
 
     def check_mounts(self, node: str) -> None:
         """Faults each resource whose mount or export was removed outside VCS."""
-        for each in cvm.resources_of_type("CFSMount") + cvm.resources_of_type("Share"):
+        for each in cvm.mount_resources() + cvm.resources_of_type("Share"):
             if not self.is_there(each, node) and self.engine(node) == RUNNING:
                 self.resource_gone(each["name"], node)
 
@@ -35,7 +35,7 @@ class Agents(Changes):
                 self.end_process(process)
         for process in self.processes_of(node, resource["name"]):
             self.end_process(process, by_itself=True)
-        if resource["type"] == "CFSMount":
+        if "mountPoint" in resource:
             return self._unmount_by_force(self.mount_at(node, resource["mountPoint"]))
         if resource["type"] == "CVMVolDg":
             self._deport(resource)
@@ -67,12 +67,15 @@ class Agents(Changes):
             self.tell("disk group imported", resource["diskGroup"], self.master())
         elif resource["type"] == "CFSMount" and not self.is_there(resource, node):
             self.mount(node, resource["mountPoint"], resource["volume"], True)
+        elif resource["type"] == "Mount" and not self.is_there(resource, node):
+            self.add_local_mount(node, resource)
+            self.tell("mounted", resource["mountPoint"], node)
         elif resource["type"] == "Share" and not self.is_there(resource, node):
             self.export(node, resource["exports"])
         self.add_processes_of(node, resource)
         return True
 
     def _has_storage(self, resource: dict, node: str) -> bool:
-        paths = resource.get("process", {}).get("files", []) + ([resource["exports"]] if "exports" in resource else [])
+        paths = resource.get("process", {}).get("files", []) + [resource[key] for key in ("exports", "bindOf") if key in resource]
         volumes = [each["volume"] for each in (resource, resource.get("holds", {})) if "volume" in each]
         return self.is_mounted(node, paths) and all(self.is_accessible(node, each) for each in volumes)

@@ -96,7 +96,7 @@ class Operations(Agents):
             return self._resource_done(operation, None)
         if kind == "CVMCluster":
             return self._step_with_cluster(operation)
-        if kind == "CFSMount" and operation["kind"] == "offline" and not self.is_there(resource, node):
+        if "mountPoint" in resource and operation["kind"] == "offline" and not self.is_there(resource, node):
             return self._resource_done(operation, OFFLINE)
         if operation["at"] is None or operation["at"] > self.at:
             return False

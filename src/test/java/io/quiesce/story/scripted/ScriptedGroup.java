@@ -26,6 +26,7 @@ public final class ScriptedGroup {
     final Set<String> failingStarts = new HashSet<>();
     final Set<String> disabledSystems = new HashSet<>();
     final Set<String> autoDisabledSystems = new HashSet<>();
+    final Map<String, Integer> prerequisites = new LinkedHashMap<>();
     Duration stopTime = Duration.ZERO;
     boolean isFrozen;
 
@@ -62,6 +63,12 @@ public final class ScriptedGroup {
     public ScriptedGroup autoDisabledOn(String... systems) {
         autoDisabledSystems.clear();
         autoDisabledSystems.addAll(List.of(systems));
+        return this;
+    }
+
+    /** Adds to the Prerequisites. See {@link ScriptedVcs#limit}. */
+    public ScriptedGroup prerequisite(String key, int amount) {
+        prerequisites.put(key, amount);
         return this;
     }
 
@@ -103,15 +110,43 @@ public final class ScriptedGroup {
 
     /** For /db, adds the CFSMount db_mnt_res on the CVMVolDg db_voldg_res. Any other group then requires cvm. */
     public ScriptedGroup mount(String point) {
-        String stem = point.replace("/", "");
         hosts.mounts.create(point);
+        return mountVolume(point, ScriptedResource.MOUNT);
+    }
+
+    /** Like {@link #mount}, with the agent Mount: the shared volume is mounted on one node only. */
+    public ScriptedGroup localMount(String point) {
+        hosts.mounts.createLocal(point);
+        return mountVolume(point, "Mount");
+    }
+
+    /** Adds a Mount that binds a directory of /data, and lets the group require data_mnt. */
+    public ScriptedGroup bindMount(String point, String source) {
+        hosts.mounts.createBind(point, source);
+        return addMount(point, "Mount", source).requires(ScriptedVcs.MOUNT, Dependency.ONLINE_LOCAL_FIRM);
+    }
+
+    /** Adds a Mount of a volume in a private disk group. */
+    public ScriptedGroup privateMount(String point) {
+        return addMount(point, "Mount", ScriptedResource.PRIVATE_GROUP + ScriptedMounts.volumeOf(point));
+    }
+
+    private ScriptedGroup mountVolume(String point, String type) {
+        String stem = point.replace("/", "");
         resource(stem + "_voldg_res", "CVMVolDg");
-        add(stem + "_mnt_res", ScriptedResource.MOUNT, resource -> resource.path = point);
-        link(stem + "_mnt_res", stem + "_voldg_res");
-        hosts.nodes().stream()
-                .filter(system -> hosts.groupsOn(system).contains(name))
-                .forEach(system -> hosts.mounts.mount(system, point));
+        addMount(point, type, ScriptedVxvm.deviceOf(point)).link(stem + "_mnt_res", stem + "_voldg_res");
         return isCvm() ? link(stem + "_voldg_res", "cvm_res") : requires(ScriptedVcs.CVM, Dependency.ONLINE_LOCAL_FIRM);
+    }
+
+    private ScriptedGroup addMount(String point, String type, String device) {
+        add(point.replace("/", "") + "_mnt_res", type, resource -> {
+            resource.path = point;
+            resource.device = device;
+        });
+        hosts.nodes().stream()
+                .filter(system -> mountPoints().contains(point) && hosts.groupsOn(system).contains(name))
+                .forEach(system -> hosts.mounts.mount(system, point));
+        return this;
     }
 
     private ScriptedGroup add(String name, String type, Consumer<ScriptedResource> settings) {
@@ -198,13 +233,14 @@ public final class ScriptedGroup {
 
     @Override
     public String toString() {
-        return "%s group %s of %s; systems %s; requires %s; starts in %s; stops in %s"
+        return "%s group %s of %s; systems %s; requires %s; prerequisites %s; starts in %s; stops in %s"
                 .formatted(
                         isParallel ? "parallel" : "failover",
                         name,
                         resources,
                         priorities,
                         children,
+                        prerequisites,
                         startTimes,
                         stopTime);
     }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 final class ScriptedResource {
 
     static final String MOUNT = "CFSMount";
+    static final String PRIVATE_GROUP = "/dev/vx/dsk/privatedg/";
     static final String SHARE = "Share";
 
     final ScriptedGroup group;
@@ -24,8 +25,11 @@ final class ScriptedResource {
 
     String user = "root";
 
-    /** The mount point of a CFSMount, the export of a Share, or the file that the program has open, or empty. */
+    /** The mount point of a mount, the export of a Share, or the file that the program has open, or empty. */
     String path = "";
+
+    /** The BlockDevice of a mount: a device, or the source of a bind mount. */
+    String device = "";
 
     /** Whether MonitorProcesses names the program. */
     boolean namesProgram;
@@ -39,18 +43,19 @@ final class ScriptedResource {
         this.type = type;
     }
 
+    /** Whether it mounts shared storage. */
     boolean isMount() {
-        return type.equals(MOUNT);
+        return !device.isEmpty() && !device.startsWith(PRIVATE_GROUP);
     }
 
     boolean isStorage() {
-        return type.startsWith("CVM") || type.startsWith("CFS");
+        return type.startsWith("CVM") || type.startsWith("CFS") || type.equals("Mount");
     }
 
     /** The attribute Operations of its type (Bundled Agents Reference Guide). */
     String operations() {
         return switch (type) {
-            case "NIC", "Proxy", "Phantom", "ApplicationNone", "PrivNIC" -> "None";
+            case "NIC", "Proxy", "ApplicationNone", "PrivNIC" -> "None";
             case "NFS", "ProcessOnOnly", "CVMVxconfigd" -> "OnOnly";
             default -> "OnOff";
         };

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -101,6 +102,13 @@ public final class ScriptedVcs extends ScriptedVxvm {
 
     ScriptedResource resource(String name) {
         return engine.resources.named(name);
+    }
+
+    /** Sets one of the Limits of these systems. */
+    public synchronized void limit(String key, int amount, String... systems) {
+        for (String system : systems) {
+            engine.limits.computeIfAbsent(system, any -> new TreeMap<>()).put(key, amount);
+        }
     }
 
     public synchronized void joinAtBoot() {
@@ -420,7 +428,7 @@ public final class ScriptedVcs extends ScriptedVxvm {
     @Override
     public Framed monitor(Framed sections, String asked) {
         return runsMonitor(asked)
-                ? tables.addTo(sections).part("engine", engineShutdown)
+                ? tables.addTo(sections, asked).part("engine", engineShutdown)
                 : sections.part("summary", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine");
     }
 

@@ -293,7 +293,7 @@ public class ScriptedVxvm extends ScriptedCluster {
         return changed(verb, point.equals(DATA) ? node : point + " " + node);
     }
 
-    private static String deviceOf(String point) {
+    static String deviceOf(String point) {
         return "/dev/vx/dsk/datadg/" + ScriptedMounts.volumeOf(point);
     }
 
@@ -429,11 +429,12 @@ public class ScriptedVxvm extends ScriptedCluster {
     }
 
     private Framed diskGroups(Framed sections, String node) {
-        String header = "NAME         STATE           ID\n";
-        return isMember(node)
-                ? sections.part("dgs", header + "datadg enabled,shared,cds 1231954112.163.vb-1")
-                        .part("group", "datadg")
-                : sections.part("dgs", header);
+        sections.part("dgs", diskGroupList(node));
+        return isMember(node) ? sections.part("group", "datadg") : sections;
+    }
+
+    String diskGroupList(String node) {
+        return "NAME         STATE           ID\n" + (isMember(node) ? "datadg enabled,shared,cds 1231954112.163.vb-1" : "");
     }
 
     private Framed volumes(Framed sections, String node) {
@@ -443,8 +444,8 @@ public class ScriptedVxvm extends ScriptedCluster {
         }
         String journalState = needsRecovery() ? "SYNC" : "ACTIVE";
         String records = disks.records(
-                node, mounts.points().stream().map(ScriptedMounts::volumeOf).toList(), journalState);
-        String fileSystems = mounts.points().stream()
+                node, mounts.fileSystems().stream().map(ScriptedMounts::volumeOf).toList(), journalState);
+        String fileSystems = mounts.fileSystems().stream()
                 .map(point -> volume(
                         ScriptedMounts.volumeOf(point), "ACTIVE", mountsOn(node).contains(point)))
                 .collect(Collectors.joining());
@@ -481,7 +482,7 @@ public class ScriptedVxvm extends ScriptedCluster {
                 || (members.size() == nodes().size() - 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.SLOW_RESYNC)));
     }
 
-    private String mountTable(String node) {
+    String mountTable(String node) {
         String root = "20 1 8:1 / / rw - ext4 /dev/sda1 rw";
         String lock = has(node, Fault.MOUNT_LOCKED) ? ",mntlock=\"backup\"" : "";
         StringBuilder table = new StringBuilder(root);
@@ -491,8 +492,10 @@ public class ScriptedVxvm extends ScriptedCluster {
                     .mapToInt(this::mountId)
                     .max()
                     .orElse(20);
-            table.append("\n%1$d %2$d 199:%1$d / %3$s rw - vxfs %4$s rw,cluster%5$s"
-                    .formatted(mountId(point), parent, point, deviceOf(point), point.equals(DATA) ? lock : ""));
+            String origin = mounts.originOf(point);
+            String options = (mounts.isLocal(point) ? "rw" : "rw,cluster") + (origin.equals(DATA) ? lock : "");
+            table.append("\n%d %d 199:%d %s %s rw - vxfs %s %s"
+                    .formatted(mountId(point), parent, mountId(origin), mounts.rootOf(point), point, deviceOf(origin), options));
         }
         return table.toString();
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,6 +28,7 @@ final class VcsEngine {
 
     final Map<String, ScriptedGroup> groups = new LinkedHashMap<>();
     final Set<String> frozenSystems = new HashSet<>();
+    final Map<String, Map<String, Integer>> limits = new HashMap<>();
     final Set<Instance> faulted = new HashSet<>();
     final VcsResources resources;
     final VcsRules rules;

@@ -2,6 +2,7 @@ package io.quiesce.story.scripted;
 
 import io.quiesce.story.scripted.VcsEngine.Instance;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
@@ -62,6 +63,7 @@ final class VcsRules {
                 .anyMatch(parent -> parent.children.contains(resource));
         return when(resource.group.isFrozen, "Group %s is frozen", resource.group.name)
                 .or(() -> when(!hosts.runsMonitor(system), "System %s is not running", system))
+                .or(() -> when(resource.type.equals("Phantom"), "Resource %s follows its group", resource.name))
                 .or(() -> when(resource.isPersistent(), "Resource %s cannot be taken offline", resource.name))
                 .or(() -> when(isNeeded, "A parent of resource %s is online on system %s", resource.name, system));
     }
@@ -79,11 +81,23 @@ final class VcsRules {
                 .or(() -> when(isDisabled, "Group %s is not enabled on system %s", group.name, system))
                 .or(() -> when(isAutoDisabled, "Group %s is auto-disabled in the cluster", group.name))
                 .or(() -> when(isFaulted, "Group %s is faulted on system %s", group.name, system))
+                .or(() -> when(!fits(group, system), "System %s does not meet the prerequisites", system))
                 .or(() -> when(
                         !suitsChildren(group, system) || !suitsParents(group, system),
                         "Group dependency is not met if group %s goes online on system %s",
                         group.name,
                         system));
+    }
+
+    /** Each group that is online, starting or stopping on a system uses up its Prerequisites there. */
+    private boolean fits(ScriptedGroup group, String system) {
+        return group.prerequisites.keySet().stream().allMatch(key -> {
+            int wanted = engine.groups.values().stream()
+                    .filter(each -> each == group || engine.activeOn(each).contains(system))
+                    .mapToInt(each -> each.prerequisites.getOrDefault(key, 0))
+                    .sum();
+            return wanted <= engine.limits.getOrDefault(system, Map.of()).getOrDefault(key, 0);
+        });
     }
 
     boolean hasLostChild(ScriptedGroup group, String system) {

@@ -1,6 +1,7 @@
 package io.quiesce.story.scripted;
 
 import io.quiesce.stacks.vxvm.probes.Framed;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -17,11 +18,14 @@ final class VcsTables {
         this.engine = engine;
     }
 
-    Framed addTo(Framed sections) {
+    Framed addTo(Framed sections, String node) {
         return sections.part("summary", summary())
                 .part("states", GROUP_HEADER + eachGroup(this::states))
                 .part("attributes", GROUP_HEADER + eachGroup(VcsTables::attributes))
                 .part("resources", eachResource(this::resourceStates))
+                .part("limits", "#System Attribute Value\n" + limits())
+                .part("imported", hosts.diskGroupList(node))
+                .part("mounted", hosts.mountTable(node))
                 .part("dependencies", "#Parent Child Relationship\n" + eachGroup(VcsTables::links))
                 .part("links", "#Group Parent Child\n" + eachGroup(VcsTables::resourceLinks))
                 .part("types", "#Type Attribute Value\n" + operations());
@@ -62,9 +66,6 @@ final class VcsTables {
     }
 
     private static String attributes(ScriptedGroup group) {
-        String systems = group.priorities.entrySet().stream()
-                .map(system -> system.getKey() + " " + system.getValue())
-                .collect(Collectors.joining(" "));
         String bySystem = eachSystem(group, system -> "%1$s AutoDisabled %2$s %3$d\n%1$s Enabled %2$s %4$d\n"
                 .formatted(
                         group.name,
@@ -74,11 +75,24 @@ final class VcsTables {
         return """
                 %1$s Frozen global %2$d
                 %1$s Parallel global %3$d
+                %1$s Prerequisites global %6$s
                 %1$s SystemList global %4$s
                 %1$s TFrozen global 0
                 %5$s#
                 """
-                .formatted(group.name, bit(group.isFrozen), bit(group.isParallel), systems, bySystem);
+                .formatted(group.name, bit(group.isFrozen), bit(group.isParallel), pairs(group.priorities), bySystem, pairs(group.prerequisites));
+    }
+
+    private String limits() {
+        return hosts.nodes().stream()
+                .map(node -> "%s Limits %s\n".formatted(node, pairs(engine.limits.getOrDefault(node, Map.of()))))
+                .collect(Collectors.joining());
+    }
+
+    private static String pairs(Map<String, Integer> association) {
+        return association.entrySet().stream()
+                .map(pair -> pair.getKey() + " " + pair.getValue())
+                .collect(Collectors.joining(" "));
     }
 
     private static String links(ScriptedGroup group) {
@@ -105,7 +119,7 @@ final class VcsTables {
     private String resourceStates(ScriptedResource resource) {
         return "%1$s AutoStart global %2$d\n%1$s Enabled global %3$d\n"
                         .formatted(resource.name, bit(resource.isAutoStart), bit(resource.isEnabled))
-                + (resource.isMount() ? "%s MountPoint global %s\n".formatted(resource.name, resource.path) : "")
+                + (resource.device.isEmpty() ? "" : "%1$s MountPoint global %2$s\n%1$s BlockDevice global %3$s\n".formatted(resource.name, resource.path, resource.device))
                 + eachSystem(resource.group, system -> resourceState(resource, system));
     }
 
