@@ -29,6 +29,10 @@ final class GroupLayout {
     private final ScriptedVcs hosts;
     private final HoldersModel holders;
     private final SplittableRandom dice;
+
+    /** Draws the agents of mounts and the limits, so that these change nothing else about a layout. */
+    private final SplittableRandom variants;
+
     private final List<String> linkable = new ArrayList<>(List.of(MOUNT, DATABASE));
     private final Set<String> linked = new HashSet<>(linkable);
 
@@ -36,6 +40,7 @@ final class GroupLayout {
         this.holders = holders;
         this.hosts = hosts;
         this.dice = new SplittableRandom(number);
+        this.variants = new SplittableRandom(~number);
     }
 
     static void configure(ScriptedVcs hosts, HoldersModel holders, Shape shape) {
@@ -85,6 +90,21 @@ final class GroupLayout {
         drawTimesAndPriorities(hosts.group(DATABASE), hosts.nodes());
         NAMES.subList(0, 1 + dice.nextInt(NAMES.size())).forEach(this::drawGroup);
         holders.mountPoints().forEach(this::drawHolders);
+        if (variants.nextInt(3) == 0) {
+            drawLimits();
+        }
+    }
+
+    /** Each failover group needs a slot. A system has one for each group that runs there, and up to two more. */
+    private void drawLimits() {
+        List<String> needy = hosts.groups().stream()
+                .filter(name -> !hosts.group(name).isParallel())
+                .toList();
+        for (String node : hosts.nodes()) {
+            long used = hosts.groupsOn(node).stream().filter(needy::contains).count();
+            hosts.limit("Slots", (int) used + variants.nextInt(3), node);
+        }
+        needy.forEach(name -> hosts.group(name).prerequisite("Slots", 1));
     }
 
     private void drawGroup(String name) {
@@ -112,7 +132,7 @@ final class GroupLayout {
             group.program(program);
             return;
         }
-        group.mount("/" + name);
+        drawMount("/" + name, group);
         linked.add(name);
         String file = "/" + name + "/state";
         switch (dice.nextInt(5)) {
@@ -121,6 +141,17 @@ final class GroupLayout {
             case 2 -> group.share(name + "_share", "/" + name);
             case 3 -> group.program(program, file).resource(name + "_ip", "IP").link(name + "_ip", program);
             default -> group.program(program, file);
+        }
+    }
+
+    private void drawMount(String point, ScriptedGroup group) {
+        int kind = variants.nextInt(4);
+        if (kind == 0) {
+            group.bindMount(point, "/data" + point);
+        } else if (kind == 1 && !group.isParallel()) {
+            group.localMount(point);
+        } else {
+            group.mount(point);
         }
     }
 
@@ -166,7 +197,9 @@ final class GroupLayout {
         Dependency link = pick(Stream.of(Dependency.values())
                 .filter(each -> isSupported(each, parent, child))
                 .toList());
-        parent.requires(child, link);
+        if (!child.equals(MOUNT) || !parent.bindsData()) {
+            parent.requires(child, link);
+        }
         linked.addAll(List.of(name, child));
         if (link == Dependency.ONLINE_LOCAL_HARD) {
             linkable.removeAll(List.of(name, child));

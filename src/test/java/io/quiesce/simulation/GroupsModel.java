@@ -137,9 +137,8 @@ final class GroupsModel {
     }
 
     List<String> describe() {
-        return homes.keySet().stream()
-                .map(group ->
-                        "%s; %s online on %s".formatted(hosts.group(group), resources.get(group), homes.get(group)))
-                .toList();
+        Stream<String> groups = homes.keySet().stream().map(group -> "%s; %s online on %s"
+                .formatted(hosts.group(group), resources.get(group), homes.get(group)));
+        return Stream.concat(groups, Stream.of(hosts.describeLimits())).toList();
     }
 }

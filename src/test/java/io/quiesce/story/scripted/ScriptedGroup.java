@@ -144,7 +144,8 @@ public final class ScriptedGroup {
             resource.device = device;
         });
         hosts.nodes().stream()
-                .filter(system -> mountPoints().contains(point) && hosts.groupsOn(system).contains(name))
+                .filter(system ->
+                        mountPoints().contains(point) && hosts.groupsOn(system).contains(name))
                 .forEach(system -> hosts.mounts.mount(system, point));
         return this;
     }
@@ -256,6 +257,11 @@ public final class ScriptedGroup {
                 .filter(ScriptedResource::isMount)
                 .map(resource -> resource.path)
                 .toList();
+    }
+
+    /** Such a group needs its local firm link to data_mnt. */
+    public boolean bindsData() {
+        return resources.stream().anyMatch(resource -> ScriptedMounts.contains(ScriptedVxvm.DATA, resource.device));
     }
 
     boolean isCvm() {

@@ -57,7 +57,9 @@ final class ScriptedMounts {
 
     /** The mount points, without those of bind mounts. */
     List<String> fileSystems() {
-        return points().stream().filter(point -> !bindSources.containsKey(point)).toList();
+        return points().stream()
+                .filter(point -> !bindSources.containsKey(point))
+                .toList();
     }
 
     void mount(String node, String point) {

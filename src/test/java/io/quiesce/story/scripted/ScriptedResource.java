@@ -90,7 +90,7 @@ final class ScriptedResource {
                 .formatted(
                         type,
                         name,
-                        isMount() || path.isEmpty() ? "" : " on " + path,
+                        type.equals("Mount") ? " of " + device : isMount() || path.isEmpty() ? "" : " on " + path,
                         isEnabled ? "" : " (disabled)",
                         isAutoStart ? "" : " (no AutoStart)");
     }

@@ -111,6 +111,10 @@ public final class ScriptedVcs extends ScriptedVxvm {
         }
     }
 
+    public synchronized String describeLimits() {
+        return "limits " + new TreeMap<>(engine.limits);
+    }
+
     public synchronized void joinAtBoot() {
         joinsAtBoot = true;
     }

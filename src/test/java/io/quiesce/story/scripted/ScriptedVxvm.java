@@ -434,7 +434,8 @@ public class ScriptedVxvm extends ScriptedCluster {
     }
 
     String diskGroupList(String node) {
-        return "NAME         STATE           ID\n" + (isMember(node) ? "datadg enabled,shared,cds 1231954112.163.vb-1" : "");
+        return "NAME         STATE           ID\n"
+                + (isMember(node) ? "datadg enabled,shared,cds 1231954112.163.vb-1" : "");
     }
 
     private Framed volumes(Framed sections, String node) {
@@ -444,7 +445,9 @@ public class ScriptedVxvm extends ScriptedCluster {
         }
         String journalState = needsRecovery() ? "SYNC" : "ACTIVE";
         String records = disks.records(
-                node, mounts.fileSystems().stream().map(ScriptedMounts::volumeOf).toList(), journalState);
+                node,
+                mounts.fileSystems().stream().map(ScriptedMounts::volumeOf).toList(),
+                journalState);
         String fileSystems = mounts.fileSystems().stream()
                 .map(point -> volume(
                         ScriptedMounts.volumeOf(point), "ACTIVE", mountsOn(node).contains(point)))
@@ -495,7 +498,14 @@ public class ScriptedVxvm extends ScriptedCluster {
             String origin = mounts.originOf(point);
             String options = (mounts.isLocal(point) ? "rw" : "rw,cluster") + (origin.equals(DATA) ? lock : "");
             table.append("\n%d %d 199:%d %s %s rw - vxfs %s %s"
-                    .formatted(mountId(point), parent, mountId(origin), mounts.rootOf(point), point, deviceOf(origin), options));
+                    .formatted(
+                            mountId(point),
+                            parent,
+                            mountId(origin),
+                            mounts.rootOf(point),
+                            point,
+                            deviceOf(origin),
+                            options));
         }
         return table.toString();
     }

@@ -80,7 +80,13 @@ final class VcsTables {
                 %1$s TFrozen global 0
                 %5$s#
                 """
-                .formatted(group.name, bit(group.isFrozen), bit(group.isParallel), pairs(group.priorities), bySystem, pairs(group.prerequisites));
+                .formatted(
+                        group.name,
+                        bit(group.isFrozen),
+                        bit(group.isParallel),
+                        pairs(group.priorities),
+                        bySystem,
+                        pairs(group.prerequisites));
     }
 
     private String limits() {
@@ -119,7 +125,10 @@ final class VcsTables {
     private String resourceStates(ScriptedResource resource) {
         return "%1$s AutoStart global %2$d\n%1$s Enabled global %3$d\n"
                         .formatted(resource.name, bit(resource.isAutoStart), bit(resource.isEnabled))
-                + (resource.device.isEmpty() ? "" : "%1$s MountPoint global %2$s\n%1$s BlockDevice global %3$s\n".formatted(resource.name, resource.path, resource.device))
+                + (resource.device.isEmpty()
+                        ? ""
+                        : "%1$s MountPoint global %2$s\n%1$s BlockDevice global %3$s\n"
+                                .formatted(resource.name, resource.path, resource.device))
                 + eachSystem(resource.group, system -> resourceState(resource, system));
     }
 

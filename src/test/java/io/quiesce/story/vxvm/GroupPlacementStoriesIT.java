@@ -2,6 +2,8 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.support.Part;
@@ -12,13 +14,16 @@ import org.junit.jupiter.api.Test;
 @Tag(Part.STORIES)
 class GroupPlacementStoriesIT extends ThreeNodeStory {
 
-    private void addOrders() {
-        hosts.failoverGroup("orders").bindMount("/orders", "/data/orders").program("ordersd", "/orders/db").onlineOn("vb-2");
+    private static JsonNode failureOf(StoryRun run) {
+        return run.asks("Task_ResolveFailure").shows("failure");
     }
 
     @Test
     void aBindMountIsDrainedOnThePeerWhileOthersKeepUsingItsSource() {
-        addOrders();
+        hosts.failoverGroup("orders")
+                .bindMount("/orders", "/data/orders")
+                .program("ordersd", "/orders/db")
+                .onlineOn("vb-2");
         takeOut("vb-2");
         hosts.holders().start("vb-1", "tar", "/orders/db");
         hosts.holders().start("vb-1", "rsync", "/data/archive");
@@ -81,9 +86,13 @@ class GroupPlacementStoriesIT extends ThreeNodeStory {
         addDatabase("ledger").prerequisite("Slots", 1).onlineOn("vb-2");
         addDatabase("payroll").prerequisite("Slots", 1).onlineOn("vb-2");
 
-        takeOut("vb-2");
+        StoryRun run = plan("vxvm-clean-leave", "vb-2");
 
-        assertThat(changesOf("online ledger", "online payroll")).containsExactly("online ledger vb-3", "online payroll vb-1");
+        run.findings()
+                .assertHas(VcsCode.TARGET_REFUSED, "vb-1", "ledger needs Slots 1, and the Limits of vb-1 leave 0");
+        run.approve().endsAt(LEFT);
+        assertThat(changesOf("online ledger", "online payroll"))
+                .containsExactly("online ledger vb-3", "online payroll vb-1");
         assertThat(hosts.refusals()).isEmpty();
     }
 
@@ -108,21 +117,24 @@ class GroupPlacementStoriesIT extends ThreeNodeStory {
         run.asks("Task_ApprovePlan");
         hosts.failoverGroup("build").program("maked").prerequisite("Slots", 1).onlineOn("vb-1");
 
-        run.approve().asks("Task_ResolveFailure");
+        run.approve();
 
-        assertThat(run.page("live").toString()).contains("VCS could start ledger on vb-3");
+        assertThat(failureOf(run).path("text").asText())
+                .contains("Limits of vb-1 leave 0", "VCS could start ledger on vb-3");
         assertThat(changesOf("ledger")).isEmpty();
     }
 
     @Test
     void afterARefusalTheQuestionNamesTheOtherSystemsAndARetryAcceptsOne() {
         addDatabase("ledger").onlineOn("vb-2");
-        hosts.on(".*\nhagrp -online ledger -sys vb-1\\s*", (node, line) -> ScriptedVcs.exits(1, "VCS WARNING V-16-1-10163 No"));
+        hosts.on(
+                ".*\nhagrp -online ledger -sys vb-1\\s*",
+                (node, line) -> ScriptedVcs.exits(1, "VCS WARNING V-16-1-10163 No"));
 
         StoryRun run = plan("vxvm-clean-leave", "vb-2").approve();
 
-        run.asks("Task_ResolveFailure");
-        assertThat(run.page("live").toString()).contains("VCS could start ledger on vb-3");
+        assertThat(failureOf(run).path("text").asText()).contains("V-16-1-10163", "VCS could start ledger on vb-3");
+        assertThat(failureOf(run).path("node").asText()).isEqualTo("vb-1");
         hosts.onlineByHand("ledger", "vb-3");
         run.asks("Task_ResolveFailure").answer("retry");
         run.endsAt(LEFT);

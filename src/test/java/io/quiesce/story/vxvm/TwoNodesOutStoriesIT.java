@@ -3,6 +3,7 @@ package io.quiesce.story.vxvm;
 import static io.quiesce.story.scripted.ScriptedVcs.DATABASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Dependency;
 import io.quiesce.support.Part;
@@ -34,8 +35,10 @@ class TwoNodesOutStoriesIT extends ThreeNodeStory {
 
         StoryRun last = bringBack(first, second);
 
-        assertThat(changesOf("switch oradb")).containsExactly("switch oradb vb-1", "switch oradb vb-3", "switch oradb vb-2");
-        assertThat(changesOf("online sales")).containsExactly("online sales vb-1", "online sales vb-3", "online sales vb-2");
+        assertThat(changesOf("switch oradb"))
+                .containsExactly("switch oradb vb-1", "switch oradb vb-3", "switch oradb vb-2");
+        assertThat(changesOf("online sales"))
+                .containsExactly("online sales vb-1", "online sales vb-3", "online sales vb-2");
         assertThat(last.openChanges()).isEmpty();
     }
 
@@ -43,8 +46,14 @@ class TwoNodesOutStoriesIT extends ThreeNodeStory {
     @CsvSource({"vb-1, vb-2", "vb-2, vb-1"})
     void linkedGroupsOfBothNodesEndAtHome(String first, String second) {
         hosts.failoverGroup("dns").program("named").onlineOn("vb-1");
-        hosts.failoverGroup("shop").program("shopd").requires("dns", Dependency.ONLINE_GLOBAL_FIRM).onlineOn("vb-2");
-        hosts.failoverGroup("web").program("httpd").requires(DATABASE, Dependency.ONLINE_GLOBAL_FIRM).onlineOn("vb-1");
+        hosts.failoverGroup("shop")
+                .program("shopd")
+                .requires("dns", Dependency.ONLINE_GLOBAL_FIRM)
+                .onlineOn("vb-2");
+        hosts.failoverGroup("web")
+                .program("httpd")
+                .requires(DATABASE, Dependency.ONLINE_GLOBAL_FIRM)
+                .onlineOn("vb-1");
         takeOut("vb-2", "vb-1");
 
         StoryRun last = bringBack(first, second);
@@ -70,13 +79,28 @@ class TwoNodesOutStoriesIT extends ThreeNodeStory {
     }
 
     @Test
+    void onlyItsOwnNodeMissesAGroupThatHasMovedTwice() {
+        takeOut("vb-2");
+        StoryRun run = plan("vxvm-clean-leave", "vb-1");
+
+        run.findings().assertHas(VcsCode.BELONGS_ELSEWHERE, "vb-2");
+        run.approve().endsAt(LEFT);
+
+        assertThat(jdbc.sql("select node || ': ' || phrase from open_change where name = 'oradb' and closed_at is null")
+                        .query(String.class)
+                        .list())
+                .containsExactly("vb-2: the service group oradb is switched to vb-3");
+    }
+
+    @Test
     void aRebootDoesNotFetchBackTheGroupOfANodeThatIsOut() {
         takeOut("vb-2");
 
         start("vxvm-reboot-node", Map.of("node", "vb-1")).approve().endsAt(BACK);
         bringBack("vb-2");
 
-        assertThat(changesOf("switch oradb")).containsExactly("switch oradb vb-1", "switch oradb vb-3", "switch oradb vb-2");
+        assertThat(changesOf("switch oradb"))
+                .containsExactly("switch oradb vb-1", "switch oradb vb-3", "switch oradb vb-2");
     }
 
     @Test

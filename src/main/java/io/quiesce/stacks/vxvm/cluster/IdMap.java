@@ -60,8 +60,11 @@ public record IdMap(List<MappedNode> entries) {
 
     /** A node that is out keeps its last CVM id, which a member may have taken since. The id then means the member. */
     List<MappedNode> findByCvmId(int cvmId) {
-        List<MappedNode> members = joined().stream().filter(entry -> entry.cvmId() == cvmId).toList();
-        return members.isEmpty() ? entries.stream().filter(entry -> entry.cvmId() == cvmId).toList() : members;
+        List<MappedNode> members =
+                joined().stream().filter(entry -> entry.cvmId() == cvmId).toList();
+        return members.isEmpty()
+                ? entries.stream().filter(entry -> entry.cvmId() == cvmId).toList()
+                : members;
     }
 
     public List<MappedNode> joined() {

@@ -38,7 +38,7 @@ final class GroupFindings {
                 .filter(member -> plan.survivors().contains(member.node()))
                 .map(Member::host)
                 .toList();
-        this.ifSwitched = GroupPlanner.plan(vcs, host, members, true);
+        this.ifSwitched = GroupPlanner.plan(vcs, host, members, true, Set.of());
     }
 
     List<Finding> all() {
@@ -105,6 +105,7 @@ final class GroupFindings {
                     group.name(), VcsCode.PARTLY_ONLINE, group.resources().toStart(system)));
         }
         checkDisabledSystems(group);
+        checkRefusingSystems(move, group);
         checkParents(group);
         checkOuterMounts(move, group);
         checkDestination(move, group);
@@ -153,6 +154,28 @@ final class GroupFindings {
         if (!group.parallel() && !group.disabledOn().isEmpty()) {
             findings.add(informs(group.name(), VcsCode.DISABLED_ON, List.copyOf(new TreeSet<>(group.disabledOn()))));
         }
+    }
+
+    /** Says why the group passes over a system that it prefers, unless another finding does. */
+    private void checkRefusingSystems(GroupMove move, ServiceGroup group) {
+        if (group.parallel() || !move.leavesNode() || !group.autoDisabledOn().isEmpty()) {
+            return;
+        }
+        group.systems().stream()
+                .takeWhile(system -> !system.equals(move.to()))
+                .filter(system -> !system.equals(host) && vcs.runsOn(system))
+                .filter(system -> !vcs.frozenSystems().contains(system)
+                        && !group.disabledOn().contains(system))
+                .forEach(system -> vcs.obstacleToStart(group, system, arrivingOn(system))
+                        .ifPresent(
+                                reason -> findings.add(informs(group.name(), VcsCode.TARGET_REFUSED, system, reason))));
+    }
+
+    private List<String> arrivingOn(String system) {
+        return plan.moves().stream()
+                .filter(move -> move.to().equals(system))
+                .map(GroupMove::group)
+                .toList();
     }
 
     /**

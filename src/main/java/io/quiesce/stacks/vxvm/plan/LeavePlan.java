@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -101,7 +102,8 @@ public record LeavePlan(
                 leaving.map(it -> it.membership().isMember() ? it.actor() : Actor.forJoin(it, survivors))
                         .orElse(Actor.UNCLEAR),
                 cvmGroup(leaving, survivors),
-                vcs.map(it -> moves(it, host, survivors, switchGroups)).orElse(List.of()),
+                vcs.map(it -> moves(it, host, preflight, survivors, switchGroups))
+                        .orElse(List.of()),
                 cluster.applications().stream()
                         .map(Application::name)
                         .filter(preflight.running()::contains)
@@ -148,9 +150,15 @@ public record LeavePlan(
                 .findFirst();
     }
 
-    private static List<GroupMove> moves(Vcs vcs, String host, List<Member> survivors, boolean switchGroups) {
+    private static List<GroupMove> moves(
+            Vcs vcs, String host, LeaveReadings preflight, List<Member> survivors, boolean switchGroups) {
         List<String> members = survivors.stream().map(Member::host).toList();
-        return GroupPlanner.plan(vcs, host, members, switchGroups);
+        Set<String> usingOthers = preflight
+                .volumeUsage()
+                .asOptional()
+                .map(usage -> new GroupOverlaps(vcs, host, usage, preflight.claims()).groupsUsingOthers())
+                .orElse(Set.of());
+        return GroupPlanner.plan(vcs, host, members, switchGroups, usingOthers);
     }
 
     /** Returns the mounts that no running group manages: checkpoints first, then the deepest mount points first. */
@@ -284,6 +292,9 @@ public record LeavePlan(
         }
         if (move.stays()) {
             text.add("stays");
+        }
+        if (move.isVisitor()) {
+            text.add("home").add(move.home());
         }
     }
 

@@ -40,10 +40,16 @@ public final class MountOrder {
 
     /** @param mounts in the order in which they were unmounted */
     public static List<MountStep> returning(List<GroupMove> moves, List<ClusterMount> mounts, String host) {
+        return returning(moves, mounts, new GroupSequence(moves, host).returning(true));
+    }
+
+    /** @param requests those for the groups with mounts */
+    public static List<MountStep> returning(
+            List<GroupMove> moves, List<ClusterMount> mounts, List<GroupRequest> requests) {
         MountOrder order = new MountOrder(mounts);
         Collections.reverse(order.left);
         List<GroupMove> away = new ArrayList<>(moves);
-        for (GroupRequest request : new GroupSequence(moves, host).returning(true)) {
+        for (GroupRequest request : requests) {
             if (request.putsBack() && request.move().runsDuringDrain()) {
                 // the group's programs may need any file system that can be mounted by now
                 order.mount(mount -> !order.restsOnAny(mount, away));

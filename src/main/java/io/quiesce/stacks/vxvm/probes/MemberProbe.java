@@ -35,7 +35,7 @@ import java.util.regex.Pattern;
 @Sends(value = "haclus -value EngineShutdown", source = "Veritas InfoScale 7, haclus(1M)")
 @Sends(value = "vxprint -g … -ht, -lv, -v -F", source = "Veritas InfoScale 7, vxprint(1M)")
 @Sends(
-        value = "hastatus -sum, hagrp, hares, hatype",
+        value = "hastatus -sum, hagrp, hares, hasys, hatype",
         source = "Veritas InfoScale 7, Cluster Server Administrator's Guide")
 public final class MemberProbe {
 

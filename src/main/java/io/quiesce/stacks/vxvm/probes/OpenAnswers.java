@@ -75,7 +75,9 @@ final class OpenAnswers {
         probes.failures(sections, runnableSections(), requiredSections()).forEach(reader::refuse);
         if (isOut) {
             return reader.result(
-                    exited, () -> new VolumeUsage(0, List.of(), possiblySharedMounts(Map.of()), Map.of(), obstacles()));
+                    exited,
+                    () -> new VolumeUsage(
+                            0, List.of(), possiblySharedMounts(Map.of()), Map.of(), obstacles(), Map.of()));
         }
         List<DiskGroupSections> read =
                 Probes.groups(sections, hasBasics ? Optional.of(groups) : Optional.empty(), reader);
@@ -186,8 +188,15 @@ final class OpenAnswers {
                 .filter(SharedVolume::open)
                 .map(SharedVolume::key)
                 .collect(Collectors.toSet());
-        Map<String, List<Holder>> holders = holders(devices, open, uses);
-        return new VolumeUsage(read.size(), withHeldAsOpen(volumes, holders.keySet()), mounted, holders, obstacles());
+        Holders found = holders(devices, open, uses);
+        Map<String, List<Holder>> holders = found.byVolume(open);
+        return new VolumeUsage(
+                read.size(),
+                withHeldAsOpen(volumes, holders.keySet()),
+                mounted,
+                holders,
+                obstacles(),
+                found.byMountPoint());
     }
 
     /** The volumes behind each device that can be mounted: a volume, or a volume set under the set's own name. */
@@ -201,14 +210,14 @@ final class OpenAnswers {
         return devices;
     }
 
-    private Map<String, List<Holder>> holders(Map<String, Set<String>> devices, Set<String> open, Uses uses) {
+    private Holders holders(Map<String, Set<String>> devices, Set<String> open, Uses uses) {
         Holders holders = new Holders(mounts, devices);
         holders.addSubmounts();
         holders.addSwaps(uses.swaps());
         holders.addLoops(uses.loops());
         holders.addExports(uses.exports());
         holders.addProcesses(uses.processes(), open);
-        return holders.byVolume(open);
+        return holders;
     }
 
     private static List<SharedVolume> withHeldAsOpen(List<SharedVolume> volumes, Set<String> held) {

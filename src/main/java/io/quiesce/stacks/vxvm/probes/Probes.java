@@ -14,7 +14,9 @@ import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.stacks.vxvm.RecordTable;
 import io.quiesce.stacks.vxvm.VeritasPath;
 import io.quiesce.stacks.vxvm.vcs.ResourceTables;
+import io.quiesce.stacks.vxvm.vcs.SystemLimits;
 import io.quiesce.stacks.vxvm.volumes.DiskGroup;
+import io.quiesce.stacks.vxvm.volumes.MountTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -124,7 +126,14 @@ final class Probes {
                 .shell("if [ \"$rc\" = 0 ]; then\n")
                 .add("states", VcsAnswers.STATES)
                 .add("attributes", VcsAnswers.GROUPS)
+                .shell(VcsAnswers.IF_PREREQUISITES)
+                .add("limits", SystemLimits.QUERY)
+                .shell("fi\n")
                 .add("resources", VcsAnswers.RESOURCES)
+                .shell(ResourceStorage.IF_NEEDED)
+                .addSideProbe("imported", "vxdg list")
+                .add("mounted", "cat " + MountTable.FILE)
+                .shell("fi\n")
                 .add("dependencies", "hagrp -dep")
                 .add("links", ResourceTables.LINKS)
                 .add("types", ResourceTables.TYPES)

@@ -23,7 +23,11 @@ import java.util.stream.Stream;
  * @param children the children of each parent resource
  * @param stoppableTypes whether VCS stops the resources of each type
  */
-record ResourceAnswers(AttributeTable table, Map<String, Set<String>> children, Map<String, Boolean> stoppableTypes) {
+record ResourceAnswers(
+        AttributeTable table,
+        Map<String, Set<String>> children,
+        Map<String, Boolean> stoppableTypes,
+        ResourceStorage storage) {
 
     private static final Set<String> TROUBLES = Set.of("ADMIN_WAIT", "UNABLE_TO_OFFLINE");
 
@@ -42,11 +46,18 @@ record ResourceAnswers(AttributeTable table, Map<String, Set<String>> children, 
                 stoppable,
                 table.systemsWith(name, "AutoStart", false, systems).isEmpty(),
                 children.getOrDefault(name, Set.of()),
-                mountPoints(name, type)
-                        .map(point -> point.replaceFirst("(?<=.)/+$", ""))
-                        .collect(Collectors.toSet()),
+                storage.mountPoints(name),
                 states,
-                table.systemsWith(name, "Enabled", false, systems));
+                table.systemsWith(name, "Enabled", false, systems),
+                systemsInDoubt(name),
+                storage.sharedStorage(name));
+    }
+
+    private Set<String> systemsInDoubt(String resource) {
+        return systemsOf(Stream.of("State", "Flags")
+                .flatMap(attribute -> table.findRows(resource, attribute).stream())
+                .filter(row -> !Collections.disjoint(table.flags(row), Set.of("UNKNOWN", "STATE_UNKNOWN")))
+                .toList());
     }
 
     /** While one resource starts or stops by itself, its group may look settled. Only {@code IState} tells. */
@@ -61,18 +72,6 @@ record ResourceAnswers(AttributeTable table, Map<String, Set<String>> children, 
         return Collections.disjoint(table.flags(state), Set.of("OFFLINE", "FAULTED"))
                 ? Resource.State.ONLINE
                 : Resource.State.OFFLINE;
-    }
-
-    /** The agent Mount also manages NFS and bind mounts, and its mount point may differ by system. */
-    private Stream<String> mountPoints(String resource, String type) {
-        return switch (type) {
-            case "CFSMount" -> Stream.of(table.requiredValue(resource, "MountPoint"));
-            case "Mount" ->
-                table.findRows(resource, "MountPoint").stream()
-                        .map(AttributeRow::value)
-                        .filter(point -> !point.isEmpty());
-            default -> Stream.empty();
-        };
     }
 
     boolean deports(String resource) {

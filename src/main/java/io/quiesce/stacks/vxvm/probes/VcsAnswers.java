@@ -9,11 +9,13 @@ import io.quiesce.stacks.vxvm.vcs.GroupLink;
 import io.quiesce.stacks.vxvm.vcs.ResourceTables;
 import io.quiesce.stacks.vxvm.vcs.Resources;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.SystemLimits;
 import io.quiesce.stacks.vxvm.vcs.SystemSummary;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
+import io.quiesce.stacks.vxvm.volumes.DiskGroup;
+import io.quiesce.stacks.vxvm.volumes.MountTable;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Builds a {@link Vcs} from the output of the VCS probes. Refuses output in which a row for a state or for flags is
@@ -31,10 +34,17 @@ final class VcsAnswers {
 
     static final String STATES = "hagrp -state -localclus";
     static final String GROUPS =
-            "hagrp -display -attribute Parallel Frozen TFrozen SystemList Enabled AutoDisabled -localclus";
+            "hagrp -display -attribute Parallel Frozen TFrozen SystemList Enabled AutoDisabled Prerequisites -localclus";
     static final String RESOURCES =
-            "hares -display -attribute Group Type State IState Flags Enabled AutoStart MountPoint CVMDeportOnOffline -localclus";
+            "hares -display -attribute Group Type State IState Flags Enabled AutoStart MountPoint"
+                    + " BlockDevice DiskGroup Volume CVMDeportOnOffline -localclus";
     static final String ENGINE = "haclus -value EngineShutdown";
+
+    /** Follows the probe of the groups. The limits of the systems matter only if it holds. */
+    static final String IF_PREREQUISITES =
+            """
+            if printf '%s\\n' "$out" | awk '$2 == "Prerequisites" && NF > 3 {n++} END {exit !n}'; then
+            """;
 
     private static final Pattern SHUTDOWN_WORD = Pattern.compile("[A-Z][A-Za-z]+");
     private static final Pattern STATE_OF_GROUP = Pattern.compile("\\S+\\s+State\\s+\\S+\\s+\\S.*");
@@ -58,7 +68,7 @@ final class VcsAnswers {
     /**
      * Parses the VCS sections; empty if one of them fails. The caller must have checked that VCS answered.
      *
-     * @param optional reads {@code EngineShutdown}, which only a reboot needs
+     * @param optional reads {@code EngineShutdown}, which only a reboot needs, and what tells shared storage from private
      */
     static Optional<Vcs> read(SectionReader reader, SectionReader optional) {
         Optional<SystemSummary> summary = reader.parse("summary", SystemSummary::read);
@@ -66,7 +76,14 @@ final class VcsAnswers {
         if (summary.isPresent() && !summary.get().hasGroups()) {
             return reader.attempt(() -> {
                 requireNoGroup(reader.part("states").lines());
-                return new Vcs(summary.get().states(), summary.get().frozen(), List.of(), List.of(), engine, List.of());
+                return new Vcs(
+                        summary.get().states(),
+                        summary.get().frozen(),
+                        List.of(),
+                        List.of(),
+                        engine,
+                        List.of(),
+                        SystemLimits.NONE);
             });
         }
         var states = reader.parse("states", lines -> AttributeTable.read(STATES, lines));
@@ -82,12 +99,38 @@ final class VcsAnswers {
                 .anyMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
+        ResourceStorage storage = new ResourceStorage(
+                resources.get(),
+                SingletonSupplier.of(() -> optional.parse("imported", DiskGroup::readAll)),
+                SingletonSupplier.of(() -> optional.parse("mounted", MountTable::read)));
         VcsAnswers answers = new VcsAnswers(
                 states.get(),
                 groups.get(),
-                new ResourceAnswers(resources.get(), children.get(), types.get()),
+                new ResourceAnswers(resources.get(), children.get(), types.get(), storage),
                 links.get());
-        return reader.attempt(() -> answers.vcs(summary.get(), engine));
+        return reader.attempt(answers::prerequisites)
+                .flatMap(needs -> limits(reader, summary.get(), needs))
+                .flatMap(limits -> reader.attempt(() -> answers.vcs(summary.get(), engine, limits)));
+    }
+
+    private static Optional<SystemLimits> limits(
+            SectionReader reader, SystemSummary summary, Map<String, Map<String, Long>> prerequisites) {
+        if (prerequisites.values().stream().allMatch(Map::isEmpty)) {
+            return Optional.of(SystemLimits.NONE);
+        }
+        return reader.parse(
+                        "limits",
+                        lines -> SystemLimits.readLimits(lines, summary.states().keySet()))
+                .map(limits -> new SystemLimits(limits, prerequisites));
+    }
+
+    private Map<String, Map<String, Long>> prerequisites() {
+        Map<String, Map<String, Long>> byGroup = new TreeMap<>();
+        groups.rows().stream()
+                .filter(row -> row.attribute().equals("Prerequisites"))
+                .forEach(row -> byGroup.put(row.object(), SystemLimits.readNumbers(row.value(), () -> groups.printed()
+                        .refuse(row.line(), "names and numbers"))));
+        return byGroup;
     }
 
     /** Confirms a summary without groups. If {@code hagrp -state} lists a group, the summary was truncated. */
@@ -98,7 +141,7 @@ final class VcsAnswers {
         }
     }
 
-    Vcs vcs(SystemSummary summary, String engineShutdown) {
+    Vcs vcs(SystemSummary summary, String engineShutdown, SystemLimits limits) {
         Map<String, List<String>> byGroup = resourcesByGroup();
         List<ServiceGroup> all = byGroup.entrySet().stream()
                 .map(entry -> group(entry.getKey(), entry.getValue()))
@@ -113,7 +156,8 @@ final class VcsAnswers {
                         .flatMap(resource -> resources.troubles(resource).stream())
                         .toList(),
                 engineShutdown,
-                known.stream().filter(resources::deports).toList());
+                known.stream().filter(resources::deports).toList(),
+                limits);
     }
 
     /** The resources of each group. Omits a group without systems: it is half built, runs nowhere and has no state. */
@@ -185,15 +229,9 @@ final class VcsAnswers {
 
     /** {@code serverA 0 serverB 1}: each system with its priority. VCS prefers the lowest number. */
     private List<String> systems(String group) {
-        String[] words = groups.value(group, "SystemList").split("\\s+");
-        Map<String, Long> priorities = new LinkedHashMap<>();
-        for (int i = 0; i < words.length; i += 2) {
-            if (i + 1 == words.length
-                    || !words[i + 1].matches("\\d{1,18}")
-                    || priorities.put(words[i], Long.valueOf(words[i + 1])) != null) {
-                throw groups.printed().lacks("the SystemList of " + group + " as names and priorities");
-            }
-        }
+        Map<String, Long> priorities =
+                SystemLimits.readNumbers(groups.value(group, "SystemList"), () -> groups.printed()
+                        .lacks("the SystemList of " + group + " as names and priorities"));
         return priorities.keySet().stream()
                 .sorted(Comparator.comparing(priorities::get))
                 .toList();

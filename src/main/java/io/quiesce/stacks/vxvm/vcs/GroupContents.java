@@ -21,14 +21,14 @@ public record GroupContents(
 
     /** When the programs of a group stop. */
     public enum ProgramOrder {
-        /** The group runs nothing but storage. */
+        /** The group runs nothing but storage, and binds no directory. */
         NONE,
         /**
-         * Before the first group is unmounted. They may hold that group's volumes too, and a database that uses Oracle
+         * Before the first group is unmounted, because they may hold another group's volumes. A database that uses Oracle
          * Disk Manager seems to hold every volume.
          */
         FIRST,
-        /** Once the groups that require this one are offline. */
+        /** At the group's own turn, once the groups that require it are offline. */
         AFTER_PARENTS,
         /** Once all other groups have gone. This is the CVM group, which goes offline only as the node leaves. */
         LAST
@@ -54,8 +54,10 @@ public record GroupContents(
         List<Resource> active = resources.active(system);
         Predicate<Resource> isExpected = one -> active.contains(one) || earlier.contains(one.name());
         List<String> online = resources.names(isExpected);
-        boolean hasPrograms =
-                !resources.names(isExpected.and(Resource::isProgram)).isEmpty();
+        // a bind mount needs other file systems, as a program does
+        Predicate<Resource> usesFiles =
+                one -> one.isProgram() || !one.shared().bindSources().isEmpty();
+        boolean hasPrograms = !resources.names(isExpected.and(usesFiles)).isEmpty();
         return new GroupContents(
                 online,
                 group.mounts() || group.isCvm() ? resources.programsAboveStorage(online) : List.of(),

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param waitsFor the groups of the leaving node that must move while this one is offline; empty for a plain switch
  * @param points the mount points of the group on the leaving node
  * @param stays whether the way back leaves the group where it runs
+ * @param home the node from which an earlier leave has moved the group here, and to which it returns; usually empty
  */
 public record GroupMove(
         String group,
@@ -24,18 +25,20 @@ public record GroupMove(
         List<String> waitsFor,
         List<String> points,
         GroupContents contents,
-        boolean stays) {
+        boolean stays,
+        String home) {
 
     public GroupMove {
         from = from == null ? "" : from;
         waitsFor = waitsFor == null ? List.of() : List.copyOf(waitsFor);
         points = points == null ? List.of() : List.copyOf(points);
         contents = contents == null ? GroupContents.UNKNOWN : contents;
+        home = home == null ? "" : home;
     }
 
     /** A move whose contents are not known. */
     public GroupMove(String group, String to, boolean mounts, String from, List<String> waitsFor, List<String> points) {
-        this(group, to, mounts, from, waitsFor, points, GroupContents.UNKNOWN, false);
+        this(group, to, mounts, from, waitsFor, points, GroupContents.UNKNOWN, false, "");
     }
 
     /** A move from the leaving node that waits for no other. */
@@ -44,15 +47,41 @@ public record GroupMove(
     }
 
     public GroupMove withContents(GroupContents other) {
-        return new GroupMove(group, to, mounts, from, waitsFor, points, other, stays);
+        return new GroupMove(group, to, mounts, from, waitsFor, points, other, stays, home);
     }
 
     public GroupMove staying(boolean isStaying) {
-        return new GroupMove(group, to, mounts, from, waitsFor, points, contents, isStaying);
+        return new GroupMove(group, to, mounts, from, waitsFor, points, contents, isStaying, home);
     }
 
     GroupMove runningOn(String system) {
-        return new GroupMove(group, system, mounts, from, waitsFor, points, contents, stays);
+        return new GroupMove(group, system, mounts, from, waitsFor, points, contents, stays, home);
+    }
+
+    public GroupMove belongingTo(String node) {
+        return new GroupMove(group, to, mounts, from, waitsFor, points, contents, stays, node);
+    }
+
+    /** Returns the move of a parent that only stops for its children, and starts again on this system. */
+    GroupMove restartingOn(String system) {
+        return new GroupMove(group, system, mounts, system, waitsFor, List.of(), contents, stays, "");
+    }
+
+    /** Whether the group was on the leaving node only because its own node is out. */
+    @JsonIgnore
+    public boolean isVisitor() {
+        return !home.isEmpty();
+    }
+
+    /** Whether nothing is left to put back. A failover group of another node needs only to run somewhere. */
+    public boolean isUndone(ServiceGroup now, String host) {
+        return isOfOtherNode(now)
+                ? now.systems().stream().anyMatch(system -> runsOn(now, system))
+                : runsOn(now, origin(host));
+    }
+
+    boolean isOfOtherNode(ServiceGroup now) {
+        return !now.parallel() && (isVisitor() || !leavesNode());
     }
 
     /** Returns a later move of the same group, which also remembers what this one found running. */

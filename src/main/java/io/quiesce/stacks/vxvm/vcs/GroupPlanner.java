@@ -26,11 +26,12 @@ public final class GroupPlanner {
     private final Placement onlineThroughout;
     private final Placement activeThroughout;
 
-    private GroupPlanner(Vcs vcs, String host, Collection<String> members, boolean switchGroups) {
+    private GroupPlanner(
+            Vcs vcs, String host, Collection<String> members, boolean switchGroups, Set<String> usingOthers) {
         this.vcs = vcs;
         this.members = members;
         this.switchGroups = switchGroups;
-        this.stops = new GroupStops(vcs, host);
+        this.stops = new GroupStops(vcs, host, usingOthers);
         this.onlineBefore = Placement.of(vcs, ServiceGroup::isOnline);
         this.onlineThroughout = stops.remaining(ServiceGroup::isOnline);
         this.activeThroughout = stops.remaining(ServiceGroup::isActive);
@@ -42,13 +43,15 @@ public final class GroupPlanner {
      *
      * @param members the hosts of the members that stay
      * @param switchGroups false to take the node's groups offline; ClusterService is always switched
+     * @param usingOthers the groups whose programs may hold the volumes of another group
      */
-    public static List<GroupMove> plan(Vcs vcs, String host, Collection<String> members, boolean switchGroups) {
+    public static List<GroupMove> plan(
+            Vcs vcs, String host, Collection<String> members, boolean switchGroups, Set<String> usingOthers) {
         Stream<GroupMove> ofCvm = vcs.cvm().stream()
                 .filter(cvm -> cvm.isActive(host) && (cvm.mounts() || cvm.runsPrograms(host)))
                 .map(cvm -> new GroupMove(cvm.name(), "", true, "", List.of(), pointsOf(cvm))
                         .withContents(GroupContents.of(cvm, host, GroupContents.ProgramOrder.LAST, List.of())));
-        return Stream.concat(new GroupPlanner(vcs, host, members, switchGroups).moves().stream(), ofCvm)
+        return Stream.concat(new GroupPlanner(vcs, host, members, switchGroups, usingOthers).moves().stream(), ofCvm)
                 .toList();
     }
 
@@ -106,7 +109,8 @@ public final class GroupPlanner {
         ServiceGroup group = instance.group();
         return candidates(instance).stream()
                 .filter(system -> members.contains(system)
-                        && vcs.obstacleToStart(group, system).isEmpty())
+                        && vcs.obstacleToStart(group, system, online.groupsOn(system))
+                                .isEmpty())
                 .filter(system -> group.resources().active(instance.system()).stream()
                         .noneMatch(resource -> resource.disabledOn().contains(system)))
                 .filter(system -> canSwitch(instance, system)
@@ -159,7 +163,8 @@ public final class GroupPlanner {
                 waits ? awaited(instance.group(), target.orElse(instance.system()), ofChildren) : List.of(),
                 isOnHost ? pointsOf(instance.group()) : List.of(),
                 GroupContents.of(instance.group(), instance.system(), stops.programOrder(instance), List.of()),
-                false);
+                false,
+                "");
     }
 
     /** Returns the groups of the leaving node whose moves take a child away from the parent, directly or not. */

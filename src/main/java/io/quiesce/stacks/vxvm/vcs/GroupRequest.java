@@ -55,6 +55,11 @@ public record GroupRequest(Kind kind, GroupMove move, String program, List<Group
         return (kind.isOfReturn() && !stopsForReturn()) || (kind == Kind.START && !move.leavesNode());
     }
 
+    /** Whether a group of the leaving node runs on another once the request is done. */
+    public boolean arrives() {
+        return kind == Kind.SWITCH || (kind == Kind.START && move.leavesNode());
+    }
+
     /** Whether the request begins an outage that lasts until some mounts have been drained. */
     public boolean beginsOutage(ServiceGroup group) {
         boolean stopsForMounts =
@@ -223,18 +228,44 @@ public record GroupRequest(Kind kind, GroupMove move, String program, List<Group
      * VCS from finishing. Neither a parent nor a program must stop for a move that cannot take place.
      */
     public Optional<String> obstacle(Vcs vcs, ServiceGroup group) {
-        boolean isToTarget = !kind.isOfReturn() || kind == Kind.KEEP;
         return involved()
-                .filter(one -> !isToTarget || !one.to().isEmpty())
+                .filter(one -> !destination(one).isEmpty())
                 .flatMap(one -> vcs
                         .group(one.group())
-                        .flatMap(found -> vcs.obstacleToStart(found, isToTarget ? one.to() : one.origin(host)))
+                        .flatMap(found -> vcs.obstacleToStart(found, destination(one), boundFor(destination(one))))
                         .stream())
                 .findFirst()
                 .or(() -> stoppedOn(group)
                         .filter(any -> !program.isEmpty())
                         .flatMap(system -> vcs.parentThatNeeds(group, system))
                         .map("the service group %s still needs it"::formatted));
+    }
+
+    /** Returns the system on which the group is to run; empty if it is only taken offline. */
+    public String destination() {
+        return destination(move);
+    }
+
+    private String destination(GroupMove one) {
+        return !kind.isOfReturn() || kind == Kind.KEEP ? one.to() : one.origin(host);
+    }
+
+    private List<String> boundFor(String system) {
+        return involved()
+                .filter(one -> destination(one).equals(system))
+                .map(GroupMove::group)
+                .toList();
+    }
+
+    /** Returns the systems on which VCS would start a failover group now, other than its destination and the run's node. */
+    public List<String> alternatives(Vcs vcs, ServiceGroup group) {
+        Placement online = Placement.of(vcs, ServiceGroup::isOnline);
+        return group.systems().stream()
+                .filter(system -> !group.parallel() && !group.isActive(system))
+                .filter(system -> !system.equals(host) && !system.equals(destination()))
+                .filter(system -> vcs.obstacleToStart(group, system, List.of()).isEmpty())
+                .filter(system -> group.links().stream().allMatch(link -> online.allows(link, system)))
+                .toList();
     }
 
     private Stream<GroupMove> involved() {

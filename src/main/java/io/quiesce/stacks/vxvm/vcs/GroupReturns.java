@@ -1,8 +1,13 @@
 package io.quiesce.stacks.vxvm.vcs;
 
 import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans the way back of the service groups that a leave has moved. Pure. */
@@ -17,10 +22,36 @@ public final class GroupReturns {
     public static List<GroupMove> refresh(List<GroupMove> moves, Vcs vcs, String host) {
         return moves.stream()
                 .map(move -> move.staying(false))
+                .flatMap(move -> vcs
+                        .group(move.group())
+                        .map(group -> stillDue(move, group, moves, vcs, host))
+                        .orElse(Optional.of(move))
+                        .stream())
                 .map(move -> vcs.group(move.group())
                         .flatMap(group -> move.systemAway(group, host).map(system -> refresh(move, group, system, vcs)))
                         .orElse(move))
                 .toList();
+    }
+
+    /**
+     * A group of another node is not brought here if it runs. It only restarts where it is, if a child must return. A
+     * parent cannot start on a node that has left since, and returns with that node.
+     */
+    private static Optional<GroupMove> stillDue(
+            GroupMove move, ServiceGroup group, List<GroupMove> moves, Vcs vcs, String host) {
+        Optional<String> away = move.systemAway(group, host);
+        if (move.isOfOtherNode(group)
+                && away.filter(system -> move.runsOn(group, system)).isPresent()) {
+            boolean awaitsChild = moves.stream()
+                    .anyMatch(child -> child.leavesNode()
+                            && !child.isVisitor()
+                            && move.waitsFor().contains(child.group()));
+            return away.filter(any -> awaitsChild || !move.leavesNode()).map(move::restartingOn);
+        }
+        boolean hasLostNode = !move.leavesNode()
+                && away.isEmpty()
+                && vcs.cvm().filter(cvm -> cvm.isOffline(move.from())).isPresent();
+        return hasLostNode ? Optional.empty() : Optional.of(move);
     }
 
     private static GroupMove refresh(GroupMove move, ServiceGroup group, String system, Vcs vcs) {
@@ -44,25 +75,47 @@ public final class GroupReturns {
      * @param mayStay whether the group of a move runs at its target, and nothing else calls it back
      */
     public static List<GroupMove> keep(List<GroupMove> moves, Vcs vcs, String host, Predicate<GroupMove> mayStay) {
-        List<GroupMove> returning = withCalledBack(
+        List<GroupMove> returning = closure(
                 moves.stream()
                         .filter(move -> move.to().isEmpty() || !mayStay.test(move))
                         .toList(),
                 moves,
-                vcs,
-                host);
+                (one, other) -> callsBack(one, other, vcs, host));
         return moves.stream()
                 .map(move -> move.staying(!returning.contains(move)))
                 .toList();
     }
 
-    private static List<GroupMove> withCalledBack(
-            List<GroupMove> returning, List<GroupMove> moves, Vcs vcs, String host) {
+    /**
+     * Returns the moves whose groups run elsewhere and cannot return, because the limits of the system leave no room.
+     * That includes each group whose return would need one of them.
+     */
+    public static List<GroupMove> withoutRoom(List<GroupMove> moves, Vcs vcs, String host) {
+        List<String> arriving = new ArrayList<>();
+        List<GroupMove> stuck = new ArrayList<>();
+        Map<Boolean, List<GroupMove>> byRunning = moves.stream()
+                .filter(GroupMove::leavesNode)
+                .collect(Collectors.partitioningBy(move -> vcs.isActive(move.group(), move.to())));
+        byRunning.getOrDefault(false, List.of()).forEach(move -> arriving.add(move.group()));
+        for (GroupMove move : byRunning.getOrDefault(true, List.of())) {
+            if (vcs.group(move.group())
+                    .flatMap(group -> vcs.shortage(group, host, arriving))
+                    .isPresent()) {
+                stuck.add(move);
+            } else {
+                arriving.add(move.group());
+            }
+        }
+        return closure(stuck, moves, (one, other) -> callsBack(other, one, vcs, host));
+    }
+
+    /** Adds each move that one of those found so far draws after it. */
+    private static List<GroupMove> closure(
+            List<GroupMove> found, List<GroupMove> moves, BiPredicate<GroupMove, GroupMove> draws) {
         List<GroupMove> all = moves.stream()
-                .filter(move -> returning.contains(move)
-                        || returning.stream().anyMatch(other -> callsBack(other, move, vcs, host)))
+                .filter(move -> found.contains(move) || found.stream().anyMatch(one -> draws.test(one, move)))
                 .toList();
-        return all.equals(returning) ? all : withCalledBack(all, moves, vcs, host);
+        return all.equals(found) ? all : closure(all, moves, draws);
     }
 
     private static boolean callsBack(GroupMove returning, GroupMove other, Vcs vcs, String host) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Puts the requests for a list of moves in their order. Parents stop before their children and start after them, and the
- * programs of a group stop before its mounts. Pure.
+ * programs of a group stop before its mounts. A group is down only for its own move and for those that it waits for. Pure.
  *
  * @param host the system that leaves or returns
  */
@@ -19,14 +19,25 @@ public record GroupSequence(List<GroupMove> moves, String host) {
     public List<GroupRequest> leaving(boolean afterDrain) {
         List<GroupMove> due =
                 moves.stream().filter(move -> move.mounts() == afterDrain).toList();
-        Stream<GroupRequest> stops = afterPrograms(
-                due.stream().filter(move -> !move.isOfCvm()).toList(), Kind.STOP_PROGRAM, this::takingAway);
-        Stream<GroupRequest> starts = childrenFirst()
+        List<GroupRequest> starts = childrenFirst()
                 .filter(move -> move.restarts() && awaitsMounts(move, false) == afterDrain)
-                .map(move -> request(Kind.START, move));
+                .map(move -> request(Kind.START, move))
+                .toList();
+        Stream<GroupRequest> stops = afterPrograms(
+                due.stream().filter(move -> !move.isOfCvm()).toList(),
+                Kind.STOP_PROGRAM,
+                move -> Stream.concat(takingAway(move), starts.stream().filter(start -> awaitsLast(start, move))));
         Stream<GroupRequest> ofCvm =
                 due.stream().filter(GroupMove::isOfCvm).flatMap(move -> programStops(Kind.STOP_PROGRAM, move));
-        return Stream.of(stops, starts, ofCvm).flatMap(Function.identity()).toList();
+        return Stream.of(stops, starts.stream(), ofCvm)
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
+    }
+
+    private static boolean awaitsLast(GroupRequest start, GroupMove move) {
+        List<GroupMove> awaited = start.awaited();
+        return !awaited.isEmpty() && awaited.get(awaited.size() - 1).equals(move);
     }
 
     private Stream<GroupRequest> takingAway(GroupMove move) {
@@ -40,6 +51,18 @@ public record GroupSequence(List<GroupMove> moves, String host) {
 
     /** Returns the requests that bring back the groups with mounts, or those that then bring back the others. */
     public List<GroupRequest> returning(boolean mounts) {
+        List<GroupRequest> all = returningByKind(mounts);
+        List<GroupRequest> stops =
+                all.stream().filter(GroupRequest::stopsForReturn).toList();
+        return all.stream()
+                .filter(GroupRequest::putsBack)
+                .flatMap(start -> Stream.concat(stopsBefore(start.move(), stops), Stream.of(start)))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the requests of {@link #returning} with all stops first. Stored plans have hashed them in this order. */
+    public List<GroupRequest> returningByKind(boolean mounts) {
         Stream<GroupRequest> stops = afterPrograms(
                 moves.stream().filter(move -> stopsForReturn(move, mounts)).toList(),
                 Kind.STOP_PROGRAM_FOR_RETURN,
@@ -48,6 +71,21 @@ public record GroupSequence(List<GroupMove> moves, String host) {
                 .filter(move -> move.mounts() == mounts && (!move.isOfCvm() || move.stopsPrograms()))
                 .map(move -> request(puttingBack(move), move));
         return Stream.concat(stops, starts).toList();
+    }
+
+    /** Picks what must stop for this group to return: the group, programs that may hold its volumes, and their parents. */
+    private static Stream<GroupRequest> stopsBefore(GroupMove move, List<GroupRequest> stops) {
+        boolean unmounts = !move.stays() && !move.to().isEmpty() && (move.mounts() || move.stopsPrograms());
+        List<GroupRequest> ofFirst = stops.stream()
+                .filter(stop -> unmounts
+                        && !stop.program().isEmpty()
+                        && stop.move().contents().order() == ProgramOrder.FIRST)
+                .toList();
+        return stops.stream()
+                .filter(stop -> stop.move().equals(move)
+                        || stop.awaited().contains(move)
+                        || ofFirst.contains(stop)
+                        || ofFirst.stream().anyMatch(first -> stop.awaited().contains(first.move())));
     }
 
     private boolean stopsForReturn(GroupMove move, boolean mounts) {

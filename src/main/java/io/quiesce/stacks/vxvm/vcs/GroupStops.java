@@ -27,12 +27,14 @@ final class GroupStops {
 
     private final Vcs vcs;
     private final String host;
+    private final Set<String> usingOthers;
     private final Set<Instance> stopped = new TreeSet<>(BY_NAME);
     private final Set<Instance> late = new TreeSet<>(BY_NAME);
 
-    GroupStops(Vcs vcs, String host) {
+    GroupStops(Vcs vcs, String host, Set<String> usingOthers) {
         this.vcs = vcs;
         this.host = host;
+        this.usingOthers = usingOthers;
         List<Instance> active = vcs.groups().stream()
                 .filter(group -> !group.isCvm())
                 .flatMap(group -> group.activeSystems().stream().map(system -> new Instance(group, system)))
@@ -84,7 +86,9 @@ final class GroupStops {
     ProgramOrder programOrder(Instance instance) {
         boolean isRequired =
                 late.stream().anyMatch(parent -> parent.group().requires().contains(instance.name()));
-        return isLate(instance) && !isRequired ? ProgramOrder.FIRST : ProgramOrder.AFTER_PARENTS;
+        boolean mayHoldOthers =
+                usingOthers.contains(instance.name()) || late.stream().anyMatch(inner -> needs(inner, instance));
+        return isLate(instance) && mayHoldOthers && !isRequired ? ProgramOrder.FIRST : ProgramOrder.AFTER_PARENTS;
     }
 
     /** Returns the groups in this state that the leave does not touch. */
@@ -101,17 +105,24 @@ final class GroupStops {
         List<Instance> left = new ArrayList<>(stopped);
         // a group that only mounts goes after those whose programs might use it without a link
         left.sort(Comparator.comparing(this::isLate)
-                .thenComparing(one -> isLate(one) && !one.group().runsPrograms(one.system())));
+                .thenComparing(one -> isLate(one) && !one.group().runsPrograms(one.system()))
+                .thenComparing(one -> programOrder(one) != ProgramOrder.FIRST)
+                .thenComparing(one -> !isLate(one) && late.stream().anyMatch(child -> isDownFor(one, child))));
         List<Instance> order = new ArrayList<>();
         while (!left.isEmpty()) {
             Instance next = left.stream()
                     .filter(one -> isLate(one) == isLate(left.get(0)))
                     .filter(one -> left.stream().noneMatch(other -> needs(other, one)))
-                    .findFirst()
+                    .min(Comparator.comparing(one -> order.stream().noneMatch(parent -> isDownFor(parent, one))))
                     .orElse(left.get(0));
             order.add(next);
             left.remove(next);
         }
         return order;
+    }
+
+    /** Whether the parent waits for the child to move. No other group should then move between the two. */
+    private static boolean isDownFor(Instance parent, Instance child) {
+        return !child.group().parallel() && parent.group().requires().contains(child.name());
     }
 }

@@ -2,6 +2,7 @@ package io.quiesce.stacks.vxvm.vcs;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -26,8 +27,20 @@ record Placement(Map<String, Set<String>> systemsByGroup) {
         return systemsByGroup.getOrDefault(group, Set.of());
     }
 
+    List<String> groupsOn(String system) {
+        return systemsByGroup.keySet().stream()
+                .filter(group -> systems(group).contains(system))
+                .toList();
+    }
+
     boolean serves(GroupLink link, String system) {
         return link.isServed(system, systems(link.child()));
+    }
+
+    /** Whether a parent with this link may start on the system. */
+    boolean allows(GroupLink link, String system) {
+        return serves(link, system)
+                && !(link.forbidsSameSystem() && systems(link.child()).contains(system));
     }
 
     Placement with(String group, String system) {

@@ -8,12 +8,14 @@ import java.util.regex.Pattern;
  * A resource of a service group.
  *
  * @param type such as {@code CFSMount}, {@code Oracle} or {@code IP}
- * @param stoppable whether VCS stops it with its group: the {@code Operations} of its type are {@code OnOff}
+ * @param stoppable whether VCS stops it with its group: the {@code Operations} of its type are {@code OnOff}. A
+ *     {@code Phantom} never counts, because the vendor forbids {@code hares -offline} and {@code -online} for it
  * @param autoStart whether {@code hagrp -online} starts it
  * @param children the resources that it depends on
- * @param mountPoints those of a {@code CFSMount} or {@code Mount}; the latter's may differ by system
+ * @param mountPoints where it mounts, on shared storage or not; that may differ by system
  * @param states by system. A faulted resource is offline, and one in an unknown state counts as online
  * @param disabledOn the systems on which VCS neither monitors nor starts it
+ * @param unknownOn the systems on which its agent cannot tell its state
  */
 public record Resource(
         String name,
@@ -23,7 +25,9 @@ public record Resource(
         Set<String> children,
         Set<String> mountPoints,
         Map<String, State> states,
-        Set<String> disabledOn) {
+        Set<String> disabledOn,
+        Set<String> unknownOn,
+        SharedStorage shared) {
 
     /** The agents for volumes and file systems, as the Bundled Agents Reference Guide and that of CFS name them. */
     private static final Pattern STORAGE =
@@ -38,10 +42,12 @@ public record Resource(
     }
 
     public Resource {
+        stoppable = stoppable && !type.equals("Phantom");
         children = Set.copyOf(children);
         mountPoints = Set.copyOf(mountPoints);
         states = Map.copyOf(states);
         disabledOn = Set.copyOf(disabledOn);
+        unknownOn = Set.copyOf(unknownOn);
     }
 
     public State state(String system) {
@@ -49,7 +55,7 @@ public record Resource(
     }
 
     boolean isStorage() {
-        return STORAGE.matcher(type).matches();
+        return STORAGE.matcher(type).matches() || !mountPoints.isEmpty() || !shared.isEmpty();
     }
 
     /** Whether VCS stops it with its group, and it is not storage. An address or an export counts too. */

@@ -53,12 +53,12 @@ public record Resources(List<Resource> all) {
         return names(one -> among.contains(one.name()) && one.isProgram() && !needed.contains(one.name()));
     }
 
-    /** Returns the programs that may have files on a cluster mount, but must run for as long as another mount exists. */
+    /** Returns the programs that may have files on shared storage, but must run for as long as another mount exists. */
     public List<String> programsBetweenMounts(Collection<String> among) {
         Set<String> onMounts = new HashSet<>();
         for (int i = all.size() - 1; i >= 0; i--) {
             Resource one = all.get(i);
-            if (one.type().equals("CFSMount") || !Collections.disjoint(one.children(), onMounts)) {
+            if (!one.shared().isEmpty() || !Collections.disjoint(one.children(), onMounts)) {
                 onMounts.add(one.name());
             }
         }

@@ -63,32 +63,37 @@ public record ServiceGroup(
     }
 
     public boolean isCvm() {
-        return hasType("CVMCluster");
+        return resources.all().stream().anyMatch(resource -> resource.type().equals("CVMCluster"));
     }
 
-    /** Whether the group mounts cluster file systems. Taking it offline unmounts them, by force if necessary. */
+    /** Whether the group mounts or starts shared volumes. Taking it offline takes them away, by force if necessary. */
     public boolean mounts() {
-        return hasType("CFSMount");
+        return resources.all().stream().anyMatch(resource -> !resource.shared().isEmpty());
     }
 
-    private boolean hasType(String type) {
-        return resources.all().stream().anyMatch(resource -> resource.type().equals(type));
+    /** Whether a resource of the group stops this shared volume, given as {@code group/name}. */
+    public boolean stopsVolume(String volume) {
+        return resources.all().stream().anyMatch(resource -> resource.shared().stops(volume));
     }
 
-    /** Returns the mount points of its {@code CFSMount} and {@code Mount} resources. */
+    /** Returns all its mount points, on shared storage or not. */
     public Set<String> mountPoints() {
         return resources.all().stream()
                 .flatMap(resource -> resource.mountPoints().stream())
                 .collect(Collectors.toSet());
     }
 
+    /** Whether a file system of the other group holds one of this group's mount points, or the source of a bind mount. */
     public boolean mountsBelow(ServiceGroup other) {
         Set<String> outerPoints = other.mountPoints();
-        return mountPoints().stream()
+        Stream<String> sources = resources.all().stream()
+                .flatMap(resource -> resource.shared().bindSources().stream())
+                .map(source -> source + "/");
+        return Stream.concat(mountPoints().stream(), sources)
                 .anyMatch(inner -> outerPoints.stream().anyMatch(outer -> inner.startsWith(outer + "/")));
     }
 
-    boolean runsPrograms(String system) {
+    public boolean runsPrograms(String system) {
         return resources.active(system).stream().anyMatch(Resource::isProgram);
     }
 

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.vxvm.vcs;
 
 import io.quiesce.core.facts.Naming;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,8 @@ public record Vcs(
         List<ServiceGroup> groups,
         List<ResourceTrouble> troubles,
         String engineShutdown,
-        List<String> deporting) {
+        List<String> deporting,
+        SystemLimits limits) {
 
     public Vcs {
         systems = Map.copyOf(systems);
@@ -70,8 +72,12 @@ public record Vcs(
                 .findFirst();
     }
 
-    /** Says in a clause why VCS would not start the group on this system, apart from its dependencies. */
-    Optional<String> obstacleToStart(ServiceGroup group, String system) {
+    /**
+     * Says in a clause why VCS would not start the group on this system, apart from its dependencies.
+     *
+     * @param arriving the groups that will run there too, besides those that do now
+     */
+    public Optional<String> obstacleToStart(ServiceGroup group, String system, Collection<String> arriving) {
         String state = systems.getOrDefault(system, "unknown");
         if (!state.equals("RUNNING")) {
             return Optional.of("VCS is %s on %s".formatted(state, system));
@@ -90,9 +96,27 @@ public record Vcs(
         if (!unseen.isEmpty()) {
             return Optional.of("%s is autodisabled on %s".formatted(group.name(), Naming.all(unseen)));
         }
-        return group.isFaulted(system)
-                ? Optional.of("%s is FAULTED on %s".formatted(group.name(), system))
-                : Optional.empty();
+        if (group.isFaulted(system)) {
+            return Optional.of("%s is FAULTED on %s".formatted(group.name(), system));
+        }
+        return group
+                .resources()
+                .names(one -> one.isManaged(system) && one.unknownOn().contains(system))
+                .stream()
+                .filter(any -> !group.isActive(system))
+                .map(resource -> "the state of %s is unknown on %s".formatted(resource, system))
+                .findFirst()
+                .or(() -> shortage(group, system, arriving));
+    }
+
+    /** Like {@link #obstacleToStart}, for the limits of the system alone. */
+    Optional<String> shortage(ServiceGroup group, String system, Collection<String> arriving) {
+        List<String> others = groups.stream()
+                .filter(other -> other.isActive(system) || arriving.contains(other.name()))
+                .map(ServiceGroup::name)
+                .filter(name -> !name.equals(group.name()))
+                .toList();
+        return group.isActive(system) ? Optional.empty() : limits.shortage(group.name(), system, others);
     }
 
     /** Whether the engine of VCS runs on the system. Otherwise the states of its groups may be out of date. */

@@ -21,6 +21,11 @@ public enum VcsCode implements FindingCode {
                     + " set Enabled or AutoStart to 0.",
             "resources"),
     DISABLED_ON("The group is disabled on {systems}, so it does not move there.", "systems"),
+    TARGET_REFUSED("The group does not move to {system}, because {reason}.", "system", "reason"),
+    NO_ROOM_FOR_RETURN(
+            "The group stays on {system}. The Limits of this node leave no room for it, or for a group that must move with it.",
+            "system"),
+    BELONGS_ELSEWHERE("The group came here from {node}. It returns to that node, and not to this one.", "node"),
     AUTO_DISABLED(
             "The group is autodisabled on {systems}, so VCS would not start it anywhere. Start VCS there. Or make sure"
                     + " that the group is not running there, and run hagrp -autoenable.",

@@ -26,6 +26,7 @@ public final class Holders {
     private final MountTable mounts;
     private final Map<String, Set<String>> volumes;
     private final Map<String, Set<Holder>> holdersByVolume = new LinkedHashMap<>();
+    private final Map<String, Set<Holder>> usersByPoint = new LinkedHashMap<>();
 
     /**
      * @param mounts all mounts of the host
@@ -43,8 +44,7 @@ public final class Holders {
     public void addSubmounts() {
         for (MountRow row : mounts.rows()) {
             if (volumesBehind(row).isEmpty()) {
-                mounts.parent(row)
-                        .ifPresent(parent -> add(volumesBehind(parent), new Holder(HolderKind.SUBMOUNT, row.point())));
+                mounts.parent(row).ifPresent(parent -> addUser(parent, new Holder(HolderKind.SUBMOUNT, row.point())));
             }
         }
     }
@@ -52,22 +52,22 @@ public final class Holders {
     public void addExports(List<Export> exports) {
         for (Export export : exports) {
             Holder holder = new Holder(HolderKind.NFS_EXPORT, export.path());
-            add(volumesOf(export.path()), holder);
+            addUser(export.path(), holder);
             if (export.crossing()) {
                 mounts.rows().stream()
                         .filter(row -> MountTable.isBelow(row.point(), export.path()))
-                        .forEach(row -> add(volumesBehind(row), holder));
+                        .forEach(row -> addUser(row, holder));
             }
         }
     }
 
     public void addSwaps(List<String> swaps) {
-        swaps.forEach(path -> add(volumesOf(path), new Holder(HolderKind.SWAP, path)));
+        swaps.forEach(path -> addUser(path, new Holder(HolderKind.SWAP, path)));
     }
 
     public void addLoops(List<Loop> loops) {
-        loops.forEach(loop ->
-                add(volumesOf(loop.behind()), new Holder(HolderKind.LOOP, loop.device() + " on " + loop.behind())));
+        loops.forEach(
+                loop -> addUser(loop.behind(), new Holder(HolderKind.LOOP, loop.device() + " on " + loop.behind())));
     }
 
     /** @param open the keys of the open volumes; lsof was asked about these and about the mounted ones */
@@ -76,9 +76,14 @@ public final class Holders {
         inUse.addAll(holdersByVolume.keySet());
         for (HoldingProcess process : processes) {
             for (String file : process.files()) {
-                Set<String> held = volumesOf(file);
                 String by = file.startsWith(ODM) ? Holder.BY_ODM : "";
-                add(held.isEmpty() ? inUse : held, new Holder(HolderKind.PROCESS, process.name() + by));
+                Holder holder = new Holder(HolderKind.PROCESS, process.name() + by);
+                if (volumesOf(file).isEmpty()) {
+                    add(inUse, holder);
+                    mounts.rows().forEach(row -> addUser(row, holder));
+                } else {
+                    addUser(file, holder);
+                }
             }
         }
     }
@@ -89,6 +94,25 @@ public final class Holders {
         holdersByVolume.forEach((key, holders) -> all.put(key, List.copyOf(holders)));
         open.forEach(key -> all.putIfAbsent(key, List.of(new Holder(HolderKind.UNKNOWN, "nobody was found"))));
         return all;
+    }
+
+    /** Returns those that keep each mount of a shared volume busy, by its mount point. */
+    public Map<String, Set<Holder>> byMountPoint() {
+        return Map.copyOf(usersByPoint);
+    }
+
+    private void addUser(String path, Holder holder) {
+        add(volumesOf(path), holder);
+        mounts.mountOf(path).ifPresent(row -> addUser(row, holder));
+    }
+
+    private void addUser(MountRow mount, Holder holder) {
+        if (!volumesBehind(mount).isEmpty()) {
+            add(volumesBehind(mount), holder);
+            usersByPoint
+                    .computeIfAbsent(mount.point(), point -> new LinkedHashSet<>())
+                    .add(holder);
+        }
     }
 
     private void add(Set<String> keys, Holder holder) {

@@ -155,7 +155,7 @@ public record MountTable(List<MountRow> rows) {
     }
 
     /** Whether a path is that directory or lies below it. */
-    static boolean isBelow(String path, String directory) {
+    public static boolean isBelow(String path, String directory) {
         return path.equals(directory) || path.startsWith(directory.endsWith("/") ? directory : directory + "/");
     }
 }

@@ -17,19 +17,22 @@ import java.util.stream.Collectors;
  * @param mounts the file systems mounted from these volumes
  * @param holders the holders by volume ({@code group/name}); each open volume has at least one
  * @param obstacles the mounts that cannot be restored as they are, by mount point
+ * @param users those that keep each mount busy, by mount point. A volume with bind mounts has several
  */
 public record VolumeUsage(
         int groups,
         List<SharedVolume> volumes,
         List<ClusterMount> mounts,
         Map<String, List<Holder>> holders,
-        Map<String, MountObstacle> obstacles) {
+        Map<String, MountObstacle> obstacles,
+        Map<String, Set<Holder>> users) {
 
     public VolumeUsage {
         volumes = List.copyOf(volumes);
         mounts = List.copyOf(mounts);
         holders = Map.copyOf(holders);
         obstacles = Map.copyOf(obstacles);
+        users = Map.copyOf(users);
     }
 
     public boolean hasSubmounts() {
@@ -46,7 +49,7 @@ public record VolumeUsage(
         Map<String, List<Holder>> remaining = new HashMap<>(holders);
         remaining.replaceAll((volume, all) ->
                 all.stream().filter(holder -> isKept.test(volume, holder)).toList());
-        return new VolumeUsage(groups, volumes, mounts, remaining, obstacles);
+        return new VolumeUsage(groups, volumes, mounts, remaining, obstacles, users);
     }
 
     /** Returns what would be open after these file systems were unmounted. */
@@ -65,7 +68,8 @@ public record VolumeUsage(
                         .toList(),
                 mounts.stream().filter(mount -> !points.contains(mount.point())).toList(),
                 remaining,
-                obstacles);
+                obstacles,
+                users);
     }
 
     /** Returns the keys of the volumes behind these mount points. Those of a volume set are several. */
@@ -78,6 +82,12 @@ public record VolumeUsage(
 
     private static boolean isMountAt(Holder holder, Collection<String> points) {
         return holder.kind() == HolderKind.MOUNT && points.contains(holder.name());
+    }
+
+    public Set<Holder> usersOf(Collection<String> points) {
+        return points.stream()
+                .flatMap(point -> users.getOrDefault(point, Set.of()).stream())
+                .collect(Collectors.toSet());
     }
 
     public List<Holder> allHolders() {

@@ -35,9 +35,24 @@ class ClusterTablesTest {
         assertThat(ids.findByHost("serverA").orElseThrow().isJoined()).isTrue();
     }
 
+    @Test
+    void anIdThatANodeKeepsWhileItIsOutMeansTheMemberThatHasTakenIt() {
+        IdMap ids = IdMap.read(
+                lines("Name CVM Nid CM Nid State\na 0 0 Out of Cluster\nb 0 1 Joined: Master\nc 2 2 Out of Cluster"));
+
+        assertThat(ids.findByCvmId(0)).extracting(MappedNode::host).containsExactly("b");
+        assertThat(ids.findByCvmId(2)).extracting(MappedNode::host).containsExactly("c");
+    }
+
     @ParameterizedTest
     @ValueSource(
-            strings = {"serverB 1 1 Joined", "serverB 1 1 Joi", "serverB 1 Joined: Slave", "serverA 7 7 Joined: Slave"})
+            strings = {
+                "serverB 0 1 Joined: Slave",
+                "serverB 1 1 Joined",
+                "serverB 1 1 Joi",
+                "serverB 1 Joined: Slave",
+                "serverA 7 7 Joined: Slave"
+            })
     void refusesHalfARowAndAnOldName(String row) {
         String text = Samples.NIDMAP.substring(0, Samples.NIDMAP.indexOf("serverB")) + row + "\n";
 

@@ -20,6 +20,8 @@ import io.quiesce.stacks.vxvm.vcs.ResourceClaims;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.Resources;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.SharedStorage;
+import io.quiesce.stacks.vxvm.vcs.SystemLimits;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.DiskGroup;
@@ -179,7 +181,9 @@ public final class Fixtures {
                     isChain && next < types.size() ? Set.of(name + "_" + types.get(next)) : Set.of(),
                     type.endsWith("Mount") ? mountPoints : Set.of(),
                     bySystem,
-                    disabled.contains(type) ? Set.copyOf(systems) : Set.of());
+                    disabled.contains(type) ? Set.copyOf(systems) : Set.of(),
+                    Set.of(),
+                    type.equals("CFSMount") ? SharedStorage.MOUNT : SharedStorage.NONE);
         }
     }
 
@@ -371,7 +375,8 @@ public final class Fixtures {
                     groups.values().stream().map(Group::build).toList(),
                     troubles,
                     engineShutdown,
-                    deporting);
+                    deporting,
+                    SystemLimits.NONE);
         }
 
         Member member(String name) {
@@ -416,7 +421,9 @@ public final class Fixtures {
         }
 
         public Reading<VolumeUsage> opened() {
-            return openness != null ? openness : read(new VolumeUsage(groupsRead, volumes, mounts, holders, Map.of()));
+            return openness != null
+                    ? openness
+                    : read(new VolumeUsage(groupsRead, volumes, mounts, holders, Map.of(), Map.of()));
         }
 
         public LeaveReadings survey() {

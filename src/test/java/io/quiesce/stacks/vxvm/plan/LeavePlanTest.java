@@ -341,10 +341,10 @@ class LeavePlanTest {
         Stream<GroupMove> variants = Stream.of(
                 move,
                 move.staying(true),
+                move.belongingTo("vx3"),
                 move.withContents(GroupContents.UNKNOWN),
                 move.withContents(new GroupContents(online, List.of("other"), ProgramOrder.FIRST, List.of())),
-                move.withContents(
-                        new GroupContents(online, move.contents().programs(), ProgramOrder.AFTER_PARENTS, List.of())),
+                move.withContents(new GroupContents(online, move.contents().programs(), ProgramOrder.FIRST, List.of())),
                 move.withContents(move.contents().withApplications(List.of(new PeerApplication("collector", "vx1")))),
                 move.withContents(move.contents().withApplications(List.of(new PeerApplication("collector", "vx3")))));
 

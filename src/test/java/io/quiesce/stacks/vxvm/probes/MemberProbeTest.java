@@ -22,6 +22,7 @@ import io.quiesce.stacks.vxvm.vcs.Resource;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.Resources;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.SharedStorage;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.DiskGroup;
 import io.quiesce.stacks.vxvm.volumes.RecoveryTask;
@@ -151,7 +152,9 @@ public class MemberProbeTest {
                                 Set.of(),
                                 Set.of(),
                                 Map.of("serverA", Resource.State.ONLINE, "serverB", Resource.State.ONLINE),
-                                Set.of()))),
+                                Set.of(),
+                                Set.of(),
+                                SharedStorage.NONE))),
                         List.of(),
                         Set.of(),
                         Set.of()));
@@ -190,7 +193,7 @@ public class MemberProbeTest {
         Command command = runner.asked().get(0).command();
         assertThat(runner.lines()).hasSize(1);
         assertThat(command.kind()).isEqualTo(Command.Kind.READ);
-        assertThat(command.deadline()).isEqualTo(Duration.ofSeconds(270));
+        assertThat(command.deadline()).isEqualTo(Duration.ofSeconds(300));
         assertThat(Sections.probes(command.line()))
                 .isNotEqualTo(command.line())
                 .startsWith("PATH=\"$PATH:/etc/vx/bin:/opt/VRTS/bin:/opt/VRTSvcs/bin:/usr/lib/vxvm/bin")

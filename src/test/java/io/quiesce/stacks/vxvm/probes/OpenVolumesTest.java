@@ -210,7 +210,7 @@ public class OpenVolumesTest {
     void nothingIsOpenOnANodeThatSaysItIsOut() {
         noGroup(PRIVATE).part("nodestate", Samples.NODESTATE_OUT).part("mode", Samples.MODE_OUT);
 
-        assertThat(read()).isEqualTo(new VolumeUsage(0, List.of(), List.of(), Map.of(), Map.of()));
+        assertThat(read()).isEqualTo(new VolumeUsage(0, List.of(), List.of(), Map.of(), Map.of(), Map.of()));
         assertThat(read().allClosed()).isTrue();
     }
 

@@ -98,9 +98,9 @@ class ProbeCommandsTest {
                         "hastatus <-sum>",
                         "hagrp <-state> <-localclus>",
                         "hagrp <-display> <-attribute> <Parallel> <Frozen> <TFrozen> <SystemList> <Enabled>"
-                                + " <AutoDisabled> <-localclus>",
+                                + " <AutoDisabled> <Prerequisites> <-localclus>",
                         "hares <-display> <-attribute> <Group> <Type> <State> <IState> <Flags> <Enabled> <AutoStart>"
-                                + " <MountPoint> <CVMDeportOnOffline> <-localclus>",
+                                + " <MountPoint> <BlockDevice> <DiskGroup> <Volume> <CVMDeportOnOffline> <-localclus>",
                         "hagrp <-dep>",
                         "hares <-dep>",
                         "hatype <-display> <-attribute> <Operations>",

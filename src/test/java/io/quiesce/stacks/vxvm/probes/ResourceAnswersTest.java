@@ -8,9 +8,11 @@ import io.quiesce.stacks.vxvm.AttributeTable;
 import io.quiesce.stacks.vxvm.Samples;
 import io.quiesce.stacks.vxvm.vcs.Resource;
 import io.quiesce.stacks.vxvm.vcs.ResourceTables;
+import io.quiesce.stacks.vxvm.vcs.SharedStorage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,10 +25,12 @@ class ResourceAnswersTest {
     private static Resource read(String type, String... rows) {
         List<String> table = new ArrayList<>(List.of("#Resource Attribute System Value", "ora_db Type global " + type));
         Stream.of(rows).forEach(row -> table.add("ora_db " + row));
+        AttributeTable resources = AttributeTable.read(VcsAnswers.RESOURCES, table);
         return new ResourceAnswers(
-                        AttributeTable.read(VcsAnswers.RESOURCES, table),
+                        resources,
                         ResourceTables.children(lines(Samples.LINKS)),
-                        ResourceTables.stoppableTypes(lines(Samples.TYPES)))
+                        ResourceTables.stoppableTypes(lines(Samples.TYPES)),
+                        new ResourceStorage(resources, Optional::empty, Optional::empty))
                 .resource("ora_db", List.of("a", "b"));
     }
 
@@ -41,7 +45,9 @@ class ResourceAnswersTest {
                         Set.of("ora_mnt"),
                         Set.of(),
                         Map.of("a", Resource.State.ONLINE, "b", Resource.State.OFFLINE),
-                        Set.of()));
+                        Set.of(),
+                        Set.of(),
+                        SharedStorage.NONE));
     }
 
     @ParameterizedTest
@@ -111,5 +117,12 @@ class ResourceAnswersTest {
     void onlyAClusterMountMustHaveAMountPoint() {
         assertThat(read("Mount", "MountPoint global").mountPoints()).isEmpty();
         assertUnreadable(() -> read("CFSMount", "MountPoint global"));
+    }
+
+    @Test
+    void readsWhereTheStateIsUnknown() {
+        assertThat(read("Oracle", "State a ONLINE", "State b OFFLINE", "Flags a", "Flags b STATE UNKNOWN")
+                        .unknownOn())
+                .containsExactly("b");
     }
 }

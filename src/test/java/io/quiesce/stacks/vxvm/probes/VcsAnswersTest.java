@@ -15,6 +15,7 @@ import io.quiesce.stacks.vxvm.vcs.GroupPlanner;
 import io.quiesce.stacks.vxvm.vcs.ResourceTables;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.SystemLimits;
 import io.quiesce.stacks.vxvm.vcs.SystemSummary;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,15 +42,17 @@ class VcsAnswersTest {
     }
 
     static Vcs read(List<String> states, List<String> groups, List<String> resources, List<String> dependencies) {
+        AttributeTable table = AttributeTable.read(VcsAnswers.RESOURCES, resources);
         return new VcsAnswers(
                         AttributeTable.read(VcsAnswers.STATES, states),
                         AttributeTable.read(VcsAnswers.GROUPS, groups),
                         new ResourceAnswers(
-                                AttributeTable.read(VcsAnswers.RESOURCES, resources),
+                                table,
                                 ResourceTables.children(lines(Samples.LINKS)),
-                                ResourceTables.stoppableTypes(lines(Samples.TYPES))),
+                                ResourceTables.stoppableTypes(lines(Samples.TYPES)),
+                                new ResourceStorage(table, Optional::empty, Optional::empty)),
                         GroupDependencies.read(dependencies))
-                .vcs(SystemSummary.read(lines(Samples.SUMMARY)), "Enable");
+                .vcs(SystemSummary.read(lines(Samples.SUMMARY)), "Enable", SystemLimits.NONE);
     }
 
     @Test
@@ -95,7 +99,8 @@ class VcsAnswersTest {
                 .filter(system -> !system.equals(host))
                 .toList();
 
-        assertThat(GroupPlanner.plan(vcs, host, members, true)).containsExactly(new GroupMove(group, target, false));
+        assertThat(GroupPlanner.plan(vcs, host, members, true, Set.of()))
+                .containsExactly(new GroupMove(group, target, false));
     }
 
     private static Vcs readLayout(String layout) throws IOException {
@@ -111,7 +116,7 @@ class VcsAnswersTest {
         Vcs vcs = readLayout("empty-system-list");
 
         assertThat(vcs.groups()).extracting(ServiceGroup::name).containsExactly("conf", "primary");
-        assertThat(GroupPlanner.plan(vcs, "n1", List.of("n2"), true))
+        assertThat(GroupPlanner.plan(vcs, "n1", List.of("n2"), true, Set.of()))
                 .extracting(move -> move.group() + ">" + move.to())
                 .containsExactly("primary>n2", "conf>");
     }

@@ -17,6 +17,8 @@ import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.Resource;
 import io.quiesce.stacks.vxvm.vcs.Resources;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.SharedStorage;
+import io.quiesce.stacks.vxvm.vcs.SystemLimits;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Layout;
@@ -32,7 +34,7 @@ public final class Leaving {
 
     public static final ClusterMount DATA = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx1.lab", "");
     public static final ClusterMount MONDAY = new ClusterMount("oradg/oravol", "/monday", "monday", false, "", "", "");
-    public static final VolumeUsage CLOSED = new VolumeUsage(1, List.of(), List.of(), Map.of(), Map.of());
+    public static final VolumeUsage CLOSED = new VolumeUsage(1, List.of(), List.of(), Map.of(), Map.of(), Map.of());
 
     private Leaving() {}
 
@@ -59,7 +61,7 @@ public final class Leaving {
     }
 
     public static VolumeUsage mounted(ClusterMount... mounts) {
-        return new VolumeUsage(1, List.of(), List.of(mounts), Map.of(), Map.of());
+        return new VolumeUsage(1, List.of(), List.of(mounts), Map.of(), Map.of(), Map.of());
     }
 
     public static Membership membership(MembershipState state, Integer... leavers) {
@@ -106,13 +108,23 @@ public final class Leaving {
                         List.of("vx3.lab"),
                         Map.of("vx3.lab", Set.of(states)),
                         new Resources(List.of(new Resource(
-                                group + "_res", type, true, true, Set.of(), Set.of(), Map.of(), Set.of()))),
+                                group + "_res",
+                                type,
+                                true,
+                                true,
+                                Set.of(),
+                                Set.of(),
+                                Map.of(),
+                                Set.of(),
+                                Set.of(),
+                                type.equals("CFSMount") ? SharedStorage.MOUNT : SharedStorage.NONE))),
                         List.of(),
                         Set.of(),
                         Set.of())),
                 List.of(),
                 "",
-                List.of());
+                List.of(),
+                SystemLimits.NONE);
     }
 
     public static <T> Reading<T> silent() {

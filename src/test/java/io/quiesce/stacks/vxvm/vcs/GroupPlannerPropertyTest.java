@@ -115,7 +115,7 @@ class GroupPlannerPropertyTest {
             this.before = placement();
             this.links = GroupDependencies.read(dependencies());
             this.switches = random.nextInt(6) > 0;
-            this.moves = GroupPlanner.plan(vcs(), HOST, MEMBERS, switches);
+            this.moves = GroupPlanner.plan(vcs(), HOST, MEMBERS, switches, Set.of());
         }
 
         private List<String> shuffled(List<String> names) {
@@ -297,7 +297,8 @@ class GroupPlannerPropertyTest {
                     groups,
                     List.of(),
                     "",
-                    List.of());
+                    List.of(),
+                    SystemLimits.NONE);
         }
 
         private static Set<String> flags(Group group, String system) {
@@ -332,7 +333,9 @@ class GroupPlannerPropertyTest {
                     below.stream().map(Resource::name).collect(Collectors.toSet()),
                     type.equals("CFSMount") ? Set.of(group.point()) : Set.of(),
                     states,
-                    Set.of());
+                    Set.of(),
+                    Set.of(),
+                    type.equals("CFSMount") ? SharedStorage.MOUNT : SharedStorage.NONE);
         }
 
         @Override

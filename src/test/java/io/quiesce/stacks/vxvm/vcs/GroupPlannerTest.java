@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
 import io.quiesce.stacks.vxvm.vcs.GroupLink.Location;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,7 +34,7 @@ class GroupPlannerTest {
         assertThat(move.withContents(GroupContents.UNKNOWN))
                 .isEqualTo(new GroupMove("db", "b", true, "", List.of(), List.of("/db")));
         assertThat(move.contents().programs()).containsExactly("db_lsnr", "db_ora");
-        assertThat(move.contents().order()).isEqualTo(ProgramOrder.FIRST);
+        assertThat(move.contents().order()).isEqualTo(ProgramOrder.AFTER_PARENTS);
         assertThat(move.switches()).isFalse();
     }
 
@@ -90,6 +92,7 @@ class GroupPlannerTest {
 
     @Test
     void theProgramsOfARequiredGroupWaitForItsParent() {
+        vcs.usingOthers.addAll(List.of("db", "grid"));
         vcs.database("db").firm(Location.LOCAL, "grid").on("a");
         vcs.database("grid").parallel().on("a", "b");
 
@@ -100,6 +103,7 @@ class GroupPlannerTest {
 
     @Test
     void aParentThatStopsBeforeTheDrainDelaysNoProgram() {
+        vcs.usingOthers.add("db");
         vcs.database("db").on("a");
         vcs.application("web").firm(Location.LOCAL, "db").on("a");
 
@@ -238,7 +242,7 @@ class GroupPlannerTest {
     void passesOverASystemThatIsNoMember() {
         vcs.application("web").on("a");
 
-        assertThat(GroupPlanner.plan(vcs.build(), "a", List.of("c"), true))
+        assertThat(GroupPlanner.plan(vcs.build(), "a", List.of("c"), true, Set.of()))
                 .extracting(GroupMove::to)
                 .containsExactly("c");
     }
@@ -248,7 +252,7 @@ class GroupPlannerTest {
         vcs.application("ClusterService").on("a");
         vcs.application("web").on("a");
 
-        assertThat(GroupPlanner.plan(vcs.build(), "a", List.of("b"), false))
+        assertThat(GroupPlanner.plan(vcs.build(), "a", List.of("b"), false, Set.of()))
                 .extracting(GroupMove::to)
                 .containsExactly("b", "");
     }
@@ -400,5 +404,31 @@ class GroupPlannerTest {
         vcs.application("web").firm(Location.GLOBAL, "cvm").on("a");
 
         assertThat(target("web")).isEmpty();
+    }
+
+    @Test
+    void aSystemOnWhichTheStateOfAResourceIsUnknownIsNoTarget() {
+        vcs.database("db").on("a").unknownOn("b");
+
+        assertThat(vcs.move("db").to()).isEqualTo("c");
+    }
+
+    @Test
+    void aParentOnAnotherSystemKeepsItsShareOfTheLimitsWhileItIsDown() {
+        vcs.limits = new SystemLimits(
+                Map.of("a", Map.of("Slots", 1L), "b", Map.of("Slots", 1L), "c", Map.of("Slots", 1L)),
+                Map.of("db", Map.of("Slots", 1L), "web", Map.of("Slots", 1L)));
+        vcs.application("db").on("a");
+        vcs.application("web").firm(Location.GLOBAL, "db").on("b");
+
+        assertThat(vcs.moves()).extracting(GroupMove::to).containsExactly("b", "c");
+    }
+
+    @Test
+    void aSystemThatDoesNotNameAUnitHasNoneOfIt() {
+        vcs.limits = new SystemLimits(Map.of("c", Map.of("Slots", 2L)), Map.of("db", Map.of("Slots", 2L)));
+        vcs.application("db").on("a");
+
+        assertThat(vcs.move("db").to()).isEqualTo("c");
     }
 }

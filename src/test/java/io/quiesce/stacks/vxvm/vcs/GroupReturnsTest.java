@@ -6,6 +6,8 @@ import io.quiesce.stacks.vxvm.vcs.GroupContents.PeerApplication;
 import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
 import io.quiesce.stacks.vxvm.vcs.GroupLink.Location;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,11 +72,26 @@ class GroupReturnsTest {
     }
 
     @Test
-    void aParentElsewhereKeepsItsSystem() {
+    void aParentElsewhereRestartsWhereItRunsNow() {
         vcs.application("web").on("b");
         GroupMove move = new GroupMove("web", "c", false, "c", List.of("db"), List.of());
 
-        assertThat(refreshed(move)).isEqualTo(move);
+        assertThat(refreshed(move)).isEqualTo(new GroupMove("web", "b", false, "b", List.of("db"), List.of()));
+    }
+
+    @Test
+    void aChildStaysAwayIfThereIsNoRoomForTheParentThatMustMoveWithIt() {
+        vcs.application("db").on("a");
+        vcs.application("web").firm(Location.LOCAL, "db").on("a");
+        vcs.application("dns").on("a");
+        List<GroupMove> moves = vcs.moves();
+        Stream.of("db", "web", "dns").forEach(name -> vcs.group(name).on("b"));
+        vcs.limits = new SystemLimits(
+                Map.of("a", Map.of("Slots", 1L)), Map.of("web", Map.of("Slots", 2L), "dns", Map.of("Slots", 1L)));
+
+        assertThat(GroupReturns.withoutRoom(moves, vcs.build(), "a"))
+                .extracting(GroupMove::group)
+                .containsExactly("web", "db");
     }
 
     @Test

@@ -76,7 +76,8 @@ class GroupSequenceTest {
     }
 
     @Test
-    void allDatabasesStopBeforeTheFirstIsUnmounted() {
+    void databasesThatMayHoldEachOthersVolumesStopBeforeTheFirstIsUnmounted() {
+        vcs.usingOthers.addAll(List.of("x", "y"));
         vcs.database("x").parallel().on("a");
         vcs.database("y").parallel().on("a");
 
@@ -148,6 +149,23 @@ class GroupSequenceTest {
         assertThat(leaving(true)).endsWith("hagrp -online db -sys b", "hagrp -online web -sys b");
         assertThat(returning(true)).startsWith("hagrp -offline web -sys b", "hares -offline db_lsnr -sys b");
         assertThat(returning(false)).containsExactly("hagrp -online web -sys a");
+    }
+
+    @Test
+    void noUnrelatedGroupMovesWhileAParentIsDown() {
+        vcs.application("zone").on("a");
+        vcs.mounts("archive", "/archive").on("a");
+        vcs.mounts("files", "/files").on("a");
+        vcs.application("web").firm(Location.LOCAL, "files").on("a");
+
+        assertThat(leaving(false)).containsExactly("hagrp -switch zone -to b", "hagrp -offline web -sys a");
+        assertThat(leaving(true))
+                .containsExactly(
+                        "hagrp -switch files -to b", "hagrp -online web -sys b", "hagrp -switch archive -to b");
+        assertThat(returning(true))
+                .containsExactly(
+                        "hagrp -switch archive -to a", "hagrp -offline web -sys b", "hagrp -switch files -to a");
+        assertThat(returning(false)).containsExactly("hagrp -online web -sys a", "hagrp -switch zone -to a");
     }
 
     @Test
@@ -236,12 +254,11 @@ class GroupSequenceTest {
 
         assertThat(commands(new GroupSequence(GroupReturns.refresh(recorded, vcs.build(), "a"), "a").returning(false)))
                 .startsWith(
-                        "hagrp -offline web -sys b",
                         "hares -offline x_lsnr -sys b",
                         "hares -offline x_ora -sys b",
                         "hares -offline y_lsnr -sys b",
                         "hares -offline y_ora -sys b",
-                        "hagrp -offline x -sys b");
+                        "hagrp -offline y -sys b");
     }
 
     @Test
@@ -257,7 +274,7 @@ class GroupSequenceTest {
         vcs.application("dns").on("a");
         vcs.database("db").firm(Location.GLOBAL, "dns").on("a");
 
-        assertThat(returning(true, "dns")).endsWith("hagrp -offline db -sys b", "keep dns", "hagrp -online db -sys a");
+        assertThat(returning(true, "dns")).endsWith("hagrp -offline db -sys b", "hagrp -online db -sys a");
     }
 
     @Test
@@ -271,7 +288,7 @@ class GroupSequenceTest {
 
         assertThat(returning(false, "dns"))
                 .containsExactly(
-                        "hagrp -offline web -sys b", "keep dns", "hagrp -switch db -to a", "hagrp -online web -sys a");
+                        "keep dns", "hagrp -offline web -sys b", "hagrp -switch db -to a", "hagrp -online web -sys a");
     }
 
     @Test

@@ -25,6 +25,7 @@ public final class SampleGroup {
     private List<String> systems = SampleVcs.SYSTEMS;
     private Set<String> disabledOn = Set.of();
     private Set<String> autoDisabledOn = Set.of();
+    private Set<String> unknownOn = Set.of();
     private boolean parallel;
     private boolean frozen;
 
@@ -124,6 +125,12 @@ public final class SampleGroup {
         return this;
     }
 
+    /** No agent can tell the state of its resource on these systems. */
+    public SampleGroup unknownOn(String... where) {
+        unknownOn = Set.of(where);
+        return this;
+    }
+
     public Resources resources() {
         return new Resources(parts.stream()
                 .map(part -> new Resource(
@@ -134,7 +141,9 @@ public final class SampleGroup {
                         part.children(),
                         part.points(),
                         states.get(part.name()),
-                        disabledResources.getOrDefault(part.name(), Set.of())))
+                        disabledResources.getOrDefault(part.name(), Set.of()),
+                        unknownOn,
+                        part.type().equals("CFSMount") ? SharedStorage.MOUNT : SharedStorage.NONE))
                 .toList());
     }
 

@@ -12,6 +12,8 @@ public final class SampleVcs {
     static final List<String> SYSTEMS = List.of("a", "b", "c");
 
     final Set<String> frozenSystems = new TreeSet<>();
+    final Set<String> usingOthers = new TreeSet<>();
+    SystemLimits limits = SystemLimits.NONE;
     private final Map<String, SampleGroup> groups = new TreeMap<>();
 
     /** Returns the group, and adds it if it is new. */
@@ -55,12 +57,13 @@ public final class SampleVcs {
                 groups.values().stream().map(SampleGroup::build).toList(),
                 List.of(),
                 "Enable",
-                List.of());
+                List.of(),
+                limits);
     }
 
     /** Plans the leave of a, with switches. */
     public List<GroupMove> moves() {
-        return GroupPlanner.plan(build(), "a", List.of("b", "c"), true);
+        return GroupPlanner.plan(build(), "a", List.of("b", "c"), true, usingOthers);
     }
 
     public GroupMove move(String group) {

@@ -20,6 +20,7 @@ class VolumeUsageTest {
                 holders.keySet().stream().sorted().map(key -> volume(key, true)).toList(),
                 List.of(mounts),
                 holders,
+                Map.of(),
                 Map.of());
     }
 

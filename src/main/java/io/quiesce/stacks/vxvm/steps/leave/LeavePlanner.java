@@ -19,6 +19,7 @@ import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.LeaveReadings;
 import io.quiesce.stacks.vxvm.plan.RebootFindings;
 import io.quiesce.stacks.vxvm.probes.GroupPrograms;
+import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
@@ -73,9 +74,9 @@ public final class LeavePlanner {
                 LeavePlan.of(cluster, preflight, lock.setting("serviceGroups").equals("switch"));
         PeerPreflight peers = new PeerPreflight(context, preflight.readings(), found.host());
         LeaveRecord earlier = reboots ? peers.returning(takenEarlier(cluster, preflight), mayStay) : LeaveRecord.EMPTY;
-        List<GroupMove> moves = peers.leaving(found.moves());
-        if (mayStay) {
-            moves = peers.keep(moves, found.mounts(), found.applications(), any -> true);
+        List<GroupMove> moves = peers.leaving(found, changes.homesElsewhere(cluster.name(), node, ChangeKind.GROUP));
+        if (reboots) {
+            moves = peers.keep(moves, found.mounts(), found.applications(), move -> mayStay || move.isVisitor());
         }
         if (reboots && preflight.volumeUsage() instanceof Reading.Read<VolumeUsage> usage) {
             moves = peers.foreseeing(moves, usage.value());

@@ -12,6 +12,7 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
+import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
@@ -136,7 +137,14 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
-        round.recordAndOpenChange(record -> record.withPrimary(primary.point()));
+        // a role that this node has taken over from one that is out returns to that node, unless a reboot has promised
+        // it
+        if (round.context().approvedPlan(LeavePreflightResult.class).reboots()
+                || !rounds.nodeChanges()
+                        .homesElsewhere(plan.cluster(), plan.node(), ChangeKind.PRIMARY)
+                        .containsKey(primary.point())) {
+            round.recordAndOpenChange(record -> record.withPrimary(primary.point()));
+        }
         Reading<ChangeReceipt> answer = new Mounts(round.requests()).makePrimary(round.node(), primary.point());
         return round.afterRequest(
                 answer,

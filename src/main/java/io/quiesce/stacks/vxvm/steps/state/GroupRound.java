@@ -8,6 +8,7 @@ import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
+import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.vcs.GroupCommand;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
@@ -146,7 +147,9 @@ public final class GroupRound {
     /** Returns whether the request is done, and then closes or updates its open change. */
     public boolean closeIfDone(GroupRequest request) {
         boolean isDone = request.isDone(vcs, begun);
-        if (isDone && request.putsBack()) {
+        // the change of a visitor's own node stays open until the group is back there
+        if (isDone
+                && (request.putsBack() || (request.arrives() && request.move().isVisitor()))) {
             round.closeChange(ChangeKind.GROUP, request.move().label());
         } else if (isDone && request.kind() == GroupRequest.Kind.START && begun.contains(request.move())) {
             round.rounds().nodeChanges().markArrived(round.context(), request.move());
@@ -233,17 +236,34 @@ public final class GroupRound {
                         .map(why -> round.disturbed(
                                 VxvmFailureReason.GROUP_NOT_MOVED,
                                 "The run cannot %s: %s. %s"
-                                        .formatted(request.description(), why, VxvmStepSentences.stateOf(group)))));
+                                        .formatted(request.description(), why, stateAndAlternatives(request, group)))));
+    }
+
+    private String stateAndAlternatives(GroupRequest request, ServiceGroup group) {
+        return VxvmStepSentences.stateOf(group)
+                + VxvmStepSentences.alternatives(request, request.alternatives(vcs, group));
     }
 
     private Outcome send(GroupRequest request, ServiceGroup group) {
         open(request, group);
         GroupCommand due = request.commandFor(group);
         GroupCommand command = sent(due).orElse(due);
-        return round.afterRequest(
-                ChangeReceipt.send(round.requests(), round.node(), command.toCommand()),
-                "VCS refused to " + request.description(),
-                "VCS was asked to %s. %s".formatted(request.description(), VxvmStepSentences.stateOf(group)));
+        return NodeRounds.refusal(ChangeReceipt.send(round.requests(), round.node(), command.toCommand()))
+                .map(answer -> onSystem(command.system())
+                        .refused(
+                                "VCS refused to " + request.description(),
+                                NodeRounds.sentence(answer) + " " + stateAndAlternatives(request, group)))
+                .orElseGet(() -> round.againOrFailed(
+                        "VCS was asked to %s. %s".formatted(request.description(), VxvmStepSentences.stateOf(group))));
+    }
+
+    /** The cause of a refusal lies on the system that the request names. */
+    private NodeRound onSystem(String system) {
+        return round.context().cluster().nodeNames().stream()
+                .filter(node -> VeritasNames.withoutDomain(node).equals(VeritasNames.withoutDomain(system)))
+                .findFirst()
+                .map(round::forNode)
+                .orElse(round);
     }
 
     private void open(GroupRequest request, ServiceGroup group) {

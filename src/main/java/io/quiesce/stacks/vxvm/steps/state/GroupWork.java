@@ -69,10 +69,10 @@ public record GroupWork(
                 .toList();
     }
 
-    /** Whether an earlier release planned the move, so that VCS stops the group's programs and unmounts in one go. */
+    /** Whether the plan knows nothing of the group's mounts, so that VCS stops its programs and unmounts in one go. */
     boolean stopsInOneGo(String group) {
         return sequence.moves().stream()
-                .anyMatch(move ->
-                        move.group().equals(group) && move.contents().online().isEmpty());
+                .filter(move -> move.group().equals(group))
+                .anyMatch(move -> move.contents().online().isEmpty() || !(move.mounts() || move.stopsPrograms()));
     }
 }

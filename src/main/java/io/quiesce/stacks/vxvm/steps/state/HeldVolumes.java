@@ -1,6 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.stacks.vxvm.plan.MountOrder;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Turns the holders of a node's shared volumes into drain rows. */
@@ -33,15 +36,33 @@ public final class HeldVolumes {
         return rows(node, volumeUsage, true, " on " + node);
     }
 
+    /** Keeps what is in the way of taking the group offline. */
+    static VolumeUsage ofGroup(VolumeUsage usage, ServiceGroup group) {
+        return inTheWay(usage, group.mountPoints(), group::stopsVolume);
+    }
+
     /** Keeps what is in the way of unmounting these file systems: their users, and the other mounts that rest on them. */
     static VolumeUsage ofMounts(VolumeUsage usage, Set<String> points) {
+        return inTheWay(usage, points, any -> false);
+    }
+
+    /** A volume outlasts its bind mounts, so those who reach it through another mount are not in their way. */
+    private static VolumeUsage inTheWay(VolumeUsage usage, Set<String> points, Predicate<String> isStopped) {
         Set<String> volumes = usage.volumesAt(points);
+        Set<String> closing = usage.volumesAt(points.stream()
+                .filter(point ->
+                        usage.mountAt(point).filter(ClusterMount::isBind).isEmpty())
+                .toList());
+        Set<Holder> users = usage.usersOf(points);
         List<Holder> onTop = usage.mounts().stream()
                 .filter(mount -> points.stream().anyMatch(point -> MountOrder.restsOn(mount, point)))
                 .map(Holder::of)
                 .toList();
         return usage.withoutMounts(points)
-                .keeping((volume, holder) -> volumes.contains(volume) || onTop.contains(holder));
+                .keeping((volume, holder) -> isStopped.test(volume)
+                        || closing.contains(volume)
+                        || (volumes.contains(volume) && users.contains(holder))
+                        || onTop.contains(holder));
     }
 
     private static List<DrainRow> rows(String node, VolumeUsage volumeUsage, boolean withMounts, String suffix) {

@@ -48,7 +48,7 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
         }
         Canonical text = new Canonical(plan.hash()).add("reboots");
         // nothing is added without earlier changes, so a plan of an earlier release keeps its hash
-        RejoinPlan.undoing(earlier).forEach(text::add);
+        RejoinPlan.undoingByKind(earlier).forEach(text::add);
         return (resumes() ? text.add("resumes") : text).sha256();
     }
 

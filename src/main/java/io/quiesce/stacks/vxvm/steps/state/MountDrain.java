@@ -13,7 +13,6 @@ import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -72,8 +71,9 @@ public record MountDrain(
         boolean isPeer = !system.equals(work.host());
         VolumeUsage inScope = scope == Scope.NODE
                 ? usage
-                : HeldVolumes.ofMounts(
-                        usage, vcs.group(group).map(ServiceGroup::mountPoints).orElse(Set.of()));
+                : vcs.group(group)
+                        .map(found -> HeldVolumes.ofGroup(usage, found))
+                        .orElseGet(() -> usage.keeping((volume, holder) -> false));
         List<Holder> all = usage.allHolders();
         VolumeUsage awaited = inScope.keeping((volume, holder) -> {
             if (holder.isMount()) {

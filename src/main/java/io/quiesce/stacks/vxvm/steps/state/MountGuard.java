@@ -48,8 +48,13 @@ final class MountGuard {
     Optional<Outcome> before(GroupRequest request, ServiceGroup group) {
         return (request.beginsOutage(group) ? awaitForeignHolders() : Optional.<Outcome>empty())
                 .or(() -> request.stoppedOn(group)
-                        .filter(any -> group.mounts())
+                        .filter(any -> group.mounts() || wasDrained(request.move()))
                         .flatMap(system -> onNodeOf(system, group, node -> beforeStop(request, group, system, node))));
+    }
+
+    /** A mount that is not known by its device is recognised only by the node that has it, which the plan has asked. */
+    private static boolean wasDrained(GroupMove move) {
+        return move.mounts() && !move.points().isEmpty();
     }
 
     /**
@@ -88,10 +93,7 @@ final class MountGuard {
             return Optional.empty();
         }
         return withUsage(node, usage -> new PeerApplications(round)
-                .halt(
-                        move,
-                        node,
-                        HeldVolumes.ofMounts(usage, group.mountPoints()).allHolders()));
+                .halt(move, node, HeldVolumes.ofGroup(usage, group).allHolders()));
     }
 
     private Optional<Outcome> withUsage(String node, Function<VolumeUsage, Optional<Outcome>> check) {

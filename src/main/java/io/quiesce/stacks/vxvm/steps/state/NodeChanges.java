@@ -18,6 +18,7 @@ import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +71,34 @@ public final class NodeChanges {
     void markArrived(StepContext context, GroupMove move) {
         String node = context.lock().setting("node");
         if (open.findOnNodes(context.lock().cluster(), List.of(node)).contains(toOpenChange(node, move))) {
-            open.open(context, toOpenChange(node, new GroupMove(move.group(), move.to(), move.mounts())));
+            open.open(context, toOpenChange(node, arrived(move)));
         }
+    }
+
+    /**
+     * Lets the changes of other nodes say where this leave has moved their groups. Call it only at the end of the run:
+     * the approver has accepted those changes in their earlier words.
+     */
+    public void followVisitors(StepContext context) {
+        LeaveRecord record = records.findByRun(context.runId());
+        record.groups().stream()
+                .filter(move ->
+                        record.isPastReturn() && move.isVisitor() && !move.to().isEmpty() && !move.stays())
+                .forEach(move ->
+                        open.replace(context, GROUP.id(), move.label(), toOpenChange(move.home(), arrived(move))));
+    }
+
+    private static GroupMove arrived(GroupMove move) {
+        return new GroupMove(move.group(), move.to(), move.mounts());
+    }
+
+    /** Maps each group or CFS primary to the node that has missed it for longest, unless that is this node. */
+    public Map<String, String> homesElsewhere(String cluster, String node, ChangeKind kind) {
+        Map<String, String> homes = open.findByCluster(cluster).stream()
+                .filter(change -> change.is(kind.id()))
+                .collect(Collectors.toMap(OpenChange::name, OpenChange::node, (newer, older) -> older, HashMap::new));
+        homes.values().removeIf(node::equals);
+        return homes;
     }
 
     /** Says how far the move of each group with programs and mounts has got, by the label of the move. */

@@ -7,6 +7,7 @@ import io.quiesce.inventory.Application;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.plan.OpenVolumeCode;
 import io.quiesce.stacks.vxvm.plan.StoppedPrograms;
@@ -67,9 +68,27 @@ public final class PeerPreflight {
         return members.stream().flatMap(member -> member.vcs().stream()).findFirst();
     }
 
-    /** Completes the moves of a leave. */
-    public List<GroupMove> leaving(List<GroupMove> moves) {
+    /**
+     * Completes the moves of a leave.
+     *
+     * @param homes the other nodes that still miss a group, by the name of that group
+     */
+    public List<GroupMove> leaving(LeavePlan plan, Map<String, String> homes) {
+        List<GroupMove> moves = plan.moves().stream()
+                .map(move -> mayStayAway(move, plan) ? move.belongingTo(homes.getOrDefault(move.group(), "")) : move)
+                .toList();
+        moves.stream()
+                .filter(GroupMove::isVisitor)
+                .forEach(move -> findings.add(Finding.informs(move.group(), VcsCode.BELONGS_ELSEWHERE, move.home())));
         return withApplications(new GroupWork(new GroupSequence(moves, host), false, moves, List.of(), List.of()));
+    }
+
+    private boolean mayStayAway(GroupMove move, LeavePlan plan) {
+        return move.leavesNode()
+                && vcs().flatMap(vcs -> vcs.group(move.group()))
+                        .filter(group -> !group.parallel())
+                        .isPresent()
+                && plan.mounts().stream().noneMatch(mount -> MountOrder.restsOn(mount, move));
     }
 
     /**
@@ -101,12 +120,19 @@ public final class PeerPreflight {
         }
         Vcs vcs = vcs().orElseThrow();
         LeaveRecord found = taken.withGroups(GroupReturns.refresh(taken.groups(), vcs, host));
-        if (mayStay) {
-            found = found.withGroups(
-                    keep(found.groups(), found.mounts(), found.applications(), move -> vcs.group(move.group())
-                            .filter(group -> move.runsOn(group, move.to()))
-                            .isPresent()));
-        }
+        List<GroupMove> staying = mayStay ? found.groups() : GroupReturns.withoutRoom(found.groups(), vcs, host);
+        found = found.withGroups(keep(
+                found.groups(),
+                found.mounts(),
+                found.applications(),
+                move -> staying.contains(move)
+                        && vcs.group(move.group())
+                                .filter(group -> move.runsOn(group, move.to()))
+                                .isPresent()));
+        found.groups().stream()
+                .filter(move -> !mayStay && move.stays() && move.leavesNode())
+                .forEach(move ->
+                        findings.add(Finding.needsConsent(move.group(), VcsCode.NO_ROOM_FOR_RETURN, move.to())));
         return found.withGroups(withApplications(GroupWork.returning(found, host)));
     }
 
@@ -116,13 +142,9 @@ public final class PeerPreflight {
      * @param applications those that the way back starts on the node
      */
     public List<GroupMove> keep(
-            List<GroupMove> moves,
-            List<ClusterMount> mounts,
-            List<String> applications,
-            Predicate<GroupMove> hasArrived) {
-        List<GroupMove> kept = vcs().map(
-                        vcs -> GroupReturns.keep(moves, vcs, host, hasArrived.and(move -> mounts.stream()
-                                .noneMatch(mount -> MountOrder.restsOn(mount, move)))))
+            List<GroupMove> moves, List<ClusterMount> mounts, List<String> applications, Predicate<GroupMove> mayStay) {
+        List<GroupMove> kept = vcs().map(vcs -> GroupReturns.keep(moves, vcs, host, mayStay.and(move -> mounts.stream()
+                        .noneMatch(mount -> MountOrder.restsOn(mount, move)))))
                 .orElse(moves);
         kept.stream()
                 .filter(move -> move.stays() && !move.points().isEmpty() && !applications.isEmpty())
@@ -158,8 +180,7 @@ public final class PeerPreflight {
             findings.add(Finding.needsConsent(peer.node(), OpenVolumeCode.UNREADABLE, failed.why()));
             return List.of();
         }
-        List<Holder> holders =
-                HeldVolumes.ofMounts(usage.orElseThrow(), group.mountPoints()).allHolders();
+        List<Holder> holders = HeldVolumes.ofGroup(usage.orElseThrow(), group).allHolders();
         if (holders.isEmpty()) {
             return List.of();
         }

@@ -19,11 +19,14 @@ import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.plan.MountStep;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.vcs.GroupCommand;
+import io.quiesce.stacks.vxvm.vcs.GroupRequest;
+import io.quiesce.stacks.vxvm.vcs.GroupSequence;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -125,7 +128,7 @@ public record RejoinPlan(
 
     /** Like {@link #actions()}, with the commands that put back what was taken. */
     List<PlannedAction> actions(LeaveRecord taken, List<Application> applications) {
-        return withJoinAndWaits(undoing(taken, node, host, applications));
+        return withJoinAndWaits(undoing(taken, node, host, applications, GroupSequence::returning));
     }
 
     private List<PlannedAction> withJoinAndWaits(List<PlannedAction> puttingBack) {
@@ -150,20 +153,34 @@ public record RejoinPlan(
 
     /** Returns the texts for {@link #back}. They are part of the hash. */
     public static List<String> undoing(LeaveRecord record) {
-        return undoing(record, "", "", List.of()).stream()
+        return texts(record, GroupSequence::returning);
+    }
+
+    /** Returns the same texts in a fixed order, for a hash that is computed from the record each time. */
+    static List<String> undoingByKind(LeaveRecord record) {
+        return texts(record, GroupSequence::returningByKind);
+    }
+
+    private static List<String> texts(
+            LeaveRecord record, BiFunction<GroupSequence, Boolean, List<GroupRequest>> order) {
+        return undoing(record, "", "", List.of(), order).stream()
                 .map(PlannedAction::what)
                 .toList();
     }
 
     private static List<PlannedAction> undoing(
-            LeaveRecord record, String node, String host, List<Application> applications) {
+            LeaveRecord record,
+            String node,
+            String host,
+            List<Application> applications,
+            BiFunction<GroupSequence, Boolean, List<GroupRequest>> order) {
         List<PlannedAction> actions = new ArrayList<>();
         GroupActions rows = new GroupActions(node, applications);
         GroupWork work = GroupWork.returning(record, host);
-        MountOrder.returning(record.groups(), record.mounts(), host).stream()
+        MountOrder.returning(record.groups(), record.mounts(), order.apply(work.sequence(), true)).stream()
                 .flatMap(step -> mounting(rows, step))
                 .forEach(action -> actions.add(action.doneBy("mountFileSystems")));
-        work.requests(false).stream()
+        order.apply(work.sequence(), false).stream()
                 .flatMap(rows::forRequest)
                 .forEach(action -> actions.add(action.doneBy("bringGroupsBack")));
         LeaveRecord.lastFirst(record.applications())

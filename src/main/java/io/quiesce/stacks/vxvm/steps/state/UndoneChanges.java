@@ -77,7 +77,7 @@ public final class UndoneChanges {
 
     private static boolean isBackOrGone(Vcs vcs, GroupMove move, String host) {
         return vcs.group(move.group())
-                .map(group -> move.runsOn(group, move.origin(host)) || !group.mayRunOn(move.origin(host)))
+                .map(group -> move.isUndone(group, host) || !group.mayRunOn(move.origin(host)))
                 .orElse(true);
     }
 

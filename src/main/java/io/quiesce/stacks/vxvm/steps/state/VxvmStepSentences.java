@@ -5,6 +5,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
+import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
@@ -49,6 +50,16 @@ public final class VxvmStepSentences {
                 .toList();
         return "The service group %s %s."
                 .formatted(group.name(), states.isEmpty() ? "runs nowhere" : "is " + Naming.all(states));
+    }
+
+    /** Returns sentences to append about the other systems that could take the group; empty if there are none. */
+    static String alternatives(GroupRequest request, List<String> systems) {
+        if (systems.isEmpty()) {
+            return "";
+        }
+        boolean isOfLeave = request.takesAway() || request.arrives();
+        return " VCS could start %s on %s.".formatted(request.move().group(), String.join(" or ", systems))
+                + (isOfLeave ? " If you bring it online there by hand, a retry goes on from that state." : "");
     }
 
     /** Says whose mounts are being drained, and whether that group is down meanwhile. */

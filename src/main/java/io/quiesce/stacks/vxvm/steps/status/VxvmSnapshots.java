@@ -50,6 +50,7 @@ final class VxvmSnapshots implements StackSnapshots {
         ClusterMembers probe = new ClusterMembers(context);
         Map<String, Reading<Member>> readings = probe.probeStorage(cluster, answering);
         undone.close(context, readings);
+        changes.followVisitors(context);
         return new ServicesOfMembers(readings, probe.clusterMounts(cluster, answering))
                 .toSnapshot(new StorageResults(cluster, readings, CheckMembers.ASSESS_RECOVERY));
     }

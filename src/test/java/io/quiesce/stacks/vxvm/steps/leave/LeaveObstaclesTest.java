@@ -120,7 +120,8 @@ class LeaveObstaclesTest {
 
     @Test
     void aRawVolumeThatIsOpenIsAnObstacleAndItsHolderIsNamed() {
-        VolumeUsage raw = new VolumeUsage(1, List.of(volume("oradg/oravol", true)), List.of(), Map.of(), Map.of());
+        VolumeUsage raw =
+                new VolumeUsage(1, List.of(volume("oradg/oravol", true)), List.of(), Map.of(), Map.of(), Map.of());
 
         assertThat(open(read(raw), false, ORACLE)).singleElement().asString().contains("pid 4242");
     }

@@ -43,7 +43,7 @@ class EarlierReleasePlanTest {
     }
 
     @Test
-    void keepsItsCommands() {
+    void keepsItsCommandsAndStartsAParentOnceItsChildHasMoved() {
         assertThat(stored.plan().actions())
                 .filteredOn(action -> action.command() != null)
                 .map(PlannedAction::command)
@@ -53,8 +53,8 @@ class EarlierReleasePlanTest {
                         "hagrp -switch ora_sg -to vx1.lab",
                         "hagrp -online web_sg -sys vx3.lab",
                         "hagrp -switch mnt_sg -to vx1.lab",
-                        "hagrp -offline lock_sg -sys vx2.lab",
                         "hagrp -online app_sg -sys vx1.lab",
+                        "hagrp -offline lock_sg -sys vx2.lab",
                         "umount /hand",
                         "hagrp -offline cvm -sys vx2.lab");
     }

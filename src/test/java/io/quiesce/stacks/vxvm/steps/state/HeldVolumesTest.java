@@ -23,7 +23,7 @@ class HeldVolumesTest {
     private static final Holder ORACLE = new Holder(HolderKind.PROCESS, "pid 4242 (oracle, user oracle)");
 
     private static VolumeUsage held(Map<String, List<Holder>> holders) {
-        return new VolumeUsage(1, List.of(), List.of(), holders, Map.of());
+        return new VolumeUsage(1, List.of(), List.of(), holders, Map.of(), Map.of());
     }
 
     @Test
@@ -131,6 +131,7 @@ class HeldVolumesTest {
                         List.of(nested, editor),
                         "webdg/web",
                         List.of(new Holder(HolderKind.MOUNT, "/web"), editor)),
+                Map.of(),
                 Map.of());
 
         assertThat(HeldVolumes.ofMounts(usage, Set.of("/oradata")).allHolders())

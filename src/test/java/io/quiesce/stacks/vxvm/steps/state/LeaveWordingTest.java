@@ -34,7 +34,7 @@ class LeaveWordingTest {
     private static final Cluster CLUSTER = new Cluster("vx", Stack.called("any"), List.of(), List.of());
 
     private static final Reading<VolumeUsage> NOTHING_OPEN =
-            new Reading.Read<>(new VolumeUsage(3, List.of(), List.of(), Map.of(), Map.of()));
+            new Reading.Read<>(new VolumeUsage(3, List.of(), List.of(), Map.of(), Map.of(), Map.of()));
 
     private static final LeavePlan MASTER = new LeavePlan(
             "vx-lab",
@@ -169,7 +169,12 @@ class LeaveWordingTest {
         List<Holder> ofDatabase = List.of(
                 new Holder(HolderKind.MOUNT, "/oradata"), new Holder(HolderKind.PROCESS, "pid 7 (vi, user root)"));
         VolumeUsage volumeUsage = new VolumeUsage(
-                2, List.of(), List.of(), Map.of("webdg/logvol", ofLogs, "oradg/oravol", ofDatabase), Map.of());
+                2,
+                List.of(),
+                List.of(),
+                Map.of("webdg/logvol", ofLogs, "oradg/oravol", ofDatabase),
+                Map.of(),
+                Map.of());
 
         assertThat(leave(MASTER, new Reading.Read<>(volumeUsage)).volumes())
                 .containsExactly(
@@ -188,7 +193,8 @@ class LeaveWordingTest {
         List<Holder> many = IntStream.range(0, 300)
                 .mapToObj(pid -> new Holder(HolderKind.PROCESS, "pid " + pid))
                 .toList();
-        VolumeUsage volumeUsage = new VolumeUsage(1, List.of(), List.of(), Map.of("oradg/oravol", many), Map.of());
+        VolumeUsage volumeUsage =
+                new VolumeUsage(1, List.of(), List.of(), Map.of("oradg/oravol", many), Map.of(), Map.of());
 
         assertThat(leave(MASTER, new Reading.Read<>(volumeUsage)).volumes()).hasSize(300);
     }

@@ -53,6 +53,7 @@ class MountDrainTest {
                                 .toList(),
                         "dg/other",
                         List.of(new Holder(HolderKind.MOUNT, "/other"), EDITOR)),
+                Map.of(),
                 Map.of());
     }
 
