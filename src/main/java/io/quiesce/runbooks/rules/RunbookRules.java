@@ -7,6 +7,7 @@ import io.quiesce.runbooks.rules.checks.AbortRules;
 import io.quiesce.runbooks.rules.checks.CallRules;
 import io.quiesce.runbooks.rules.checks.ErrorRules;
 import io.quiesce.runbooks.rules.checks.ExpressionRules;
+import io.quiesce.runbooks.rules.checks.FlowRules;
 import io.quiesce.runbooks.rules.checks.FormRules;
 import io.quiesce.runbooks.rules.checks.Lengths;
 import io.quiesce.runbooks.rules.checks.LimitRules;
@@ -108,11 +109,15 @@ public final class RunbookRules implements DeploymentRules {
             case CALL_BINDING -> CallRules.callBinding(contents);
             case HISTORY_TIME_TO_LIVE -> ProcessRules.historyTimeToLive(contents);
             case TEXT_TOO_LONG -> Lengths.textTooLong(contents);
+            case UNREACHABLE_ELEMENT -> contents.all().flatMap(FlowRules::unreachableElement);
+            case DEAD_END -> contents.all().flatMap(FlowRules::deadEnd);
+            case EMPTY_TASK -> contents.all().flatMap(FlowRules::emptyTask);
             case UNKNOWN_STEP -> StepRules.unknownStep(contents);
             case FOREIGN_CODE -> MarkupRules.foreignCode(contents);
             case ASYNC_BEFORE -> StepRules.asyncBefore(contents);
             case UNKNOWN_PARAMETER -> contents.stepTasks().flatMap(ParameterRules::unknownParameter);
-            case MISSING_PARAMETER -> VariableRules.missingParameter(contents);
+            case MISSING_PARAMETER ->
+                Stream.concat(VariableRules.missingParameter(contents), ParameterRules.emptyMapping(contents));
             case REFUSED_VALUE ->
                 Stream.concat(ParameterRules.refusedValue(contents), ProcessRules.unknownPurpose(contents));
             case UNKNOWN_NODES -> ParameterRules.unknownNodes(contents);
@@ -124,6 +129,7 @@ public final class RunbookRules implements DeploymentRules {
             case UNCAUGHT_ERROR -> ErrorRules.uncaughtError(contents);
             case UNKNOWN_ERROR -> ErrorRules.unknownError(contents);
             case ENDLESS_WAIT -> WaitRules.endlessWait(contents);
+            case ENDLESS_LOOP -> WaitRules.endlessLoop(contents);
             case LEASE_NOT_FIRST ->
                 contents.all().filter(ProcessRules::isRunbook).flatMap(LockFirstRule::lockNotFirst);
             case SECOND_ABORT_HANDLER ->

@@ -51,6 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.runbooks.Sketch;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -112,6 +113,7 @@ class BrokenRunbooksTest {
         return Stream.of(
                         files(),
                         processes(),
+                        arrows(),
                         steps(),
                         parameters(),
                         variables(),
@@ -168,6 +170,49 @@ class BrokenRunbooksTest {
                         UNCALLED_PHASE,
                         bpmn("hand-over-master"),
                         "hand-over-master"));
+    }
+
+    private static Stream<Mutation> arrows() {
+        return Stream.of(
+                when("a step that no arrow reaches", SHUTDOWN)
+                        .sketching(sketch -> sketch.copy(
+                                        sketch.byId("Call_FlushVolumes"), sketch.byId("Call_FlushVolumes"))
+                                .setAttribute("id", "Stray"))
+                        .breaks(Rule.UNREACHABLE_ELEMENT, "Stray"),
+                when("an arrow straight to the end", SHUTDOWN)
+                        .sketching(sketch -> sketch.lead(
+                                sketch.byId("Flow_StopVirtualMachines_FlushVolumes"),
+                                sketch.byId("End_AllPhasesAreOver")))
+                        .breaks(Rule.UNREACHABLE_ELEMENT, "Call_FlushVolumes"),
+                when("an end of a sub-process deleted", SHUTDOWN)
+                        .erasing("End_AllPhasesAreOver")
+                        .breaks(Rule.DEAD_END, "Call_PowerOffBackend"),
+                when("an end in a phase deleted", SHUTDOWN, "power-off-nodes")
+                        .erasing("End_NodesAreDown")
+                        .breaks(Rule.DEAD_END, "Task_WaitUntilDown"),
+                when("an arrow that leads back without a pause", ASSESS)
+                        .sketching(sketch -> sketch.lead(
+                                sketch.byId("Flow_AnythingToRecover_NothingNeedsRecovery"),
+                                sketch.byId("Task_AssessRecovery")))
+                        .breaks(Rule.ENDLESS_LOOP, "Task_AssessRecovery"),
+                when("a task without a template", SHUTDOWN)
+                        .sketching(sketch -> insertTask(sketch, "task"))
+                        .breaks(Rule.EMPTY_TASK, "Idle"),
+                when("a manual task", SHUTDOWN)
+                        .sketching(sketch -> insertTask(sketch, "manualTask"))
+                        .breaks(Rule.EMPTY_TASK, "Idle"),
+                when("an empty command", REJOIN)
+                        .replacing("sourceExpression=\"inventory:after\"", "sourceExpression=\"\"")
+                        .breaks(Rule.MISSING_PARAMETER, "Call_AfterHook"),
+                when("a runbook that is not executable", SHUTDOWN)
+                        .replacing("isExecutable=\"true\"", "isExecutable=\"false\"")
+                        .breaks(NO_RUNBOOK, SHUTDOWN));
+    }
+
+    private static void insertTask(Sketch sketch, String kind) {
+        Element task = sketch.add(sketch.byId("Call_FlushVolumes"), kind, "Task");
+        task.setAttribute("id", "Idle");
+        sketch.insertBefore(sketch.byId("Call_FlushVolumes"), task);
     }
 
     private static Stream<Mutation> processes() {
@@ -549,7 +594,13 @@ class BrokenRunbooksTest {
     void isRefusedByItsRuleAtItsElementAndByNoOther(Mutation mutation) {
         Map<String, String> broken = mutation.change().apply(runbook(mutation.runbook()));
 
-        assertThat(Shipped.broken(broken)).singleElement().satisfies(violation -> {
+        // a mutation that moves an arrow may also leave loose ends
+        Stream<Violation> found = Shipped.broken(broken).stream()
+                .filter(violation ->
+                        !Set.of(Rule.UNREACHABLE_ELEMENT, Rule.DEAD_END).contains(violation.rule())
+                                || violation.rule() == mutation.rule());
+
+        assertThat(found).singleElement().satisfies(violation -> {
             assertThat(violation.rule()).as(violation.problem()).isEqualTo(mutation.rule());
             assertThat(violation.file()).isEqualTo(mutation.file());
             if (!mutation.file().endsWith(".form")) {
@@ -558,6 +609,36 @@ class BrokenRunbooksTest {
             assertThat(violation.problem()).endsWith(".");
             assertThat(violation.remedy()).endsWith(".");
         });
+    }
+
+    @Test
+    void sayWhatToDoAboutAnEmptyCommandOrAChangeThatIsDeclaredReadOnly() {
+        String command = "sourceExpression=\"inventory:after\"";
+        Map<String, String> empty = swapped(runbook(REJOIN), bpmn(REJOIN), command, "sourceExpression=\"\"");
+        Map<String, String> readOnly = when("", REJOIN)
+                .sketching(sketch -> {
+                    Element hook = sketch.byId("Call_AfterHook");
+                    sketch.insertBefore(
+                            hook,
+                            sketch.caught(sketch.step(
+                                    hook,
+                                    "runCommand",
+                                    "nodes",
+                                    "all",
+                                    "command",
+                                    "systemctl stop ledger",
+                                    "acts",
+                                    "no")));
+                })
+                .change()
+                .apply(runbook(REJOIN));
+
+        assertThat(Shipped.broken(empty))
+                .extracting(Violation::problem)
+                .containsExactly("The field 'Command' of 'Run pending reboot.after hooks' is empty.");
+        assertThat(Shipped.broken(readOnly))
+                .extracting(Violation::remedy)
+                .containsExactly("Answer 'Does it change something?' with yes, and draw the task after the approval.");
     }
 
     @Test

@@ -36,7 +36,8 @@ class CheckingWorkTest {
     void forksInARowDoNotMultiply() {
         String forks = Xml.repeat(
                 60,
-                i -> "<parallelGateway id='G%1$d'/><task id='T%1$d'/><parallelGateway id='J%1$d'/>".formatted(i)
+                i -> "<parallelGateway id='G%1$d'/><intermediateThrowEvent id='T%1$d'/><parallelGateway id='J%1$d'/>"
+                                .formatted(i)
                         + flows(i == 0 ? "Lease" : "J" + (i - 1), "G" + i, "T" + i, "J" + i)
                         + flows("G" + i, "J" + i));
 

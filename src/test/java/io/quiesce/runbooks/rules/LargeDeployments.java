@@ -39,7 +39,7 @@ public final class LargeDeployments {
     }
 
     private static String boxes(int from, int to) {
-        StringBuilder text = new StringBuilder("<task id='P%d'/>".formatted(to));
+        StringBuilder text = new StringBuilder("<intermediateThrowEvent id='P%d'/>".formatted(to));
         for (int i = to - 1; i >= from; i--) {
             String[] around = box("P" + i, flows("P" + i + "_Start", "P" + (i + 1), "P" + i + "_End") + "|")
                     .split("\\|");
@@ -52,7 +52,8 @@ public final class LargeDeployments {
     public static Map<String, String> gateways(int count, boolean readAgain) {
         String choices = repeat(
                 count,
-                i -> "<exclusiveGateway id='G%1$d' default='G%1$d-G%2$d'/><task id='T%1$d'/>".formatted(i, i + 1)
+                i -> "<exclusiveGateway id='G%1$d' default='G%1$d-G%2$d'/><intermediateThrowEvent id='T%1$d'/>"
+                                .formatted(i, i + 1)
                         + flows("G" + i, "G" + (i + 1))
                         + flowIf("G" + i, "T" + i, "${v%d}".formatted(i))
                         + flows("T" + i, "G" + (i + 1)));
@@ -80,7 +81,7 @@ public final class LargeDeployments {
                             "<startEvent id='Start'/><endEvent id='End'/>"
                                     + flows("Start", "P0", "End")
                                     + boxes(0, depth)
-                                            .replace("<task id='P%d'/>".formatted(depth), inner)
+                                            .replace("<intermediateThrowEvent id='P%d'/>".formatted(depth), inner)
                                             .replace("'P%d'".formatted(depth), "'Box'")));
         }
         return files;

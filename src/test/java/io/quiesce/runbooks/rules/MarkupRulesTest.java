@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The allow-lists of elements, attributes and expressions apply to the whole file. */
 class MarkupRulesTest {
 
-    private static final String TASK = "<task id='T'/>";
+    private static final String TASK = "<userTask id='T'/>";
 
     @ParameterizedTest
     @ValueSource(
@@ -28,15 +28,15 @@ class MarkupRulesTest {
                 "<businessRuleTask id='T' camunda:decisionRef='d'/>",
                 "<userTask id='T' camunda:formHandlerClass='java.lang.Object'/>",
                 "<userTask id='T' xmlns:a='http://activiti.org/bpmn' a:formHandlerClass='java.lang.Object'/>",
-                "<task id='T' camunda:class='java.lang.Object'/>",
-                "<task id='T' camunda:inventedLater='x'/>",
-                "<task id='T'><extensionElements><camunda:field name='f' stringValue='v'/></extensionElements></task>",
-                "<task id='T'><extensionElements><camunda:connector/></extensionElements></task>",
-                "<task id='T'><multiInstanceLoopCharacteristics><extensionElements><camunda:executionListener class='C'/>"
-                        + "</extensionElements></multiInstanceLoopCharacteristics></task>",
-                "<task id='T'><extensionElements><camunda:inputOutput><camunda:inputParameter name='p'><camunda:list>"
+                "<userTask id='T' camunda:class='java.lang.Object'/>",
+                "<userTask id='T' camunda:inventedLater='x'/>",
+                "<userTask id='T'><extensionElements><camunda:field name='f' stringValue='v'/></extensionElements></userTask>",
+                "<userTask id='T'><extensionElements><camunda:connector/></extensionElements></userTask>",
+                "<userTask id='T'><multiInstanceLoopCharacteristics><extensionElements><camunda:executionListener class='C'/>"
+                        + "</extensionElements></multiInstanceLoopCharacteristics></userTask>",
+                "<userTask id='T'><extensionElements><camunda:inputOutput><camunda:inputParameter name='p'><camunda:list>"
                         + "<x:script xmlns:x='urn:x' scriptFormat='juel'>1</x:script>"
-                        + "</camunda:list></camunda:inputParameter></camunda:inputOutput></extensionElements></task>",
+                        + "</camunda:list></camunda:inputParameter></camunda:inputOutput></extensionElements></userTask>",
                 "<userTask id='T'><extensionElements><camunda:formData><camunda:formField id='f' type='string'>"
                         + "<camunda:validation><camunda:constraint name='validator' config='C'/></camunda:validation>"
                         + "</camunda:formField></camunda:formData></extensionElements></userTask>",

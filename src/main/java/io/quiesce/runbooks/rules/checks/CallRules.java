@@ -14,12 +14,7 @@ public final class CallRules {
     private CallRules() {}
 
     public static Stream<Violation> noRunbook(Contents contents) {
-        if (!contents.diagrams().isEmpty()
-                || !contents.read().violations().isEmpty()
-                || contents.files().isEmpty()) {
-            return Stream.empty();
-        }
-        if (!contents.read().notExecutable().isEmpty()) {
+        if (lacksExecutableRunbook(contents)) {
             return contents.read().notExecutable().entrySet().stream()
                     .map(process -> new Violation(
                             process.getValue(),
@@ -27,6 +22,11 @@ public final class CallRules {
                             Rule.NO_RUNBOOK,
                             "The process is not executable, so it cannot run.",
                             "Set 'Executable' of the process, or of its pool."));
+        }
+        if (!contents.diagrams().isEmpty()
+                || !contents.read().violations().isEmpty()
+                || contents.files().isEmpty()) {
+            return Stream.empty();
         }
         return Stream.of(new Violation(
                 contents.files().get(0),
@@ -36,9 +36,16 @@ public final class CallRules {
                 "Deploy it together with the runbook that uses it."));
     }
 
+    /** Whether nothing can be started, and some file has only processes that are not executable. */
+    private static boolean lacksExecutableRunbook(Contents contents) {
+        return contents.reached().isEmpty()
+                && contents.read().notExecutable().values().stream()
+                        .anyMatch(file -> contents.all().map(Diagram::file).noneMatch(file::equals));
+    }
+
     public static Stream<Violation> uncalledPhase(Contents contents) {
         return contents.all()
-                .filter(diagram -> !contents.reached().contains(diagram.id()))
+                .filter(diagram -> !contents.reached().contains(diagram.id()) && !lacksExecutableRunbook(contents))
                 .filter(diagram -> !mayBeCalled(contents, diagram))
                 .map(diagram -> diagram.violation(
                         Rule.UNCALLED_PHASE,

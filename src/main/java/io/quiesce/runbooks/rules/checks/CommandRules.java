@@ -85,12 +85,21 @@ final class CommandRules {
         return isChange && input.equals("command")
                 ? Optional.empty()
                 : ShellWords.findChangingProgram(line)
-                        .map(program -> input.equals("command")
-                                        && given.step().input("acts").isPresent()
-                                ? "'%s' changes something, and the task says that its command only reads"
-                                        .formatted(program)
-                                : "'%s' changes something, and '%s' must only read".formatted(program, input))
-                        .map(given::refused);
+                        .map(
+                                program -> input.equals("command")
+                                                && given.step().input("acts").isPresent()
+                                        ? given.where()
+                                                .violation(
+                                                        Rule.REFUSED_VALUE,
+                                                        "'%s' changes something, and the task says that its command only reads."
+                                                                .formatted(program),
+                                                        "Answer 'Does it change something?' with yes, and draw the task after the approval.")
+                                        : given.where()
+                                                .violation(
+                                                        Rule.REFUSED_VALUE,
+                                                        "'%s' changes something, and '%s' must only read."
+                                                                .formatted(program, input),
+                                                        "Move the change into a task of its own, with the template 'Run command, ask if it fails'."));
     }
 
     private Optional<Violation> valueAsCode(GivenInputs given, String line) {

@@ -4,6 +4,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.FactSyntax;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 
 /** Checks the literal inputs of steps, whether from task parameters or from variables with a fixed value. */
 public final class ParameterRules {
@@ -40,6 +43,28 @@ public final class ParameterRules {
                                 .formatted(
                                         use.step().name(), name, known.isEmpty() ? "none" : String.join(", ", known)),
                         "Remove it or correct its name."));
+    }
+
+    /** A template writes a mapping even if its field is empty. The engine's own refusal would not name the field. */
+    public static Stream<Violation> emptyMapping(Contents contents) {
+        return contents.calls().flatMap(call -> Diagram.extensions(call.element(), CamundaIn.class)
+                .filter(in -> in.getCamundaSourceExpression() == null
+                        && in.getDomElement().hasAttribute("sourceExpression"))
+                .filter(in -> !CallActivityInputs.MAY_BE_EMPTY.contains(String.valueOf(in.getCamundaTarget())))
+                .map(in -> call.violation(
+                        Rule.MISSING_PARAMETER,
+                        "The field '%s' of '%s' is empty."
+                                .formatted(labelOf(contents, call, in), Diagram.nameOf(call.element())),
+                        "Fill it in, in the Modeler's properties panel.")));
+    }
+
+    private static String labelOf(Contents contents, Located<CallActivity> call, CamundaIn in) {
+        String name = String.valueOf(in.getCamundaTarget());
+        return contents.stepsWithin(call.diagram(), call.element())
+                .flatMap(step -> step.input(name).stream())
+                .map(StepInput::label)
+                .findFirst()
+                .orElse(name);
     }
 
     public static Stream<Violation> refusedValue(Contents contents) {

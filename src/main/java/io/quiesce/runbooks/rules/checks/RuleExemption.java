@@ -36,6 +36,7 @@ public record RuleExemption(String file, String element, String name, Rule rule,
     private static final Set<Rule> POSSIBLE = EnumSet.of(
             Rule.ABANDONMENT_IGNORED,
             Rule.ENDLESS_WAIT,
+            Rule.ENDLESS_LOOP,
             Rule.LOOP_OVER_HOSTS,
             Rule.STEP_TOO_EARLY,
             Rule.STEP_WITHOUT_ITS_END,

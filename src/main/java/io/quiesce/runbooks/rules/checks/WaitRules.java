@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.CatchEvent;
 import org.camunda.bpm.model.bpmn.instance.ConditionalEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
@@ -53,6 +55,38 @@ public final class WaitRules {
     public static Stream<Violation> endlessWait(Contents contents) {
         WaitRules rules = new WaitRules(contents.steps().variables().withRole(VariableRole.REQUESTS_ROUND));
         return contents.all().flatMap(rules::endlessWait);
+    }
+
+    /** A loop that neither pauses nor asks would repeat its commands as fast as the hosts answer. */
+    public static Stream<Violation> endlessLoop(Contents contents) {
+        WaitRules rules = new WaitRules(contents.steps().variables().withRole(VariableRole.REQUESTS_ROUND));
+        return contents.all().flatMap(rules::endlessLoop);
+    }
+
+    private Stream<Violation> endlessLoop(Diagram diagram) {
+        Function<FlowNode, List<FlowNode>> atOnce = node ->
+                diagram.subtreeOf(node, CatchEvent.class).anyMatch(event -> isTimer(event) || waitsForAnEvent(event))
+                                || node instanceof ReceiveTask
+                        ? List.of()
+                        : next(diagram, node);
+        List<Violation> violations = new ArrayList<>();
+        Set<FlowNode> reported = new HashSet<>();
+        // a run enters a loop where two arrows meet
+        for (FlowNode node : diagram.all(FlowNode.class)
+                .filter(one -> diagram.flowsTo(one) > 1)
+                .toList()) {
+            Set<FlowNode> following = Diagram.reachable(atOnce.apply(node), atOnce);
+            if (following.contains(node) && !reported.contains(node) && !isLimitedAround(diagram, node)) {
+                reported.addAll(following);
+                violations.add(diagram.violation(
+                        Rule.ENDLESS_LOOP,
+                        node,
+                        "The arrows lead back to '%s' without a timer or a question, so a run could go round for ever."
+                                .formatted(FlowRules.label(node)),
+                        "Lead the arrow that comes back on to the next step, or draw a question into the loop."));
+            }
+        }
+        return violations.stream();
     }
 
     private Stream<Violation> endlessWait(Diagram diagram) {
