@@ -23,6 +23,7 @@ import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.RunTimes;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.lock.WaitingRuns;
+import io.quiesce.run.row.RunRow;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
@@ -67,6 +68,7 @@ final class RunEnd {
     private final Decisions decisions;
     private final WaitingRuns waiting;
     private final List<ClusterLockListener> stateWatchers;
+    private final ResultCheck resultCheck;
 
     RunEnd(
             ClusterLocks locks,
@@ -83,7 +85,9 @@ final class RunEnd {
             OutstandingItems outstandingItems,
             Decisions decisions,
             WaitingRuns waiting,
-            List<ClusterLockListener> stateWatchers) {
+            List<ClusterLockListener> stateWatchers,
+            ResultCheck resultCheck) {
+        this.resultCheck = resultCheck;
         this.results = results;
         this.outstandingItems = outstandingItems;
         this.locks = locks;
@@ -120,6 +124,10 @@ final class RunEnd {
             if (reachedAnEnd(process)) {
                 changes.closeOfRun(runId);
                 results.closeAll(runId, lock.person());
+                endEvent(process, Objects.toString(process.getVariable("outcome"), ""))
+                        .or(() -> endEvent(process, String.valueOf(process.getActivityId())))
+                        .flatMap(end -> resultCheck.findFailure(lock, process.getProcessDefinitionId(), end))
+                        .ifPresent(why -> fail(process, why));
                 listeners.forEach(listener -> listener.onRunEnded(runId));
                 if (!locks.isEffectUnknown(runId)) {
                     locks.release(runId);
@@ -139,6 +147,31 @@ final class RunEnd {
                 deleted(lock, person.name(), process.getDeleteReason());
             }
         });
+    }
+
+    /**
+     * Ends the run of a token that has no arrow to follow. The engine would take that for the end of its phase, and go
+     * on with the next one. The clean-up is that of a deleted run.
+     */
+    void stoppedShort(ExecutionEntity token, String element) {
+        String runId = token.getRootProcessInstanceId();
+        String why = "no arrow leaves '%s' in %s"
+                .formatted(element, token.getProcessDefinition().getKey());
+        if (readOnly.stop(runId, "The run stopped, because %s.".formatted(why))) {
+            return;
+        }
+        ExecutionEntity process = token.getProcessInstance();
+        while (process.getSuperExecution() != null) {
+            process = process.getSuperExecution().getProcessInstance();
+        }
+        fail(process, why);
+        process.deleteCascade(RunRow.UNFINISHED, true, true, true, false);
+    }
+
+    private void fail(ExecutionEntity process, String why) {
+        outstandingItems.save(process.getId(), OutstandingKind.FAILURE, List.of(why));
+        process.setVariable("outcome", RunRow.FAILED);
+        transcript.note(process.getId(), "", "The run has failed, because %s.".formatted(why));
     }
 
     private void endWaiting(WaitingRun run, ExecutionEntity process) {
@@ -215,8 +248,10 @@ final class RunEnd {
         changes.closeOfRun(lock.runId());
         results.closeAll(lock.runId(), lock.person());
         children.saveEnd(lock.runId(), "", false);
-        // an abort has already written its own note
-        if (aborted.find(lock.runId()).isEmpty()) {
+        // a failure and an abort have already written their own notes
+        if (!outstandingItems.findObjects(lock.runId(), OutstandingKind.FAILURE).isEmpty()) {
+            recordEnd(lock, RunRow.FAILED, RunRow.FAILED, false);
+        } else if (aborted.find(lock.runId()).isEmpty()) {
             log.info("run {} of {} on {} was deleted", lock.runId(), lock.runbook(), lock.cluster());
             String by = person.isEmpty() ? "" : " by " + person;
             String why = reason == null || reason.isBlank() ? "." : ": " + reason;

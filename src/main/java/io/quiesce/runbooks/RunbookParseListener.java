@@ -57,6 +57,7 @@ import org.springframework.stereotype.Component;
  *   <li>A standing approval that covers a plan takes the place of its task.
  *   <li>The results of checks join the plan when a run reaches its approval.
  *   <li>An end with the property {@code sets} sets that variable; an end of a run sets {@code outcome} to its own id.
+ *   <li>A token that has no arrow to follow fails its run.
  *   <li>An end that counts as done waits for the final check of its run.
  *   <li>A process that is not for Tasklist is a phase: it can be called, but not started by itself.
  *   <li>Each sequence flow taken is written to the transcript.
@@ -109,6 +110,8 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         process.addBuiltInListener(ExecutionListener.EVENTNAME_END, (ExecutionListener)
                 execution -> runEnd.getObject().ended((ExecutionEntity) execution));
         listenBehindGatewaysOfEvents(element, process);
+        ReachedEnd.catchDeadEnds(
+                element, process, (token, at) -> runEnd.getObject().stoppedShort(token, at));
         if (!process.isStartableInTasklist()) {
             process.addBuiltInListener(
                     ExecutionListener.EVENTNAME_START, (ExecutionListener) RunbookParseListener::refuseUnlessCalled);

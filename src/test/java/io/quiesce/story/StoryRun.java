@@ -54,6 +54,11 @@ public final class StoryRun {
             assertThat(answer.status()).as(answer.message()).isEqualTo(204);
         }
 
+        /** Returns whether the operator's answer was taken. */
+        public boolean accepts(String choice) {
+            return send("operator", choice).ok();
+        }
+
         /** Asserts that the answer is refused, with these words, and that the question stays open. */
         public Question refuses(String person, String choice, String... words) {
             Desk.Answer answer = send(person, choice);

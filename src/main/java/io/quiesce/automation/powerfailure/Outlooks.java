@@ -98,6 +98,8 @@ public final class Outlooks implements ReadOnlyRunEndListener {
     private boolean isDue(OutlookRows.@Nullable Row row, Approval approval) {
         return row == null
                 || row.approval() != approval.no()
+                // an upgrade may have changed the rules that the shutdown must pass
+                || row.startedAt().isBefore(watch.since())
                 || !clock.instant().isBefore(row.startedAt().plus(EVERY));
     }
 

@@ -22,6 +22,13 @@ public final class EngineViews {
             (select C.PROC_INST_ID_ as caller, P.ID_ as phase
             from ACT_RU_EXECUTION C join ACT_RU_EXECUTION P on P.SUPER_EXEC_ = C.ID_)""";
 
+    /** The calls and user tasks that runs have reached. Each has either the instance that it called, or its task. */
+    public static final String PAST_CALLS_AND_TASKS =
+            """
+            (select ROOT_PROC_INST_ID_ as run, PROC_INST_ID_ as instance_id, ACT_ID_ as element,
+                    coalesce(CALL_PROC_INST_ID_, TASK_ID_) as id
+             from ACT_HI_ACTINST where CALL_PROC_INST_ID_ is not null or TASK_ID_ is not null)""";
+
     /** The versions of all processes. The engine's own query parses the diagram of each result. */
     public static final String DEFINITIONS =
             """

@@ -37,8 +37,12 @@ public record OutstandingItem(OutstandingKind kind, int number, List<String> thi
                 Stream.concat(things.stream(), other.things.stream()).toList());
     }
 
-    /** Such as {@code 3 volumes were not flushed}. The losses of a final check are named instead of counted. */
+    /** Such as {@code 3 volumes were not flushed}. Clauses are named instead of counted. */
     public String phrase() {
-        return kind == OutstandingKind.FINAL_CHECK ? "but " + Naming.firstFew(things, MAX_NAMED) : kind.phrase(number);
+        return switch (kind) {
+            case FAILURE -> "because " + Naming.firstFew(things, MAX_NAMED);
+            case FINAL_CHECK -> "but " + Naming.firstFew(things, MAX_NAMED);
+            default -> kind.phrase(number);
+        };
     }
 }

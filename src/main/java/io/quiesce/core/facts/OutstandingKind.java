@@ -2,6 +2,8 @@ package io.quiesce.core.facts;
 
 /** What is outstanding in an {@link OutstandingItem}: the type of its objects, and what is wrong with them. */
 public enum OutstandingKind {
+    /** The run has failed, whichever end it reached. Its object is a clause, such as {@code db-2 is not off}. */
+    FAILURE("problem", "made the run fail", "made the run fail"),
     /** Its objects are clauses that name a loss, such as {@code host db-2 is down}. */
     FINAL_CHECK("problem", "was found by the final check", "were found by the final check"),
     UNFLUSHED("volume", "was not flushed", "were not flushed"),

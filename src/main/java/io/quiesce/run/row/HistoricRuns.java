@@ -27,12 +27,14 @@ final class HistoricRuns {
     private static final String ROOTS =
             """
             select p.*, c.parent_id, r.kind, r.routine, r.answer, a.person as aborted_by, a.reason as abort_reason,
+                   f.kind as failure,
                 c.parent_id is not null and (s.cluster is null or c.cluster is null or s.cluster = c.cluster) as is_turn
             from ACT_HI_PROCINST p
             left join child_run c on c.child_id = p.ID_
             left join series s on s.root_id = c.parent_id
             left join read_only_run r on r.root_id = p.ID_
             left join aborted_run a on a.root_id = p.ID_
+            left join debt f on f.root_id = p.ID_ and f.kind = 'FAILURE'
             where p.ID_ in (:ids) and p.SUPER_PROCESS_INSTANCE_ID_ is null""";
 
     private final JdbcClient jdbc;
@@ -98,6 +100,9 @@ final class HistoricRuns {
         if ("PLAN_ONLY".equals(root.getString("kind")) && root.getString("answer") != null) {
             Readiness.Answer answer = Readiness.Answer.valueOf(root.getString("answer"));
             return new Result(RunState.planned, answer.outcome(), "Plan only: " + answer.label());
+        }
+        if (root.getString("failure") != null) {
+            return new Result(RunState.ended, RunRow.FAILED, RunRow.UNFINISHED);
         }
         String why = root.getString("DELETE_REASON_");
         // REST and Cockpit set "externally terminated"; the Java API sets only a delete reason

@@ -33,6 +33,12 @@ public record RunRow(
     /** The outcome of a run that was to start later, and could not begin in time. */
     public static final String MISSED = "Missed";
 
+    /** The outcome of a run that stopped without an end event, or whose end event said more than had happened. */
+    public static final String FAILED = "Failed";
+
+    /** The ending of such a run. */
+    public static final String UNFINISHED = "Did not finish";
+
     /** An abort by the scheduler means that the run has missed its start time. */
     public static String outcomeOfAbortBy(String person) {
         return person.equals(Starter.SCHEDULE) ? MISSED : ABORTED;

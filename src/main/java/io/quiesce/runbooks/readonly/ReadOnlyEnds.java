@@ -106,6 +106,13 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
         queueEnd(run);
     }
 
+    /** Stops the run if it is read-only, and returns whether it is. */
+    public boolean stop(String runId, String why) {
+        Optional<ReadOnlyRun> run = runs.find(runId);
+        run.ifPresent(found -> stop(found, why));
+        return run.isPresent();
+    }
+
     private void queueEnd(ReadOnlyRun run) {
         work.getObject()
                 .beginBeside(

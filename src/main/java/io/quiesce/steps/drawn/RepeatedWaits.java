@@ -103,7 +103,8 @@ public final class RepeatedWaits {
         List<String> calls = wait.path().subList(0, wait.path().size() - 1);
         return decisions.findByRun(runId).stream()
                 .filter(decision -> decision.isConfirmed(Decision.PROCEED) || decision.isConfirmed(Decision.SKIP))
-                .anyMatch(decision -> steps.callsToTask(decision.taskId()).equals(calls));
+                .anyMatch(
+                        decision -> steps.callsToTask(runId, decision.taskId()).equals(calls));
     }
 
     private Outcome poll(StepContext context, DrawnAction wait, List<String> passedOver) {

@@ -148,6 +148,7 @@ final class OutstandingItemRecorder implements RunEndListener {
         Set<String> on = participants.forRun(runId).absentFor(Absence.SKIPPED_AT_SHUTDOWN);
         on.addAll(records.find(runId, ShutDownHosts.KEPT_ON));
         on.removeAll(records.off(runId));
+        on.addAll(outstandingItems.findObjects(runId, OutstandingKind.NODES_ON));
         return on;
     }
 }

@@ -3,9 +3,13 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.runbooks.deploy.DeployedStart;
+import io.quiesce.runbooks.release.StoredFaults;
+import io.quiesce.runbooks.release.StoredRunbooks;
+import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import io.quiesce.steps.planning.LateStart;
 import io.quiesce.steps.support.LeaveOut;
@@ -30,8 +34,18 @@ final class StartCheck {
     private final DeployedStart deployed;
     private final Inventory inventory;
     private final Clock clock;
+    private final StoredRunbooks stored;
+    private final Battery battery;
 
-    StartCheck(KnownRunbooks runbooks, DeployedStart deployed, Inventory inventory, Clock clock) {
+    StartCheck(
+            KnownRunbooks runbooks,
+            DeployedStart deployed,
+            Inventory inventory,
+            Clock clock,
+            StoredRunbooks stored,
+            Battery battery) {
+        this.stored = stored;
+        this.battery = battery;
         this.runbooks = runbooks;
         this.deployed = deployed;
         this.inventory = inventory;
@@ -64,6 +78,7 @@ final class StartCheck {
         Optional<TimeWindow> window = takeWindow(builtIn, ofSteps.containsKey(SeriesOptions.NOT_AFTER));
         StartVariables start = runbooks.checkStart(runbook, builtIn, ofSteps);
         Optional<String> refusal = refusal(runbook, start, conditions)
+                .or(() -> brokenDiagram(definition, start.cluster()))
                 .or(() -> missingPlan(definition, start))
                 .or(() -> window.flatMap(any -> cannotWait(definition, conditions)));
         if (refusal.isPresent()) {
@@ -90,6 +105,22 @@ final class StartCheck {
                 .filter(any -> isSeries)
                 .ifPresent(end -> variables.put(SeriesOptions.NOT_AFTER, end.toString()));
         return Optional.of(window);
+    }
+
+    private Optional<String> brokenDiagram(ProcessDefinition runbook, String cluster) {
+        boolean isShutdown = Originals.isOriginalOrCopy(
+                runbook.getKey(), inventory.require(cluster).stack().shutdownRunbook());
+        return stored.findFaults(runbook.getId())
+                .filter(StoredFaults::isRefused)
+                .flatMap(faults -> {
+                    if (!isShutdown || !faults.startsOnBattery()) {
+                        return Optional.of(faults.text());
+                    }
+                    return battery.onBatterySince(cluster).isPresent()
+                            ? Optional.empty()
+                            : Optional.of(faults.text()
+                                    + " On battery it would start all the same, but might leave nodes on.");
+                });
     }
 
     private Optional<String> cannotWait(ProcessDefinition runbook, StartConditions conditions) {

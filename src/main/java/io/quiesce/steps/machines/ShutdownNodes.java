@@ -14,6 +14,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.release.RunbookVersions;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.PresenceProbe;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -50,24 +52,37 @@ public final class ShutdownNodes {
 
     /** Returns none if the stack has no shutdown. Other nodes, such as clients, stay on. */
     public List<Target> findTargets(Cluster cluster, boolean backendToo) {
+        return Target.listOf(cluster.name(), find(cluster, backendToo, drawn -> drawn.outline()
+                .actions()));
+    }
+
+    /** Like {@link #findTargets}, but ignores how an editor has changed a shipped shutdown. */
+    public Set<String> findAsShipped(Cluster cluster, boolean backendToo) {
+        return Set.copyOf(find(cluster, backendToo, DrawnRunbook::shippedActions));
+    }
+
+    private List<String> find(Cluster cluster, boolean backendToo, Function<DrawnRunbook, List<DrawnAction>> actions) {
         String runbook = cluster.stack().shutdownRunbook();
         // the steps of a stack in Java take their nodes from the cluster, and not from the diagram
         boolean hasOwnSteps = originals.starts().containsKey(runbook);
-        List<DrawnAction> actions = versions.forStart(cluster.name(), runbook)
-                .map(drawn -> drawn.outline().actions())
-                .orElse(List.of());
-        Set<String> drawn = actions.stream()
+        Set<String> drawn = selectedBy(
+                versions.forStart(cluster.name(), runbook).map(actions).orElse(List.of()), cluster);
+        return cluster.nodes().stream()
+                .filter(node ->
+                        hasOwnSteps ? backendToo || !node.roles().contains(BACKEND) : drawn.contains(node.name()))
+                .map(Node::name)
+                .toList();
+    }
+
+    /** Returns the nodes that the shared power-off steps among these select. One that is not known yet may be any. */
+    public static Set<String> selectedBy(List<DrawnAction> actions, Cluster cluster) {
+        return actions.stream()
                 .filter(action -> action.bean().equals(SharedSteps.SHUT_DOWN_HOSTS))
                 .flatMap(action -> NodeSelector.select(action.input("nodes"), cluster, Optional.empty())
                                 instanceof NodeSelection.Selected selected
                         ? selected.nodes().stream().map(Node::name)
                         : cluster.nodeNames().stream())
                 .collect(Collectors.toSet());
-        return cluster.nodes().stream()
-                .filter(node ->
-                        hasOwnSteps ? backendToo || !node.roles().contains(BACKEND) : drawn.contains(node.name()))
-                .map(node -> new Target(cluster.name(), node.name()))
-                .toList();
     }
 
     /**

@@ -16,6 +16,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,7 @@ final class DrawnPlanView {
         IntStream.range(0, sequence.size())
                 .forEach(index -> byPath.put(sequence.get(index).path(), index));
         int position = 0;
-        for (PlanRow row : ofStack) {
+        for (PlanRow row : thatCanRun(ofStack, sequence)) {
             position = find(row.step(), sequence, position);
             rows.add(new PositionedRow(position, row));
         }
@@ -74,6 +76,24 @@ final class DrawnPlanView {
                 .sorted(Comparator.comparingInt(PositionedRow::position))
                 .map(PositionedRow::row)
                 .toList();
+    }
+
+    /** Drops the rows whose step no arrow leads to. A row that names no step belongs to the one before it. */
+    private static List<PlanRow> thatCanRun(List<PlanRow> ofStack, List<StepPosition> sequence) {
+        Set<String> drawn = sequence.stream().map(StepPosition::step).collect(Collectors.toSet());
+        List<PlanRow> rows = new ArrayList<>();
+        boolean canRun = true;
+        for (PlanRow row : ofStack) {
+            String step = row.step();
+            if (step != null) {
+                // a task whose group is known only at run time may serve any group
+                canRun = drawn.contains(step) || drawn.contains(step.split(":", 2)[0]);
+            }
+            if (canRun) {
+                rows.add(row);
+            }
+        }
+        return rows;
     }
 
     /** Searches forward first, because a step can occur twice. It wraps around for a step that an editor moved up. */

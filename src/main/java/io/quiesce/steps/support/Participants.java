@@ -83,6 +83,15 @@ public final class Participants {
         });
     }
 
+    /** Whether a person has skipped a step for one of these reasons, whatever its failure named. */
+    public boolean hasSkipped(String runId, Absence... reasons) {
+        return decisions
+                .findLatest(
+                        runId,
+                        decision -> decision.skipsWork() && List.of(reasons).contains(meaningOfSkip(decision.step())))
+                .isPresent();
+    }
+
     /** Returns what a skip at the step with this bean name means. */
     Absence meaningOfSkip(String step) {
         return skips.getOrDefault(step, Absence.SKIPPED_ELSEWHERE);

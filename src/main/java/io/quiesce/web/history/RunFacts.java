@@ -5,6 +5,7 @@ import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.core.facts.RunEnding;
+import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +45,7 @@ public record RunFacts(
         if (state == RunState.planned) {
             return planTone();
         }
-        if (state == RunState.deleted || outcome == null) {
+        if (state == RunState.deleted || outcome == null || outcome.equals(RunRow.FAILED)) {
             return Tone.bad;
         }
         Tone tone = end.flatMap(RunbookEnd::tone).orElse(Tone.over);

@@ -8,6 +8,7 @@ import io.quiesce.record.transcript.RefusedAttempts;
 import io.quiesce.run.approval.Holds;
 import io.quiesce.runbooks.deploy.FolderRefusals;
 import io.quiesce.runbooks.release.EditedRunbooks;
+import io.quiesce.runbooks.release.StoredRunbooks;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.overview.Overview;
 import io.quiesce.web.visitor.Visitor;
@@ -30,6 +31,7 @@ final class FrontPage {
     private final ClusterPrivileges privileges;
     private final Holds holds;
     private final Outlooks outlooks;
+    private final StoredRunbooks stored;
 
     FrontPage(
             Overview overview,
@@ -41,7 +43,9 @@ final class FrontPage {
             EditedRunbooks edited,
             ClusterPrivileges privileges,
             Holds holds,
-            Outlooks outlooks) {
+            Outlooks outlooks,
+            StoredRunbooks stored) {
+        this.stored = stored;
         this.overview = overview;
         this.folderRefusals = folderRefusals;
         this.refused = refused;
@@ -62,6 +66,7 @@ final class FrontPage {
     @GetMapping("/")
     String home(@RequestParam(defaultValue = "false") boolean all, Model model, Visitor visitor) {
         model.addAttribute("notDeployed", folderRefusals.current());
+        model.addAttribute("faulty", stored.findInUse());
         model.addAttribute("unreleased", edited.waiting());
         if (visitor.mayView()) {
             model.addAttribute("now", overview.frontPage(all));

@@ -4,6 +4,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.deploy.DeployedVersion;
+import io.quiesce.runbooks.release.StoredRunbooks;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.StartableRunbook;
@@ -35,6 +36,7 @@ final class RunbookPages {
     private final ClusterPrivileges privileges;
     private final RunSearch search;
     private final RunTones tones;
+    private final StoredRunbooks stored;
 
     RunbookPages(
             RunbookViews views,
@@ -43,7 +45,9 @@ final class RunbookPages {
             Inventory inventory,
             ClusterPrivileges privileges,
             RunSearch search,
-            RunTones tones) {
+            RunTones tones,
+            StoredRunbooks stored) {
+        this.stored = stored;
         this.search = search;
         this.tones = tones;
         this.views = views;
@@ -64,6 +68,7 @@ final class RunbookPages {
                         current.stream().map(each -> each.version().runbook()).toList())
                 : Map.of();
         model.addAttribute("runbooks", current);
+        model.addAttribute("faulty", stored.findInUse());
         model.addAttribute("last", last);
         model.addAttribute("tones", tones.byRunId(List.copyOf(last.values())));
         return "runbooks";
@@ -86,6 +91,8 @@ final class RunbookPages {
                 .filter(each -> each.key().equals(runbook))
                 .findFirst();
         model.addAttribute("shown", shown);
+        model.addAttribute(
+                "faulty", stored.findFaults(selected.definitionId()).stream().toList());
         model.addAttribute("current", current.number());
         model.addAttribute("versions", nearby);
         model.addAttribute("mayHaveOlder", nearby.size() > 2 * NEARBY_VERSIONS);

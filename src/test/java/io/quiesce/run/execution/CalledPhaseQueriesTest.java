@@ -13,7 +13,6 @@ import io.quiesce.support.StoreFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.ProcessEngineConfiguration;
 import org.camunda.bpm.engine.RuntimeService;
@@ -66,16 +65,34 @@ class CalledPhaseQueriesTest extends StoreFixture {
     void findsThePathsOfStepsThatSentCommands() {
         insert("work", "id, instance_id, step", "look", run, "Look");
         insert("work", "id, instance_id, step", "stop", phase, "Stop");
-        insert("work", "id, instance_id, step", "halt", phase, "Halt");
+        insert("work", "id, root_id, instance_id, step", "halt", run, phase, "Halt");
         insert("command", "root_id, work_id, kind, outcome", run, "look", "read", "exited");
         insert("command", "root_id, work_id, kind", run, "stop", "act");
         insert("command", "root_id, work_id, kind, outcome", run, "halt", "act", "not started");
-        SentSteps steps = new SentSteps(jdbc, services.getBeanProvider(HistoryService.class));
+        SentSteps steps = new SentSteps(jdbc);
 
         assertThat(steps.findByRun(run).any()).isEqualTo(Set.of(List.of("Look"), List.of("Call", "Stop")));
         assertThat(steps.findByRun(run).changed()).isEqualTo(Set.of(List.of("Call", "Stop")));
         assertThat(steps.findByRun("other").any()).isEmpty();
         assertThat(steps.pathOf("halt")).containsExactly("Call", "Halt");
+    }
+
+    @Test
+    void findsTheStepsThatHaveEndedAndTheCallsToATask() {
+        String columns = "id, root_id, instance_id, step, bean, state, outcome";
+        insert("work", columns, "stop", run, phase, "Stop", "stop", "CLOSED", "{\"failure\":{}}");
+        insert("work", columns, "look", run, run, "Look", "look", "CLOSED", "{}");
+        insert("work", columns, "halt", run, phase, "Halt", "halt", "CANCELLED", "{}");
+        SentSteps steps = new SentSteps(jdbc);
+
+        assertThat(steps.findEnded(run))
+                .containsExactlyInAnyOrder(
+                        new SentSteps.EndedStep(List.of("Call", "Stop"), "stop", true),
+                        new SentSteps.EndedStep(List.of("Look"), "look", false));
+        assertThat(steps.callsToTask(
+                        run,
+                        engine.getTaskService().createTaskQuery().singleResult().getId()))
+                .containsExactly("Call");
     }
 
     @Test

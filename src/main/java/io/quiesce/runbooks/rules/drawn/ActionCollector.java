@@ -12,6 +12,7 @@ import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.DrawnAction.Stage;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.Placement;
+import io.quiesce.runbooks.rules.model.Reach;
 import io.quiesce.runbooks.rules.paths.PathEffects;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -80,13 +81,26 @@ final class ActionCollector {
         ActionCollector collector = new ActionCollector(diagrams, contents, scripts);
         Diagram diagram = diagrams.get(runbook);
         if (diagram == null) {
-            return new DrawnRunbook.Outline(List.of(), false, false);
+            return new DrawnRunbook.Outline(List.of(), false, false, false);
         }
         collector.visitScope(
                 diagram, diagram.process(), new Route(List.of(), Placement.ALWAYS, List.of(), Set.of(), false, false));
         Set<Content> all = collector.contentOf(diagram.all(FlowNode.class));
         return new DrawnRunbook.Outline(
-                collector.actions, all.contains(Content.SURVEY), all.contains(Content.APPROVAL));
+                collector.actions,
+                all.contains(Content.SURVEY),
+                all.contains(Content.APPROVAL),
+                all.contains(Content.APPROVAL) && !collector.reachesApproval(diagram));
+    }
+
+    private boolean reachesApproval(Diagram runbook) {
+        return Diagram.reachable(List.of(runbook), caller -> Reach.reachable(caller).stream()
+                        .flatMap(node -> called(node).stream())
+                        .toList())
+                .stream()
+                .flatMap(diagram -> Reach.reachable(diagram).stream())
+                .anyMatch(node ->
+                        node instanceof UserTask task && DrawnQuestion.of(task).isApproval());
     }
 
     private void visitScope(Diagram diagram, ModelElementInstance scope, Route route) {

@@ -43,8 +43,10 @@ public record DrawnRunbook(
      * The steps of a runbook and its phases.
      *
      * @param actions in the order in which a run reaches them; a phase that is called twice is listed twice
+     * @param bypassesApproval whether it has an approval that no arrow leads to
      */
-    public record Outline(List<DrawnAction> actions, boolean hasPreflight, boolean hasApproval) {
+    public record Outline(
+            List<DrawnAction> actions, boolean hasPreflight, boolean hasApproval, boolean bypassesApproval) {
         public Outline {
             actions = List.copyOf(actions);
         }
