@@ -208,4 +208,56 @@ class GroupReturnsTest {
 
         assertThat(staying(moves)).containsExactly("web", "db");
     }
+
+    private List<GroupMove> refreshed(List<GroupMove> moves) {
+        return GroupReturns.refresh(moves, vcs.build(), "a");
+    }
+
+    @Test
+    void aGroupOfAnotherNodeIsBroughtHereOnlyIfItDoesNotRun() {
+        GroupMove visitor = new GroupMove("db", "b", false).belongingTo("c");
+
+        vcs.application("db").on("b");
+        assertThat(refreshed(List.of(visitor))).isEmpty();
+
+        vcs.group("db").on();
+        assertThat(refreshed(List.of(visitor))).containsExactly(visitor);
+    }
+
+    @Test
+    void aGroupOfAnotherNodeRestartsWhereItIsOnlyForAChildThatReturns() {
+        vcs.application("web").on("c");
+        vcs.application("db").on("b");
+        GroupMove parent = new GroupMove("web", "b", false, "", List.of("db"), List.of()).belongingTo("c");
+        GroupMove child = new GroupMove("db", "b", false);
+
+        assertThat(refreshed(List.of(parent, child)))
+                .containsExactly(new GroupMove("web", "c", false, "c", List.of("db"), List.of()), child);
+        assertThat(refreshed(List.of(parent, child.belongingTo("c")))).isEmpty();
+    }
+
+    @Test
+    void aParentThatIsDownIsLeftToItsNodeIfThatIsOut() {
+        vcs.application("web");
+        GroupMove parent = new GroupMove("web", "c", false, "c", List.of("db"), List.of());
+
+        vcs.cvm().on("b", "c");
+        assertThat(refreshed(List.of(parent))).containsExactly(parent);
+
+        vcs.group("cvm").on("b");
+        assertThat(refreshed(List.of(parent))).isEmpty();
+    }
+
+    @Test
+    void aGroupThatRunsNowhereHasTheFirstClaimOnTheLimits() {
+        vcs.application("db").on("b");
+        vcs.application("dns").on("b");
+        vcs.application("web");
+        Map<String, Long> one = Map.of("Slots", 1L);
+        vcs.limits = new SystemLimits(Map.of("a", Map.of("Slots", 2L)), Map.of("db", one, "dns", one, "web", one));
+        List<GroupMove> moves = List.of(
+                new GroupMove("db", "b", false), new GroupMove("dns", "b", false), new GroupMove("web", "", false));
+
+        assertThat(GroupReturns.withoutRoom(moves, vcs.build(), "a")).containsExactly(moves.get(1));
+    }
 }

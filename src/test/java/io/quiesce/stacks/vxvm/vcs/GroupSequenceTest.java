@@ -297,4 +297,31 @@ class GroupSequenceTest {
 
         assertThat(returning(false)).containsExactly("hagrp -online web -sys a");
     }
+
+    @Test
+    void aBindMountGoesBeforeItsSourceEvenWithoutALink() {
+        vcs.database("db").parallel().on("a");
+        vcs.group("view").bindMount("view_mnt", "/view", "/db").parallel().on("a");
+
+        assertThat(leaving(true)).endsWith("hagrp -offline view -sys a", "hagrp -offline db -sys a");
+    }
+
+    @Test
+    void aProgramThatMayHoldAnotherMountStopsAfterItsParentAndBeforeThatMountReturns() {
+        vcs.usingOthers.add("db");
+        vcs.database("db").on("a");
+        vcs.application("web").firm(Location.LOCAL, "db").on("a");
+        vcs.mounts("logs", "/logs").on("a");
+        vcs.mounts("common", "/common").parallel().on("a", "b");
+
+        assertThat(returning(true))
+                .containsExactly(
+                        "hagrp -offline web -sys b",
+                        "hares -offline db_lsnr -sys b",
+                        "hares -offline db_ora -sys b",
+                        "hagrp -switch logs -to a",
+                        "hagrp -online common -sys a",
+                        "hagrp -offline db -sys b",
+                        "hagrp -online db -sys a");
+    }
 }

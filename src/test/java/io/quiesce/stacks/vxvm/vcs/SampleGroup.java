@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** A service group of a {@link SampleVcs}. It begins as a failover group that runs nowhere. */
 public final class SampleGroup {
 
-    private record Part(String name, String type, Set<String> children, Set<String> points) {}
+    private record Part(String name, String type, Set<String> children, Set<String> points, SharedStorage shared) {}
 
     private final String name;
     private final List<Part> parts = new ArrayList<>();
@@ -34,16 +34,26 @@ public final class SampleGroup {
     }
 
     public SampleGroup resource(String resource, String type, String... children) {
-        return add(new Part(resource, type, Set.of(children), Set.of()));
+        return add(new Part(resource, type, Set.of(children), Set.of(), SharedStorage.NONE));
     }
 
     public SampleGroup mount(String resource, String point, String... children) {
-        return add(new Part(resource, "CFSMount", Set.of(children), Set.of(point)));
+        return add(new Part(resource, "CFSMount", Set.of(children), Set.of(point), SharedStorage.MOUNT));
     }
 
     /** Adds a resource of the agent Mount, such as one for NFS. */
     public SampleGroup localMount(String resource, String point, String... children) {
-        return add(new Part(resource, "Mount", Set.of(children), Set.of(point)));
+        return add(new Part(resource, "Mount", Set.of(children), Set.of(point), SharedStorage.NONE));
+    }
+
+    public SampleGroup bindMount(String resource, String point, String sharedSource) {
+        return add(new Part(
+                resource, "Mount", Set.of(), Set.of(point), new SharedStorage(true, Set.of(sharedSource), Set.of())));
+    }
+
+    public SampleGroup volume(String resource, String sharedVolume) {
+        return add(new Part(
+                resource, "Volume", Set.of(), Set.of(), new SharedStorage(false, Set.of(), Set.of(sharedVolume))));
     }
 
     private SampleGroup add(Part part) {
@@ -143,7 +153,7 @@ public final class SampleGroup {
                         states.get(part.name()),
                         disabledResources.getOrDefault(part.name(), Set.of()),
                         unknownOn,
-                        part.type().equals("CFSMount") ? SharedStorage.MOUNT : SharedStorage.NONE))
+                        part.shared()))
                 .toList());
     }
 

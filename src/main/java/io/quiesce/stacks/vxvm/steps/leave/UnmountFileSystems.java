@@ -137,8 +137,7 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
-        // a role that this node has taken over from one that is out returns to that node, unless a reboot has promised
-        // it
+        // a role taken over from a node that is out returns to that node, but the plan of a reboot promises it back
         if (round.context().approvedPlan(LeavePreflightResult.class).reboots()
                 || !rounds.nodeChanges()
                         .homesElsewhere(plan.cluster(), plan.node(), ChangeKind.PRIMARY)

@@ -3,6 +3,8 @@ package io.quiesce.stacks.vxvm.steps.state;
 import static io.quiesce.stacks.vxvm.cluster.Fixtures.mounted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.stacks.vxvm.vcs.SampleGroup;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.stacks.vxvm.volumes.HolderKind;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
@@ -148,5 +150,48 @@ class HeldVolumesTest {
         assertThat(HeldVolumes.users(
                         "vx-3", held(Map.of("oradg/oravol", List.of(new Holder(HolderKind.SWAP, "/swap"))))))
                 .containsExactly(DrainRow.ofUser("/swap", "vx-3", "oradg/oravol", "swap", "swap"));
+    }
+
+    @Test
+    void onlyTheUsersOfABindMountAreInItsWay() {
+        Holder inside = new Holder(HolderKind.PROCESS, "pid 1 (tar, user backup)");
+        Holder beside = new Holder(HolderKind.PROCESS, "pid 2 (rsync, user backup)");
+        ClusterMount whole = new ClusterMount("dg/pool", "/pool", "", false, "", "", "");
+        ClusterMount bind = new ClusterMount("dg/pool", "/orders", "", false, "", "", "", "/pool/orders");
+        VolumeUsage usage = new VolumeUsage(
+                1,
+                List.of(),
+                List.of(whole, bind),
+                Map.of("dg/pool", List.of(Holder.of(whole), Holder.of(bind), inside, beside)),
+                Map.of(),
+                Map.of("/orders", Set.of(inside), "/pool", Set.of(beside)));
+
+        assertThat(HeldVolumes.ofMounts(usage, Set.of("/orders")).allHolders()).containsExactly(inside);
+        assertThat(HeldVolumes.ofMounts(usage, Set.of("/pool")).allHolders())
+                .containsExactly(Holder.of(bind), inside, beside);
+    }
+
+    @Test
+    void theHoldersOfAVolumeThatAGroupStopsAreInItsWay() {
+        Holder writer = new Holder(HolderKind.PROCESS, "pid 1 (dd, user root)");
+        Holder other = new Holder(HolderKind.PROCESS, "pid 2 (dd, user root)");
+        VolumeUsage usage = new VolumeUsage(
+                1,
+                List.of(),
+                List.of(),
+                Map.of("dg/raw", List.of(writer), "dg/raw2", List.of(other)),
+                Map.of(),
+                Map.of());
+
+        assertThat(HeldVolumes.ofGroup(
+                                usage,
+                                new SampleGroup("db").volume("raw", "dg/raw").build())
+                        .allHolders())
+                .containsExactly(writer);
+        assertThat(HeldVolumes.ofGroup(
+                                usage,
+                                new SampleGroup("db").volume("all", "dg/").build())
+                        .allHolders())
+                .containsExactlyInAnyOrder(writer, other);
     }
 }
