@@ -47,6 +47,10 @@ record FailureWords(String headline, String advice) {
                 "The timeout starts over. A command that is still running is not started a second time.";
             case "step.unexpected-reboot" ->
                 "You accept the reboot. Quiesce checks the state again, and continues with the plan.";
+            case "openvstorage.new-clients" ->
+                "You accept the listed clients. Quiesce flushes again and powers off, even if they are still connected.";
+            case "openvstorage.second-copy-at-boot" ->
+                "Quiesce checks again, and powers the node on if the other copy is off.";
             case "series.child-not-done", "series.child-not-started" ->
                 "A new run does the whole job there again, including any drain, and restores everything. It repeats"
                         + " neither a successful patch nor a verified reboot.";
@@ -104,6 +108,14 @@ record FailureWords(String headline, String advice) {
                 new FailureWords(
                         "not all volumes are flushed",
                         "No node goes down with unflushed volumes unless two people agree. Do what the message says, or choose Abandon.");
+            case "openvstorage.new-clients" ->
+                new FailureWords(
+                        "clients that the plan did not name may lose their disks",
+                        "Stop their workloads, then choose Retry. It goes on even if they are still connected.");
+            case "openvstorage.second-copy-at-boot" ->
+                new FailureWords(
+                        who + " would start a second copy of a virtual machine",
+                        "Shut the other copy down, then choose Retry. Or choose Skip to leave " + who + " off.");
             case "step.connection-lost" ->
                 new FailureWords(
                         "the connection to " + who + " was lost during " + step,
