@@ -131,11 +131,20 @@ def dumpxml(domains, domain, name, options):
 
 def definition(domain):
     """Returns libvirt's XML, with only the parts that are read."""
-    devices = "".join(
+    devices = domain.get("devices") or "".join(
         "    <disk type='file' device='disk'>\n      <source file='%s'/>\n      <target dev='vd%s' bus='virtio'/>\n    </disk>\n"
         % (path, chr(ord("a") + index)) for index, (_, path) in enumerate(disks(domain)))
     return "<domain type='kvm'>\n  <name>%s</name>\n  <uuid>%s</uuid>\n  <devices>\n%s  </devices>\n</domain>\n" % (
         domain["name"], domain["uuid"], devices)
+
+
+def printed(element, indent="    "):
+    """Formats an element as libvirt does: one on each line, with single quotes."""
+    from xml.sax.saxutils import escape
+
+    start = indent + "<" + element.tag + "".join(" %s='%s'" % (name, escape(value, {"'": "&apos;"})) for name, value in element.items())
+    children = "".join(printed(child, indent + "  ") for child in element)
+    return "%s>\n%s%s</%s>\n" % (start, children, indent, element.tag) if children else start + "/>\n"
 
 
 def definition_file(domain):
@@ -158,7 +167,8 @@ def define():
         domain = {
             "name": name, "id": None, "uuid": root.findtext("uuid") or str(uuid.uuid4()), "state": OFF, "reason": "unknown",
             "autostart": False, "memoryKiB": 2097152, "vcpus": 2, "offAt": None,
-            "disks": [os.path.basename(source.get("file", ""))[:-4] for source in root.findall("devices/disk/source")]}
+            "disks": [os.path.basename(source.get("file", ""))[:-4] for source in root.findall("devices/disk//source")],
+            "devices": "".join(map(printed, root.findall("devices/disk")))}
         domains.all.append(domain)
         domains.changed = True
         node_state.write_text(definition_file(domain), definition(domain))
@@ -293,6 +303,8 @@ def run_command(uri, command, rest):
         return 0
     if command == "list":
         return list_domains(rest)
+    if command == "pool-dumpxml" and rest:
+        return error("error: failed to get pool '%s'\nerror: Storage pool not found: no storage pool with matching name '%s'\n" % (rest[0], rest[0]))
     if command == "define":
         return define() if rest == ["/dev/stdin"] else error("error: this stand-in defines a domain only from /dev/stdin\n")
     return run_on_domain(command, rest)

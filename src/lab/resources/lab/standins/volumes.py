@@ -163,6 +163,10 @@ class Volumes:
         if target is None:
             return volume["failoverMode"]
         now = services.look()
+        if not node_state.is_on(target):
+            # The framework's dtl_state_transition moves a degraded DTL to another node.
+            others = (node for node in node_state.nodes() if node != volume["owner"] and node_state.is_on(node))
+            target = next((node for node in others if now.is_running(node, "ovs-dtl_" + volume["vpool"])), target)
         if not now.is_running(target, "ovs-dtl_" + volume["vpool"]):
             return "DEGRADED"
         since = max(

@@ -30,14 +30,16 @@
  * <tr><td>{@code mountpoint}</td><td>{@code NodeProbe}, {@code NodeExaminer}, {@code VPoolProbe}</td>
  *     <td>{@code df.py}</td></tr>
  * <tr><td>{@code ovs}</td><td>{@code NodeProbe}</td><td>{@code ovs.py}</td></tr>
- * <tr><td>{@code ps}</td><td>{@code ssh.Scripts}</td><td>{@code processes.py}</td></tr>
+ * <tr><td>{@code ps}</td><td>{@code DiskLocations}, {@code ssh.Scripts}</td><td>{@code processes.py}</td></tr>
  * <tr><td>{@code python2.7}</td><td>{@code Volumes}</td><td>{@code python27.py}</td></tr>
  * <tr><td>{@code rabbitmqctl}</td><td>{@code RabbitMq}, {@code Queues}, {@code ForcedBoot}</td>
  *     <td>{@code rabbitmqctl.py}</td></tr>
+ * <tr><td>{@code readlink}</td><td>{@code DiskLocations}</td><td>{@code files.py}</td></tr>
  * <tr><td>{@code rpm}</td><td>{@code Versions}, on a node without {@code dpkg-query}</td><td>none</td></tr>
  * <tr><td>{@code service}</td><td>{@code ServiceStatus}, {@code ServiceStarter}, {@code ForcedBoot}</td>
  *     <td>{@code service.py}</td></tr>
  * <tr><td>{@code shutdown}</td><td>{@link io.quiesce.remote.hosts.PowerOff}</td><td>{@code shutdown.py}</td></tr>
+ * <tr><td>{@code ss}</td><td>{@code DiskLocations}</td><td>{@code sockets.py}</td></tr>
  * <tr><td>{@code sudo}</td><td>{@code ssh.Scripts}, if the inventory says so</td><td>{@code sudo.py}</td></tr>
  * <tr><td>{@code systemctl}</td><td>{@code NodeProbe}, {@code ServiceStarter}</td><td>{@code systemctl.py}</td></tr>
  * <tr><td>{@code tail}</td><td>{@code Logs}</td><td>{@code files.py}</td></tr>

@@ -69,6 +69,26 @@ class StartVirtualMachinesIT extends ScenarioIT {
     }
 
     @Test
+    void aBackingFileBehindASymbolicLinkIsListed() {
+        String definition =
+                """
+                <domain><name>spare</name><devices><disk type='file' device='disk'><source file='/tmp/spare.qcow2' index='1'/>
+                <backingStore type='file'><source file='/tmp/base.raw'/></backingStore></disk></devices></domain>""";
+        byHand(
+                "ovs-m2",
+                "ln -s /mnt/vpool1/web01-root.raw /tmp/base.raw; echo %s | virsh define /dev/stdin"
+                        .formatted(CommandLine.quote(definition)));
+
+        assertThat(new VirtualMachines(wire)
+                        .list(new Target(LabHosts.CLUSTER, "ovs-m2"))
+                        .orElseThrow()
+                        .machines())
+                .filteredOn(guest -> guest.name().equals("spare"))
+                .flatMap(guest -> guest.disks().orElseThrow())
+                .contains(new GuestDisk("/mnt/vpool1/web01-root.raw", GuestDisk.Access.BACKING, ""));
+    }
+
+    @Test
     void aRestartHoldsAGuestThatWasDefinedAnewUntilTheOldDefinitionIsGone() {
         String definition = byHand("ovs-e1", "virsh dumpxml web01").replaceFirst("<uuid>.*</uuid>", "");
         Run stop =

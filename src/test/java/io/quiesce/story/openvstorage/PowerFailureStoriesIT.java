@@ -74,6 +74,24 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
+    void aClientOnAStorageNodeIsOnlyANoteButALateOutsideOneWaitsForAPerson() {
+        approveInAdvance();
+        hosts.connectClient("ovs-m3", "127.0.0.1");
+        hosts.fault("ovs-e1", Fault.DEAF_GUESTS);
+        StoryRun run = reportPowerFailure();
+        run.until("the stop of guests", () -> !hosts.changes("vm-shutdown").isEmpty());
+        hosts.connectClient("ovs-e2", "198.51.100.7");
+        hosts.stopWorkload("web01");
+
+        StoryRun.Question late = run.failsAt("Task_PowerOffNodes");
+        hosts.connectClient("ovs-e2", "127.0.0.1");
+        late.answer("retry");
+
+        run.endsAt("End_EnvironmentIsOff");
+        assertThat(run.notes()).anyMatch(note -> note.contains("new since the plan") && note.contains("vpool1/ovs-e2"));
+    }
+
+    @Test
     void whetherAClusterIsOffIsAskedOfItsNodes() {
         approveInAdvance();
         StoryRun first = reportPowerFailure();

@@ -114,12 +114,68 @@ class SecondCopyStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
-    void aRestartWarnsOfAnAutostartGuestWhoseDiskIsInUse() {
-        hosts.rewriteOutput("ovs-e1", "Autostart: disable", "Autostart: enable");
+    void aGuestIsNotStartedUnderTheOverlayOfAnother() {
         stopNode();
-        startElsewhere(WEB.anew("rescue01"));
+        String spare = startElsewhere(WEB.anew("web-spare").withDisk("/var/lib/libvirt/images/web-spare.qcow2"));
+        hosts.setBackingFile(spare, WEB.disk());
 
-        start(RESTART).findings().assertHas(RestartCode.AUTOSTART_RUNS_ELSEWHERE, "web01", "ovs-m2");
+        StoryRun run = start(RESTART);
+
+        run.findings().assertHas(CopyCode.HAS_COPY, "web01", "web-spare" + SAME_DISK);
+        run.approve().failsAt(START, "ovs-e1");
+        assertThat(hosts.changes("vm-start")).isEmpty();
+    }
+
+    @Test
+    void aRestartOnlyWarnsOfTheNamesakeOfAnAutostartGuest() {
+        hosts.enableAutostart("web01");
+        stopNode();
+        startElsewhere(WEB.anew("web01").withDisk("/mnt/vpool1/other.raw"));
+
+        StoryRun run = start(RESTART);
+
+        run.findings().assertHas(RestartCode.AUTOSTART_RUNS_ELSEWHERE, "web01", "ovs-m2");
+        run.approve().until("the boot", () -> hosts.isUp("ovs-e1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retry", "skip", "power-on"})
+    void aNodeWhoseBootWouldStartASecondCopyWaitsForPeople(String answer) {
+        hosts.enableAutostart("web01");
+        stopNode();
+        hosts.cutPower("ovs-e2");
+        String copy = startElsewhere(WEB.anew("rescue01"));
+        StoryRun run = start(RESTART).approve();
+
+        StoryRun.Question held = run.failsAt("Task_LookForNodes", "ovs-e1");
+
+        assertThat(held.shows("failure").toString()).contains("rescue01" + SAME_DISK);
+        assertThat(hosts.off()).containsExactly("ovs-e1");
+        if (answer.equals("retry")) {
+            hosts.stopWorkload(copy);
+        }
+        held.answer(answer);
+        if (answer.equals("power-on")) {
+            run.asks("Task_ConfirmPowerOn").refuses("operator", "confirm").answerAs("approver", "refuse");
+            run.failsAt("Task_LookForNodes", "ovs-e1").answer(answer);
+            assertThat(hosts.off()).containsExactly("ovs-e1");
+            run.asks("Task_ConfirmPowerOn").answerAs("approver", "confirm");
+        }
+        run.endsAt(BACK);
+        assertThat(hosts.isUp("ovs-e1")).isEqualTo(!answer.equals("skip"));
+    }
+
+    @Test
+    void anAutostartGuestThatHadMovedBeforeTheStopHoldsItsOldNodeToo() {
+        hosts.enableAutostart("web01");
+        hosts.stopWorkload("web01");
+        startElsewhere(WEB);
+        StoryRun reboot = start("open-vstorage-reboot-node", NODE);
+        reboot.asks("Task_ApprovePlan").refuses("operator", "approve", "web01").answer("reject");
+        reboot.until("its end", () -> !reboot.isLocked());
+        stopNode();
+
+        start(RESTART).approve().failsAt("Task_LookForNodes", "ovs-e1");
     }
 
     @Test

@@ -55,6 +55,29 @@ class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
                 .doesNotContain("");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void theVolumesOfASilentNodeTakeTwoPeopleUnlessItsBmcReportsOff(boolean isPlanned, boolean isOff) {
+        hosts.fault("ovs-e2", isPlanned ? Fault.FROZEN_FLUSH : Fault.UNREACHABLE);
+        StoryRun run = start("open-vstorage-shutdown", isPlanned ? Map.of() : Map.of("leaveOut", "ovs-e2"));
+        run.asks("Task_ApprovePlan").answerAs("approver", "approve");
+        run.until("the snapshots", () -> !hosts.snapshotsLeft().isEmpty());
+        hosts.fault("ovs-e2", Fault.UNREACHABLE);
+        if (isOff) {
+            hosts.cutPower("ovs-e2");
+        }
+
+        run.asks("Task_ResolveFailure").answer("skip");
+
+        if (!isOff) {
+            assertThat(run.asks("Task_DecideLongFlush").shows("drain").toString())
+                    .contains("vpool1/ovs-e2");
+            assertThat(hosts.changes("shutdown")).isEmpty();
+            run.force("Task_DecideLongFlush", "proceed");
+        }
+        run.passes("Task_PowerOffNodes");
+    }
+
     @Test
     void aSkippedVolumeThatHasRecoveredTakesPartInBothFlushes() {
         hosts.fault("ovs-e1", Fault.HALTED_VOLUME);

@@ -75,6 +75,10 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final Set<String> testFiles = new HashSet<>();
     private final Map<String, Runnable> afterReboot = new HashMap<>();
     private final Map<String, Instant> logsRestoredAt = new HashMap<>();
+    private final Map<String, String> backingFiles = new HashMap<>();
+    private final Map<String, String> edgeClients = new HashMap<>();
+    private final Set<String> withAutostart = new HashSet<>();
+    private final Set<String> ofOpenStack = new HashSet<>();
 
     /** What libvirt knows of a guest. */
     public record Definition(String name, String uuid, String disk) {
@@ -173,6 +177,30 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     /** Sets the source that libvirt lists for the guest's disk. Each guest also has install.iso of the same folder. */
     public synchronized void setDisk(String guest, String source) {
         definitions.put(guest, definitionOf(guest).withDisk(source));
+    }
+
+    /** Makes the guest's disk an overlay on this file. */
+    public synchronized void setBackingFile(String guest, String file) {
+        backingFiles.put(guest, file);
+    }
+
+    /** libvirt starts the guest whenever its node boots. */
+    public synchronized void enableAutostart(String guest) {
+        withAutostart.add(guest);
+    }
+
+    public synchronized void handToOpenStack(String guest) {
+        ofOpenStack.add(guest);
+    }
+
+    /** A program at this address opens the node's volume over the Edge protocol, and writes to it. */
+    public synchronized void connectClient(String node, String address) {
+        edgeClients.put(node, address);
+        writes.write(node);
+    }
+
+    public synchronized void disconnectClient(String node) {
+        edgeClients.remove(node);
     }
 
     public synchronized Definition definitionOf(String guest) {
@@ -306,7 +334,9 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
             afterReboot.remove(node).run();
         }
         homesOfGuests.forEach((guest, home) -> {
-            if (home.equals(node)) {
+            if (home.equals(node) && withAutostart.contains(guest)) {
+                startWorkload(guest);
+            } else if (home.equals(node)) {
                 stopWorkload(guest);
             }
         });
@@ -434,28 +464,33 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                 sections.part("list", defined.name())
                         .part(
                                 "domain " + guest,
-                                "%1$s\nName: %1$s\nUUID: %2$s\nState: %3$s\nPersistent: yes\nAutostart: disable"
-                                        .formatted(defined.name(), defined.uuid(), state))
-                        .part("disks " + guest, disks(defined));
+                                "%1$s\nName: %1$s\nUUID: %2$s\nState: %3$s\nPersistent: yes\nAutostart: %4$s"
+                                        .formatted(
+                                                defined.name(),
+                                                defined.uuid(),
+                                                state,
+                                                withAutostart.contains(guest) ? "enable" : "disable"))
+                        .part("disks " + guest, disks(guest));
             }
         });
         return sections;
     }
 
-    private static String disks(Definition guest) {
-        return """
-                %s
-                <disk type='file' device='disk'>
-                <source %s='%s'/>
-                <disk type='file' device='cdrom'>
-                <source file='%s'/>
-                <readonly/>
-                </domain>"""
-                .formatted(
-                        guest.name(),
-                        guest.disk().startsWith("/") ? "file" : "name",
-                        guest.disk(),
-                        guest.disk().replaceFirst("[^/]*$", "install.iso"));
+    private String disks(String guest) {
+        Definition defined = definitionOf(guest);
+        List<String> lines = new ArrayList<>(List.of(defined.name()));
+        if (ofOpenStack.contains(guest)) {
+            lines.add("<nova:instance>");
+        }
+        String source = defined.disk().startsWith("/") ? "file" : "protocol='openvstorage' name";
+        lines.addAll(List.of("<disk device='disk'>", "<source %s='%s'>".formatted(source, defined.disk())));
+        if (backingFiles.containsKey(guest) && runs(guest)) {
+            lines.addAll(List.of("<backingStore>", "<source file='%s'>".formatted(backingFiles.get(guest))));
+        }
+        lines.add("<disk device='cdrom'>");
+        lines.add("<source %s='%s'>".formatted(source, defined.disk().replaceFirst("[^/]*$", "install.iso")));
+        lines.addAll(List.of("<readonly>", "</domain>"));
+        return String.join("\n", lines);
     }
 
     private CommandResult askToStop(String node, String guest) {
@@ -513,7 +548,11 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                     Json.write(Map.of("end", 1)));
         }
         JsonNode request = Json.readTree("a request", line.substring(line.indexOf('{'), line.lastIndexOf('}') + 1));
-        List<String> lines = new ArrayList<>(List.of(Json.write(Map.of("vpool", "vpool1", "pool", "read"))));
+        List<List<String>> clients = phase.equals("list") && edgeClients.containsKey(node)
+                ? List.of(List.of(edgeClients.get(node), node))
+                : List.of();
+        List<String> lines =
+                new ArrayList<>(List.of(Json.write(Map.of("vpool", "vpool1", "pool", "read", "clients", clients))));
         for (String id : volumeOwners) {
             String owner = failedOver.getOrDefault(id, id);
             Map<String, Object> volume = new HashMap<>(Map.of("vpool", "vpool1", "volume", id));

@@ -181,7 +181,9 @@ public final class RestartComparison {
             boolean runs = machine != null && machine.state().runs();
             Verdict verdict = copies.judge(new MachineToStart(node, name));
             Optional<Copy> copy = verdict.copy().filter(Copy::isCertain);
-            if (!runs && copy.isPresent()) {
+            if (verdict.standing() == GuestCopies.Standing.LEFT_TO_OPENSTACK) {
+                addGuest(node, name, RUNNING, "left to OpenStack", true);
+            } else if (!runs && copy.isPresent()) {
                 String state = machine == null ? "missing" : machine.state().word();
                 addGuest(node, name, RUNNING, state + "; " + copy.get().phrase(), verdict.isServed());
             } else if (machine == null) {

@@ -12,6 +12,7 @@ import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,34 @@ public record RestartPlan(
                 leftAlone,
                 Stream.concat(machines.stream(), more).toList(),
                 known,
+                unflushed);
+    }
+
+    public RestartPlan withoutGuests(List<MachineToStart> guests) {
+        return new RestartPlan(
+                cluster,
+                shutdown,
+                backends,
+                masters,
+                extras,
+                leftAlone,
+                machines.stream().filter(guest -> !guests.contains(guest)).toList(),
+                known,
+                unflushed);
+    }
+
+    /** Returns a copy that expects nothing of these nodes, as if they had been left out from the start. */
+    public RestartPlan leavingAlone(Collection<String> nodes) {
+        return new RestartPlan(
+                cluster,
+                shutdown,
+                backends,
+                masters,
+                extras,
+                Stream.concat(leftAlone.stream(), nodes.stream()).toList(),
+                machines.stream().filter(guest -> !nodes.contains(guest.node())).toList(),
+                Stream.concat(known.stream(), nodes.stream().flatMap(node -> Problem.keysOfMissing(node).stream()))
+                        .toList(),
                 unflushed);
     }
 

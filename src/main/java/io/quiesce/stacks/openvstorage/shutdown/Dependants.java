@@ -40,7 +40,7 @@ record Dependants(PreflightReadings preflight, Target nodeToStop, Set<String> ow
         Map<String, List<String>> used = new TreeMap<>();
         Map<String, List<String>> unidentified = new TreeMap<>();
         for (GuestDisk disk : preflight.dependenciesOn(other).guestDisks()) {
-            if (mayRun(disk.guest(), other)
+            if (preflight.mayRun(disk.guest(), other)
                     && disk.volume().map(owned::contains).orElse(!owned.isEmpty())) {
                 (disk.volume().isPresent() ? used : unidentified)
                         .computeIfAbsent(disk.guest(), any -> new ArrayList<>())
@@ -57,23 +57,16 @@ record Dependants(PreflightReadings preflight, Target nodeToStop, Set<String> ow
         return findings;
     }
 
-    /** If libvirt could not list the node's guests, each of them is assumed to be running. */
-    private boolean mayRun(String guest, Target node) {
-        return preflight.machinesOn(node).isEmpty()
-                || preflight.machinesToStop(node).stream()
-                        .anyMatch(machine -> machine.name().equals(guest));
-    }
-
     /**
      * Finds the network clients that depend on the node. They may reach its volumes through any other node.
-     * {@link VPoolFindings} reports the clients outside the cluster that connect to the node directly.
+     * {@link Clients} reports those on the node itself, and those outside the cluster that connect to it directly.
      */
     private List<Finding> clients() {
         List<Finding> findings = new ArrayList<>();
         Map<Target, Set<String>> usesByNode = new TreeMap<>();
         Map<String, String> names = preflight.diskNames();
         for (Target portal : preflight.facts().keySet()) {
-            findings.addAll(VPoolFindings.unreadClients(preflight, portal));
+            findings.addAll(Clients.unread(preflight, portal));
             for (EdgeClient client : preflight.edgeClients(portal)) {
                 String key = client.vpool() + "/" + client.volume();
                 String volume = names.getOrDefault(key, key);

@@ -23,6 +23,7 @@ import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.node.ServiceStatus;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.stacks.openvstorage.volumes.EdgeClient;
@@ -125,6 +126,20 @@ public record PreflightReadings(
 
     Optional<MachineListing> machinesOn(Target target) {
         return NodeReadings.answerOf(target, machines);
+    }
+
+    /** Returns all guests that the node has, on or off. */
+    public List<MachineToStop> guestsOn(Target target) {
+        return machinesOn(target).map(MachineListing::machines).orElse(List.of()).stream()
+                .map(guest -> MachineToStop.of(target.node(), guest))
+                .toList();
+    }
+
+    /** If libvirt could not list the node's guests, each of them is assumed to be running. */
+    boolean mayRun(String guest, Target node) {
+        return machinesOn(node).isEmpty()
+                || machinesToStop(node).stream()
+                        .anyMatch(machine -> machine.name().equals(guest));
     }
 
     public List<VirtualMachine> machinesToStop(Target target) {

@@ -9,7 +9,9 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.vms.CopyCode;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import java.util.ArrayList;
@@ -38,16 +40,19 @@ public record RebootFindings(PreflightReadings preflight, Target node) {
 
     /** Judges the node's guests as they will be after its boot, when all of them are off. */
     private List<Finding> secondCopies(RebootPlan plan) {
-        List<MachineToStop> own = preflight.machinesOn(node).map(MachineListing::machines).orElse(List.of()).stream()
-                .filter(guest -> !guest.stopped() || plan.leftOff().contains(guest.name()))
-                .map(guest -> MachineToStop.of(node.node(), guest))
-                .toList();
+        List<MachineToStop> own = preflight.guestsOn(node);
         Map<Target, Reading<MachineListing>> others = new HashMap<>(preflight.machines());
         others.remove(node);
-        return CopyCode.find(
-                node.cluster(),
-                new GuestCopies(others, own, preflight.cluster().vpools()),
-                own.stream().map(MachineToStop::toStart).toList());
+        GuestCopies copies = new GuestCopies(others, own, preflight.cluster().vpools());
+        List<MachineToStart> toStart = plan.guestsToStart(ShutdownPlan.ofNode(preflight, node)).stream()
+                .map(name -> new MachineToStart(node.node(), name))
+                .toList();
+        List<Finding> findings = new ArrayList<>(CopyCode.find(node.cluster(), copies, toStart));
+        copies.findAtBoot(own).stream()
+                .filter(Copy::isSameGuest)
+                .forEach(copy -> findings.add(Finding.blocks(
+                        node.node(), CopyCode.STARTS_AT_REBOOT, copy.guest().name(), copy.phrase())));
+        return findings;
     }
 
     /** Returns those of these guests that the node has, and that are off. */

@@ -25,7 +25,11 @@ public record RebootPlan(List<String> leftOff) {
     }
 
     public List<String> guestsToStart(ShutdownPlan drain) {
-        return Stream.concat(drain.machines().stream().map(MachineToStop::name), leftOff.stream())
+        return Stream.concat(
+                        drain.machines().stream()
+                                .filter(guest -> !guest.openStack())
+                                .map(MachineToStop::name),
+                        leftOff.stream())
                 .sorted()
                 .toList();
     }

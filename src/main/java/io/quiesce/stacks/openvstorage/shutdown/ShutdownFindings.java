@@ -21,7 +21,9 @@ import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.node.ReleaseEra;
 import io.quiesce.stacks.openvstorage.node.ServiceUnit;
+import io.quiesce.stacks.openvstorage.vms.CopyCode;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import java.util.ArrayList;
@@ -74,6 +76,9 @@ public final class ShutdownFindings {
             preflight.factsOf(target).ifPresent(facts -> checkFacts(target.node(), facts));
             checkDaemons(target);
             checkMachines(target);
+            findings.addAll(CopyCode.findOfOpenStack(preflight.machinesToStop(target).stream()
+                    .map(guest -> MachineToStop.of(target.node(), guest))
+                    .toList()));
         }
         countRunningMachines(leaving);
         findings.addAll(VPoolFindings.find(preflight, leaving, volumes));

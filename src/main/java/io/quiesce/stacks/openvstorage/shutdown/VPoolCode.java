@@ -28,6 +28,9 @@ public enum VPoolCode implements FindingCode {
             "Clients use its storage over the network: {clients}. Stop their workloads first, or they will lose their"
                     + " disks.",
             "clients"),
+    LOCAL_CLIENTS(
+            "A program on this node, such as an iSCSI target, uses storage that none of its virtual machines does: {clients}. Stop its workload first, or it loses its disks.",
+            "clients"),
     OLD_SNAPSHOTS("Snapshots of earlier runs were left behind: {snapshots}.", "snapshots"),
     LEFT_OUT(
             "This vPool is left out: its {volumes|1 volume is|# volumes are} not flushed, and the nodes are powered"
@@ -49,6 +52,12 @@ public enum VPoolCode implements FindingCode {
     @Override
     public FindingTemplate template() {
         return template;
+    }
+
+    /** The power cut would hit such a client anyway. */
+    @Override
+    public boolean isNoteOnBattery() {
+        return this == LOCAL_CLIENTS;
     }
 
     @Override

@@ -3,11 +3,9 @@ package io.quiesce.stacks.openvstorage.shutdown;
 import static io.quiesce.core.facts.Finding.informs;
 import static io.quiesce.core.facts.Finding.needsConsent;
 
-import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
-import io.quiesce.stacks.openvstorage.volumes.EdgeClient;
 import io.quiesce.stacks.openvstorage.volumes.PoolFault;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
@@ -17,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Decides what the volumes of the leaving nodes, and their clients, mean for a shutdown. Pure. */
@@ -42,7 +38,7 @@ final class VPoolFindings {
             rules.checkTransactionLogs(vpool, volumes);
         });
         leaving.forEach(rules::reportUnlistedClients);
-        leaving.forEach(rules::checkOutsideClients);
+        rules.findings.addAll(new Clients(preflight, Set.of()).find(leaving));
         return rules.findings;
     }
 
@@ -109,46 +105,11 @@ final class VPoolFindings {
         }
     }
 
-    /** Reports where a node cannot list its clients: a volumedriver is too old, or the NFS clients were not read. */
+    /** Reports the vPools whose volumedriver is too old to list its clients. */
     private void reportUnlistedClients(Target target) {
         for (String vpool :
                 preflight.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
             findings.add(informs(vpool, VPoolCode.TOO_OLD_TO_LIST_CLIENTS));
-        }
-        findings.addAll(unreadClients(preflight, target));
-        if (preflight.nfsClients(target) instanceof NotRead<Set<String>> failed) {
-            findings.add(needsConsent(target.node(), VPoolCode.NFS_UNREAD, failed.why())
-                    .withKind("NFS"));
-        }
-    }
-
-    /** Warns where a volumedriver that can list its clients has failed to. */
-    static List<Finding> unreadClients(PreflightReadings preflight, Target node) {
-        return preflight.volumesOn(node).map(VolumeReport::clientsUnread).orElse(Map.of()).entrySet().stream()
-                .map(vpool -> needsConsent(node.node(), VPoolCode.CLIENTS_UNREAD, vpool.getKey(), vpool.getValue())
-                        .withKind("clients of " + vpool.getKey()))
-                .toList();
-    }
-
-    /** Asks for consent if hosts outside the cluster use this node's storage, over the Edge protocol or NFS. */
-    private void checkOutsideClients(Target target) {
-        Map<String, Set<String>> usesByAddress = new TreeMap<>();
-        for (EdgeClient client : preflight.edgeClients(target)) {
-            Set<String> uses = usesByAddress.computeIfAbsent(client.address(), any -> new TreeSet<>());
-            uses.add(client.vpool() + "/" + client.volume());
-        }
-        for (String address : preflight.nfsClients(target).asOptional().orElse(Set.of())) {
-            usesByAddress.computeIfAbsent(address, any -> new TreeSet<>()).add("NFS");
-        }
-        usesByAddress
-                .keySet()
-                .removeIf(address -> preflight.nodeAt(address, target).isPresent());
-        if (!usesByAddress.isEmpty()) {
-            List<String> clients = usesByAddress.entrySet().stream()
-                    .map(use -> use.getKey() + " (" + String.join(", ", use.getValue()) + ")")
-                    .toList();
-            findings.add(needsConsent(target.node(), VPoolCode.OUTSIDE_CLIENTS, clients)
-                    .withKind("clients " + usesByAddress.keySet()));
         }
     }
 }

@@ -124,7 +124,9 @@ public final class OpenVStorageSupport implements StackSupport {
                 "powerOffNodes",
                 Absence.SKIPPED_AT_POWER_OFF,
                 "waitUntilDown",
-                Absence.SKIPPED_AFTER_POWER_OFF);
+                Absence.SKIPPED_AFTER_POWER_OFF,
+                "lookForNodes",
+                Absence.SKIPPED_AT_POWER_ON);
     }
 
     @Override

@@ -7,8 +7,10 @@ import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies.Standing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** The findings about second copies of the guests that a restart or a reboot is to start. */
+/** The findings about the guests that a restart or a reboot must not simply start, such as second copies. */
 public enum CopyCode implements FindingCode {
     HAS_COPY(
             "{vm} may have a second copy: {copy}. The run will not start a second one, and asks you instead. To avoid that, remove the guest that should not run.",
@@ -16,6 +18,17 @@ public enum CopyCode implements FindingCode {
             "copy"),
     NOT_COMPARED(
             "The disks of {vms&} could not be compared with those of the other guests. The run compares them before it starts a guest.",
+            "vms"),
+    STARTS_AT_BOOT(
+            "libvirt starts {vm} when this node boots, but {copy}. Two copies corrupt its disks, so the node is not powered on while both would run. Stop the other copy first, or leave this node out.",
+            "vm",
+            "copy"),
+    STARTS_AT_REBOOT(
+            "libvirt starts {vm} when this node boots, but {copy}. Two copies corrupt its disks. Stop the other copy, or run virsh autostart --disable for this one.",
+            "vm",
+            "copy"),
+    LEFT_TO_OPENSTACK(
+            "OpenStack manages {vms&}, and would stop a guest that anybody else has started. Quiesce does not start {vms|it|them}: use openstack server start once the node is back.",
             "vms");
 
     private final FindingTemplate template;
@@ -46,6 +59,20 @@ public enum CopyCode implements FindingCode {
         return findings;
     }
 
+    /** Returns a note for each node on which OpenStack manages some of these guests. */
+    public static List<Finding> findOfOpenStack(List<MachineToStop> guests) {
+        return guests.stream()
+                .filter(MachineToStop::openStack)
+                .collect(Collectors.groupingBy(
+                        MachineToStop::node,
+                        TreeMap::new,
+                        Collectors.mapping(MachineToStop::name, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(node -> Finding.informs(node.getKey(), LEFT_TO_OPENSTACK, node.getValue()))
+                .toList();
+    }
+
     @Override
     public String prefix() {
         return "openvstorage.guest";
@@ -58,7 +85,7 @@ public enum CopyCode implements FindingCode {
 
     @Override
     public boolean isNoteOnBattery() {
-        return this == HAS_COPY;
+        return this == HAS_COPY || this == STARTS_AT_BOOT;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quiesce.stacks.openvstorage.vms.GuestDisk.Access;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a guest would run twice. Only the same UUID proves that a guest has moved. Any other guest that has its
- * name, or writes to one of its disks on a vPool, is a copy. A guest counts as running unless it is shut off. Pure.
+ * name, or with which it would corrupt a shared disk, is a copy. A guest counts as running unless it is shut off. Pure.
  *
  * <p>It sees only the nodes that have listed their guests. Before a start, the caller must prove that the others are off.
  */
@@ -30,20 +31,25 @@ public final class GuestCopies {
         UUID,
         DISK,
         NAME,
-        /** The disks of one could not be read, and the other may write to a vPool. */
+        /** The disks of one could not be read, and the other may use a shared one. */
         UNKNOWN
     }
 
     /**
      * Another guest that is, or may be, the same as {@code guest}.
      *
-     * @param disk the source of the disk that both write to; empty for any other likeness
+     * @param disk the source of the disk that both use; empty for any other likeness
      * @param isActive false if the other guest is only about to be started
      */
     public record Copy(MachineToStart guest, MachineToStart other, Likeness likeness, String disk, boolean isActive) {
 
         public boolean isCertain() {
             return likeness != Likeness.UNKNOWN;
+        }
+
+        /** Whether the two have more in common than a name. */
+        public boolean isSameGuest() {
+            return likeness == Likeness.UUID || likeness == Likeness.DISK;
         }
 
         /** Describes the other guest, such as {@code wiki01 runs on os-m1 with the same name}. */
@@ -63,6 +69,8 @@ public final class GuestCopies {
     public enum Standing {
         /** It runs on its node. */
         RUNS,
+        /** OpenStack manages it, and stops it by force if anybody else starts it. */
+        LEFT_TO_OPENSTACK,
         /** Its UUID is on another node. */
         MOVED,
         /** Its node no longer has it, and a copy runs in its place. */
@@ -78,9 +86,10 @@ public final class GuestCopies {
     /** @param copy the best evidence of a second copy */
     public record Verdict(Standing standing, Optional<Copy> copy) {
 
-        /** Whether the guest runs, or another node has taken it over. */
+        /** Whether the guest runs, or another node or OpenStack has taken it over. */
         public boolean isServed() {
-            return standing == Standing.RUNS || standing == Standing.MOVED || standing == Standing.REPLACED;
+            return EnumSet.of(Standing.RUNS, Standing.LEFT_TO_OPENSTACK, Standing.MOVED, Standing.REPLACED)
+                    .contains(standing);
         }
     }
 
@@ -89,7 +98,7 @@ public final class GuestCopies {
     private final Set<MachineToStart> active = new LinkedHashSet<>();
     private final Set<String> listedNodes;
 
-    /** The disks on a vPool that each guest writes to, by their paths. */
+    /** The shared disks that each guest writes to or builds on, by their shared names. */
     private final Map<MachineToStart, Map<String, GuestDisk>> written = new LinkedHashMap<>();
 
     /** @param recorded describes the guests that no node lists, such as those of a node that is off */
@@ -108,11 +117,21 @@ public final class GuestCopies {
     }
 
     private void add(MachineToStop guest, VirtualMachine machine) {
-        definitions.put(guest.toStart(), guest);
+        // libvirt lists the backing files of a guest only while it runs
+        if (!machine.stopped()
+                || !withoutBases(disksOf(guest.toStart())).equals(guest.disks())
+                || !uuidOf(guest.toStart()).equals(guest.uuid())) {
+            definitions.put(guest.toStart(), guest);
+        }
         listed.put(guest.toStart(), machine);
         if (!machine.stopped()) {
             active.add(guest.toStart());
         }
+    }
+
+    private static Optional<List<GuestDisk>> withoutBases(Optional<List<GuestDisk>> disks) {
+        return disks.map(all ->
+                all.stream().filter(disk -> disk.access() != Access.BACKING).toList());
     }
 
     /** Judges a guest by those that run. */
@@ -134,6 +153,15 @@ public final class GuestCopies {
         Map<MachineToStart, Verdict> verdicts = new LinkedHashMap<>();
         guests.forEach(guest -> verdicts.put(guest, judge(guest, rivals)));
         return verdicts;
+    }
+
+    /** Returns the running copies of those of these guests that libvirt starts when their node boots. */
+    public List<Copy> findAtBoot(List<MachineToStop> guests) {
+        return guests.stream()
+                .filter(MachineToStop::autostart)
+                .flatMap(guest -> judge(guest.toStart()).copy().stream())
+                .filter(Copy::isCertain)
+                .toList();
     }
 
     /** Returns each pair of running guests that are, or may be, copies of each other. */
@@ -160,6 +188,9 @@ public final class GuestCopies {
         if (own != null && own.state().runs()) {
             return Standing.RUNS;
         }
+        if (own != null && own.openStack()) {
+            return Standing.LEFT_TO_OPENSTACK;
+        }
         if (isDeleted(guest)) {
             return copy.filter(Copy::isCertain).isPresent() ? Standing.REPLACED : Standing.DELETED;
         }
@@ -184,7 +215,7 @@ public final class GuestCopies {
                 .map(Map.Entry::getValue)
                 .findFirst();
         if (disk.isPresent()) {
-            return copy(guest, other, Likeness.DISK, disk.get().source());
+            return copy(guest, other, Likeness.DISK, disk.get().label());
         }
         if (guest.name().equals(other.name())) {
             return copy(guest, other, Likeness.NAME, "");
@@ -200,7 +231,7 @@ public final class GuestCopies {
     }
 
     private static boolean clash(GuestDisk own, @Nullable GuestDisk theirs) {
-        return theirs != null && (own.access() == Access.EXCLUSIVE || theirs.access() == Access.EXCLUSIVE);
+        return theirs != null && own.clashesWith(theirs);
     }
 
     private boolean mayWrite(MachineToStart guest) {
@@ -211,15 +242,13 @@ public final class GuestCopies {
         return written.getOrDefault(guest, Map.of());
     }
 
-    /** Any path outside the vPools counts as a file of the guest's own node. */
     private Map<String, GuestDisk> findWritten(MachineToStart guest, List<VPool> vpools) {
-        Map<String, GuestDisk> byPath = new LinkedHashMap<>();
-        for (GuestDisk disk : disksOf(guest).orElse(List.of())) {
-            vpools.stream()
-                    .filter(vpool -> disk.access() != Access.READ_ONLY && disk.mayLieOn(vpool))
-                    .forEach(vpool -> byPath.put(disk.pathOn(vpool), disk));
-        }
-        return byPath;
+        Map<String, GuestDisk> byName = new LinkedHashMap<>();
+        disksOf(guest).orElse(List.of()).stream()
+                .filter(disk -> disk.access() != Access.READ_ONLY)
+                .sorted(Comparator.comparing(GuestDisk::access))
+                .forEach(disk -> disk.sharedNames(vpools).forEach(name -> byName.putIfAbsent(name, disk)));
+        return byName;
     }
 
     private Optional<List<GuestDisk>> disksOf(MachineToStart guest) {

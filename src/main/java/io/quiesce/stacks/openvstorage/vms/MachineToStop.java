@@ -8,6 +8,7 @@ import java.util.Optional;
  *
  * @param uuid empty if it is unknown, as in the records of release 1.3.0 and earlier
  * @param disks likewise
+ * @param openStack whether OpenStack manages it; false in the records of release 1.4.0 and earlier
  */
 public record MachineToStop(
         String node,
@@ -15,11 +16,18 @@ public record MachineToStop(
         String state,
         boolean autostart,
         Optional<String> uuid,
-        Optional<List<GuestDisk>> disks) {
+        Optional<List<GuestDisk>> disks,
+        boolean openStack) {
 
     public static MachineToStop of(String node, VirtualMachine machine) {
         return new MachineToStop(
-                node, machine.name(), machine.state().word(), machine.autostart(), machine.uuid(), machine.disks());
+                node,
+                machine.name(),
+                machine.state().word(),
+                machine.autostart(),
+                machine.uuid(),
+                machine.disks(),
+                machine.openStack());
     }
 
     public MachineToStart toStart() {

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param managedSave whether its memory was saved to disk; the machine is then off, but its guest did not shut down
  * @param isTransient whether it has no stored definition, so that libvirt forgets it when it stops
  * @param disks empty if its definition could not be read
+ * @param openStack whether OpenStack manages it
  */
 public record VirtualMachine(
         String name,
@@ -20,7 +21,8 @@ public record VirtualMachine(
         boolean autostart,
         boolean managedSave,
         boolean isTransient,
-        Optional<List<GuestDisk>> disks) {
+        Optional<List<GuestDisk>> disks,
+        boolean openStack) {
 
     /**
      * Whether the machine is shut off. Paused, in shutdown, suspended and unknown states do not count as stopped. Nor

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * therefore addressed by its UUID.
  */
 @Sends(value = "virsh list, dominfo, shutdown, destroy, start", source = "libvirt 9.0, virsh(1)", seen = "9.0")
-@Sends(value = "virsh dumpxml", source = "libvirt 9.0, virsh(1)")
+@Sends(value = "virsh dumpxml, pool-dumpxml", source = "libvirt 9.0, virsh(1)", seen = "9.0")
 public final class VirtualMachines {
 
     private static final Duration LIST_DEADLINE = Duration.ofMinutes(3);
@@ -65,18 +65,23 @@ public final class VirtualMachines {
     private static final String LIST =
             """
             section nfs awk '$4 == "01" && $2 ~ /:0801$/ {print $3}' /proc/net/tcp*
+            guests=
             section list v list --all --name
             if [ "$rc" = 0 ]; then
-              printf '%s\\n' "$out" | while IFS= read -r domain; do
+              guests=$(printf '%s\\n' "$out" | while IFS= read -r domain; do
                 [ -n "$domain" ] || continue
                 look "$domain"
                 printf '@domain %s\\n' "$rc"
                 printf '%s\\n' "$domain" "$one" | bars
                 printf '@disks 0\\n'
                 { printf '%s\\n' "$domain"; disks "$id"; } | bars
-              done
+              done)
             fi
-            """;
+            if [ -n "$guests" ]; then
+            printf '%s\\n' "$guests"
+            """
+                    + DiskLocations.PROBES
+                    + "fi\n";
 
     /**
      * Reads the machine's state before a change. If the lookup fails, prints a keyword and a reason and exits with 0.
@@ -252,10 +257,11 @@ public final class VirtualMachines {
         sections.every("disks")
                 .forEach(disks -> definitions.put(
                         disks.firstLine(), disks.lines().stream().skip(1).toList()));
+        DiskLocations locations = DiskLocations.parse(sections);
         List<VirtualMachine> machines = new ArrayList<>();
         for (Section domain : sections.every("domain")) {
             if (domain.ok()) {
-                machines.add(parseMachine(domain, definitions.getOrDefault(domain.firstLine(), List.of())));
+                machines.add(parseMachine(domain, definitions.getOrDefault(domain.firstLine(), List.of()), locations));
             } else if (!isGone(domain.text())) {
                 throw new UnreadableOutputException("virsh dominfo", domain.text(), "the facts of a domain");
             }
@@ -281,7 +287,7 @@ public final class VirtualMachines {
                 : new NotRead<>(nfs.text(), exited);
     }
 
-    private static VirtualMachine parseMachine(Section domain, List<String> definition) {
+    private static VirtualMachine parseMachine(Section domain, List<String> definition, DiskLocations locations) {
         String name = domain.lines().get(0);
         Map<String, String> facts = new HashMap<>();
         for (String line : domain.lines().subList(1, domain.lines().size())) {
@@ -301,7 +307,8 @@ public final class VirtualMachines {
                 facts.getOrDefault("Autostart", "").startsWith("enable"),
                 facts.getOrDefault("Managed save", "").startsWith("yes"),
                 facts.getOrDefault("Persistent", "").startsWith("no"),
-                DiskDefinitions.parse(definition));
+                DiskDefinitions.parse(definition, locations),
+                DiskDefinitions.isOfOpenStack(definition));
     }
 
     public static List<VirtualMachine> notStopped(Collection<VirtualMachine> machines) {

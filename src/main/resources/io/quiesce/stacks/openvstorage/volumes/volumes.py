@@ -7,6 +7,7 @@
 # So child processes ask. One that stays silent for too long is ended, and only its volume is not known.
 import json
 import os
+import re
 import select
 import signal
 import sys
@@ -256,11 +257,13 @@ def disks(mount):
     """The paths in a vPool that virtual machines of this node use, each with its machines."""
     found = {}
     for domain in domains():
-        for source in domain.findall('devices/disk//source'):
-            path = os.path.normpath(source.get('file', ''))
-            if source.get('protocol') == 'openvstorage':
-                # the Edge protocol names a volume without its vPool
-                path = '%s/%s.raw' % (mount, source.get('name', '').lstrip('/'))
+        sources = domain.findall('devices/disk//source')
+        volumes = [source.get('name', '') for source in sources if source.get('protocol') == 'openvstorage']
+        for argument in domain.findall('.//{http://libvirt.org/schemas/domain/qemu/1.0}arg'):
+            volumes.extend(re.findall(r'(?:file=openvstorage(?:\+\w+:/*[^/,]*/|:)|file\.volume=)([^:,]+)', argument.get('value', '')))
+        # the Edge protocol names a volume without its vPool
+        paths = ['%s/%s.raw' % (mount, name.lstrip('/')) for name in volumes]
+        for path in paths + [os.path.normpath(source.get('file', '')) for source in sources]:
             if path.startswith(mount + '/'):
                 found.setdefault(path[len(mount):], set()).add(domain.findtext('name'))
     return found

@@ -84,11 +84,11 @@ public final class Fixtures {
     }
 
     public static VirtualMachine machine(String name, DomainState state) {
-        return new VirtualMachine(name, Optional.empty(), state, true, false, false, Optional.of(List.of()));
+        return new VirtualMachine(name, Optional.empty(), state, true, false, false, Optional.of(List.of()), false);
     }
 
     public static MachineToStop toStop(String node, String name, String state, boolean autostart) {
-        return new MachineToStop(node, name, state, autostart, Optional.empty(), Optional.of(List.of()));
+        return new MachineToStop(node, name, state, autostart, Optional.empty(), Optional.of(List.of()), false);
     }
 
     /** The host m1, a master of release 2.6 under upstart. The test adds its units. */

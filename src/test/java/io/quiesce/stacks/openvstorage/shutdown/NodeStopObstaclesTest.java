@@ -145,6 +145,36 @@ class NodeStopObstaclesTest {
     }
 
     @Test
+    void aClientOnTheServerIsNamedThroughAnyNodeUnlessItIsARunningGuest() {
+        client("e2", "10.0.0.1", "a");
+        Finding named = Finding.needsConsent("e1", VPoolCode.LOCAL_CLIENTS, "vp1/a");
+        GuestDisk disk = new GuestDisk("web01", "web01.raw", Optional.of("vp1/a"));
+
+        guest("e1", disk, DomainState.SHUT_OFF);
+        assertThat(clientsBeyond()).containsExactly(named).noneMatch(Finding::countsOnBattery);
+        assertThat(clientsBeyond(named)).isEmpty();
+
+        guest("e1", disk, DomainState.RUNNING);
+        assertThat(clientsBeyond()).isEmpty();
+    }
+
+    @Test
+    void anAcceptedOutsideClientCoversNoOtherAddress() {
+        Finding accepted =
+                Finding.needsConsent("m1", VPoolCode.OUTSIDE_CLIENTS, List.of("192.0.2.7 (vp1/c)", "192.0.2.8 (NFS)"));
+
+        client("e1", "192.0.2.7", "a");
+        assertThat(clientsBeyond(accepted)).isEmpty();
+
+        client("e1", "192.0.2.9", "a");
+        assertThat(clientsBeyond(accepted)).singleElement().matches(Finding::countsOnBattery);
+    }
+
+    private List<Finding> clientsBeyond(Finding... accepted) {
+        return new Clients(preflight.build(), Clients.keys(List.of(accepted))).find(List.of(at("e1")));
+    }
+
+    @Test
     void anOutsideClientThatComesThroughAnotherNodeNeedsConsent() {
         client("m1", "192.0.2.7", "a");
 

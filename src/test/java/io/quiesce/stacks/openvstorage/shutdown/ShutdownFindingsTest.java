@@ -153,7 +153,14 @@ class ShutdownFindingsTest {
         preflight.machines(
                 "e1",
                 new VirtualMachine(
-                        "db", Optional.empty(), DomainState.SHUT_OFF, true, true, false, Optional.of(List.of())));
+                        "db",
+                        Optional.empty(),
+                        DomainState.SHUT_OFF,
+                        true,
+                        true,
+                        false,
+                        Optional.of(List.of()),
+                        false));
 
         says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.VM_SAVED_TO_DISK, "db");
     }
@@ -239,7 +246,7 @@ class ShutdownFindingsTest {
 
     @Test
     void remoteEdgeAndNfsClientsNeedConsent() {
-        // 127.0.0.1 is a guest on the node itself
+
         List<EdgeClient> clients =
                 List.of(new EdgeClient("vp1", "10.0.0.7", "a"), new EdgeClient("vp1", "127.0.0.1", "b"));
         VolumeReport used = new VolumeReport(
@@ -252,7 +259,8 @@ class ShutdownFindingsTest {
                         needsConsent("e1", VPoolCode.OUTSIDE_CLIENTS, "10.0.0.7 (vp1/a)")
                                 .withKind("clients [10.0.0.7]"),
                         needsConsent("e2", VPoolCode.OUTSIDE_CLIENTS, "10.0.0.9 (NFS)")
-                                .withKind("clients [10.0.0.9]"));
+                                .withKind("clients [10.0.0.9]"),
+                        needsConsent("e1", VPoolCode.LOCAL_CLIENTS, "vp1/b"));
     }
 
     @Test
@@ -308,7 +316,14 @@ class ShutdownFindingsTest {
         preflight.machines(
                 "e1",
                 new VirtualMachine(
-                        "db", Optional.empty(), DomainState.RUNNING, false, false, true, Optional.of(List.of())));
+                        "db",
+                        Optional.empty(),
+                        DomainState.RUNNING,
+                        false,
+                        false,
+                        true,
+                        Optional.of(List.of()),
+                        false));
 
         assertThat(findings())
                 .contains(needsConsent("e1", ShutdownCode.VM_TRANSIENT, "db"))
@@ -472,6 +487,7 @@ class ShutdownFindingsTest {
                 s.flushed());
 
         assertThat(ShutdownFindings.find(overIpv6, Set.of(), true))
+                .filteredOn(Finding::countsOnBattery)
                 .singleElement()
                 .satisfies(f -> assertThat(f.kind()).isEqualTo("clients [2001:db8:0:0:0:0:0:9]"));
     }

@@ -89,7 +89,14 @@ class ShutdownPlanTest {
         preflight.machines(
                 "m1",
                 new VirtualMachine(
-                        "a", Optional.empty(), DomainState.RUNNING, false, false, false, Optional.of(List.of())));
+                        "a",
+                        Optional.empty(),
+                        DomainState.RUNNING,
+                        false,
+                        false,
+                        false,
+                        Optional.of(List.of()),
+                        false));
 
         assertThat(plan().machines())
                 .containsExactly(

@@ -42,9 +42,16 @@ class GuestCopiesTest {
     private static VirtualMachine guest(String name, String uuid, DomainState state, String disk) {
         String[] words = disk.split(" ");
         Optional<List<GuestDisk>> disks = Optional.of(
-                List.of(new GuestDisk(words[0], words.length > 1 ? Access.valueOf(words[1]) : Access.EXCLUSIVE)));
+                List.of(new GuestDisk(words[0], words.length > 1 ? Access.valueOf(words[1]) : Access.EXCLUSIVE, "")));
         return new VirtualMachine(
-                name, Optional.ofNullable(uuid), state, false, false, false, disks.filter(any -> !disk.equals("?")));
+                name,
+                Optional.ofNullable(uuid),
+                state,
+                false,
+                false,
+                false,
+                disks.filter(any -> !disk.equals("?")),
+                false);
     }
 
     private void lists(String node, VirtualMachine... guests) {
@@ -89,6 +96,9 @@ class GuestCopiesTest {
     /mnt/vp1/a.raw SHAREABLE  | docs  | 2    | RUNNING  | /mnt/vp1/a.raw SHAREABLE  | FREE  |
     /mnt/vp1/a.raw SHAREABLE  | docs  | 2    | RUNNING  | /mnt/vp1/a.raw            | HELD  | DISK
     /mnt/vp1/a.raw            | docs  | 2    | RUNNING  | /mnt/vp1/a.raw SHAREABLE  | HELD  | DISK
+    /mnt/vp1/a.raw            | docs  | 2    | RUNNING  | /mnt/vp1/a.raw BACKING    | HELD  | DISK
+    /mnt/vp1/a.raw BACKING    | docs  | 2    | RUNNING  | /mnt/vp1/a.raw SHAREABLE  | HELD  | DISK
+    /mnt/vp1/a.raw BACKING    | docs  | 2    | RUNNING  | /mnt/vp1/a.raw BACKING    | FREE  |
     /mnt/vp1/a.raw            | docs  | 2    | RUNNING  | ?                         | HELD  | UNKNOWN
     ?                         | docs  | 2    | RUNNING  | /mnt/vp1/b.raw            | HELD  | UNKNOWN
     ?                         | docs  | 2    | RUNNING  | /srv/b.raw                | FREE  |
@@ -164,6 +174,18 @@ class GuestCopiesTest {
 
         lists("e1", guest("wiki", "1", SHUT_OFF, "/mnt/vp1/clone.raw"));
         assertThat(together(WIKI)).containsExactly(Standing.FREE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, /srv/top.qcow2, HELD", "9, /srv/top.qcow2, FREE", "1, /srv/flat.raw, FREE"})
+    void theRecordSuppliesTheBackingFilesOfAnUnchangedGuestThatIsOff(String uuid, String top, Standing standing) {
+        List<GuestDisk> chain =
+                List.of(new GuestDisk("/srv/top.qcow2", Access.EXCLUSIVE, ""), new GuestDisk(DISK, Access.BACKING, ""));
+        recorded.add(new MachineToStop("e1", "wiki", "running", false, Optional.of("1"), Optional.of(chain), false));
+        lists("e1", guest("wiki", uuid, SHUT_OFF, top));
+        lists("m1", guest("docs", "2", RUNNING, DISK));
+
+        assertThat(together(WIKI)).containsExactly(standing);
     }
 
     @ParameterizedTest

@@ -99,7 +99,14 @@ class VirtualMachinesTest {
         assertThat(list().machines())
                 .containsExactlyInAnyOrder(
                         new VirtualMachine(
-                                "web01", Optional.empty(), DomainState.RUNNING, true, false, false, Optional.empty()),
+                                "web01",
+                                Optional.empty(),
+                                DomainState.RUNNING,
+                                true,
+                                false,
+                                false,
+                                Optional.empty(),
+                                false),
                         new VirtualMachine(
                                 "it's $(id) \"odd\"",
                                 Optional.empty(),
@@ -107,9 +114,17 @@ class VirtualMachinesTest {
                                 false,
                                 true,
                                 false,
-                                Optional.empty()),
+                                Optional.empty(),
+                                false),
                         new VirtualMachine(
-                                "-x *", Optional.empty(), DomainState.PAUSED, false, false, false, Optional.empty()));
+                                "-x *",
+                                Optional.empty(),
+                                DomainState.PAUSED,
+                                false,
+                                false,
+                                false,
+                                Optional.empty(),
+                                false));
     }
 
     @Test
@@ -150,10 +165,11 @@ class VirtualMachinesTest {
 
         assertThat(list().machines().get(0).disks().orElseThrow())
                 .containsExactly(
-                        new GuestDisk("/mnt/vp1/Tom's &lt;.qcow2", Access.EXCLUSIVE),
-                        new GuestDisk("data", Access.SHAREABLE),
-                        new GuestDisk("tools.raw", Access.READ_ONLY),
-                        new GuestDisk("/dev/sr0", Access.READ_ONLY));
+                        new GuestDisk("/mnt/vp1/Tom's &lt;.qcow2", Access.EXCLUSIVE, ""),
+                        new GuestDisk("/mnt/vp1/template.raw", Access.BACKING, ""),
+                        new GuestDisk("data", Access.SHAREABLE, ""),
+                        new GuestDisk("images/tools.raw", Access.READ_ONLY, "pool"),
+                        new GuestDisk("/dev/sr0", Access.READ_ONLY, ""));
     }
 
     @Test
@@ -263,7 +279,8 @@ class VirtualMachinesTest {
                         false,
                         false,
                         false,
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 
     @Test
@@ -517,7 +534,8 @@ class VirtualMachinesTest {
     @Test
     void onlyShutOffIsStopped() {
         List<VirtualMachine> all = Arrays.stream(DomainState.values())
-                .map(s -> new VirtualMachine(s.name(), Optional.empty(), s, false, false, false, Optional.empty()))
+                .map(s ->
+                        new VirtualMachine(s.name(), Optional.empty(), s, false, false, false, Optional.empty(), false))
                 .toList();
 
         assertThat(VirtualMachines.notStopped(all))

@@ -186,6 +186,10 @@ class VolumesTest {
         String guest = "<domain><name>%s</name><devices><disk>%s</disk></devices></domain>";
         host.file("/defined/db.xml", guest.formatted("db", "<source file='/mnt/vp1//db.raw'/>"))
                 .file("/defined/cd.xml", guest.formatted("cd", "<source file='/mnt/vp1/install.iso'/>"))
+                .file(
+                        "/defined/raw.xml",
+                        "<domain xmlns:q='http://libvirt.org/schemas/domain/qemu/1.0'><name>raw</name><q:commandline>"
+                                + "<q:arg value='file=openvstorage+tcp:10.0.0.1:26203/edge,if=virtio'/></q:commandline></domain>")
                 .file("/defined/edge.xml", guest.formatted("edge", "<source protocol='openvstorage' name='edge'/>"))
                 .file(
                         "/running/clone.xml",
@@ -206,6 +210,7 @@ class VolumesTest {
                 .containsExactlyInAnyOrder(
                         new GuestDisk("db", "db.raw", Optional.of("vp1/a")),
                         new GuestDisk("clone", "db.raw", Optional.of("vp1/a")),
+                        new GuestDisk("raw", "edge.raw", Optional.of("vp1/b")),
                         new GuestDisk("edge", "edge.raw", Optional.of("vp1/b")));
     }
 

@@ -61,15 +61,22 @@ public final class AbsentOwners {
         if (absent.isEmpty() || sample.withoutOwner().isEmpty()) {
             return AbsentVolumes.NONE;
         }
-        Set<String> shutDown = seen.findShutDown(cluster.name());
-        Map<String, Away> away = new HashMap<>();
-        presence.ask(absent, context.runner())
-                .forEach((node, now) ->
-                        away.put(node.node(), RunParticipants.judgeAway(now, shutDown.contains(node.node()))));
         return AbsentVolumes.judge(
                 sample.withoutOwner(),
                 flushed.findOwners(cluster.name()),
-                away,
+                judge(context, absent),
                 battery.leavesOutAbsent(context.runId()));
+    }
+
+    /** Asks these nodes and their BMCs whether they may still be writing. */
+    Map<String, Away> judge(StepContext context, List<Target> nodes) {
+        Map<String, Away> away = new HashMap<>();
+        if (!nodes.isEmpty()) {
+            Set<String> shutDown = seen.findShutDown(context.cluster().name());
+            presence.ask(nodes, context.runner())
+                    .forEach((node, now) ->
+                            away.put(node.node(), RunParticipants.judgeAway(now, shutDown.contains(node.node()))));
+        }
+        return away;
     }
 }

@@ -46,16 +46,6 @@ record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut,
     }
 
     /**
-     * Returns the nodes, vPools and volumes that the first flush does not wait for.
-     *
-     * @param storageNodes the number of masters and extra nodes in the inventory
-     */
-    Set<String> excused(int storageNodes) {
-        return PlannedFlush.excused(
-                plan, sample, leftOut, plan.masters().size() + plan.extras().size() < storageNodes);
-    }
-
-    /**
      * Whether only stuck volumes remain, all of which a person has skipped. Waiting cannot help then, so the run asks
      * at once whether to continue without them.
      */

@@ -4,6 +4,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.FlushProgress;
@@ -19,10 +20,13 @@ import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunParticipants;
+import io.quiesce.steps.support.RunParticipants.Away;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -83,6 +87,31 @@ final class FlushRequests {
                 kind,
                 new FlushPoll(snapshot, answers.sample(), answers.plan().disks(), owners, unseen, isIdle));
         return answers;
+    }
+
+    /** Returns the nodes, vPools and volumes that the first flush does not wait for. */
+    Set<String> findExcused(StepContext context, FlushAnswers answers) {
+        ShutdownPlan plan = answers.plan();
+        Set<String> absent =
+                new TreeSet<>(plan.coversOneNode() ? List.of() : OpenVStorage.storageNodes(context.cluster()));
+        Stream.concat(plan.masters().stream(), plan.extras().stream()).forEach(node -> absent.remove(node.node()));
+        answers.sample().notRead().keySet().forEach(node -> absent.add(node.node()));
+        Map<String, Boolean> away = new HashMap<>();
+        if (!plan.leftOut().containsAll(answers.leftOut())) {
+            Set<String> lost = participants.forRun(context.runId()).absentFor(Absence.LOST);
+            // a node whose flush was skipped is not rebooted, so it loses nothing
+            boolean staysOn =
+                    ShutdownPreflightResult.findApprovedReboot(context).isPresent();
+            absentOwners
+                    .judge(context, Target.listOf(plan.cluster(), absent))
+                    .forEach((node, state) -> away.put(node, state != Away.MAY_RUN || lost.contains(node) || staysOn));
+        }
+        return PlannedFlush.excused(
+                plan,
+                answers.sample(),
+                answers.leftOut(),
+                away,
+                records.findByRun(context.runId()).progress().inBackend());
     }
 
     /** Closes the results of the flush, and deletes its snapshots. */

@@ -27,7 +27,11 @@ final class FlushSentences {
     private FlushSentences() {}
 
     static Failure silentNodes(String step, Map<Target, String> reasons) {
-        return Failures.onNodes(NO_ANSWER, step, reasons, "The volumes on these nodes are not flushed.");
+        return Failures.onNodes(
+                NO_ANSWER,
+                step,
+                reasons,
+                "The volumes on these nodes are not flushed. Unless their BMCs report off, two people must agree before any node goes down.");
     }
 
     static Failure silentPools(String step, Set<String> vpools) {
@@ -45,7 +49,7 @@ final class FlushSentences {
                 .withObjects(volumes.stream().map(Volume::key).toList())
                 .withSkipMeaning(
                         "The flush continues with the other volumes. Recent writes to the skipped volumes stay on their node. "
-                                + "If that node still answers, two people must agree before it goes down.");
+                                + "Unless its BMC reports off, two people must agree before it goes down.");
     }
 
     static Failure undeleted(String step, FlushAnswers answers, List<Volume> volumes) {

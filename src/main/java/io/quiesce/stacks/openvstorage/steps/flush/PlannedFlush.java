@@ -139,18 +139,28 @@ public final class PlannedFlush {
     }
 
     /**
-     * Returns the part of {@code leftOut} that the drain does not wait for. One person can skip the volumes of a dead
-     * node. Those of a node that answers stay in the drain, where it takes two people to give them up.
+     * Returns the part of {@code leftOut} that the drain does not wait for. One person can skip the volumes of a node that
+     * is off. Those of any other node stay in the drain, where it takes two people to give them up.
      *
-     * @param isNodeMissing whether the plan lacks a storage node, which may own the volumes that nobody claims
+     * @param away each storage node that did not list its volumes or is missing from the plan, and whether it is off
+     * @param flushed the volumes that this run has seen in the backend
      */
-    static Set<String> excused(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut, boolean isNodeMissing) {
-        boolean haveAllAnswered =
-                (plan.coversOneNode() || !isNodeMissing) && sample.notRead().isEmpty();
-        Set<String> ofSilentNodes = findVolumesOfSilentNodes(plan, sample).keySet();
+    static Set<String> excused(
+            ShutdownPlan plan,
+            VolumeSample sample,
+            Set<String> leftOut,
+            Map<String, Boolean> away,
+            Set<String> flushed) {
+        boolean isOwnerOff = !away.isEmpty() && !away.containsValue(false);
+        Map<String, String> ofSilentNodes = findVolumesOfSilentNodes(plan, sample);
         Set<String> excused = new TreeSet<>(leftOut);
-        sample.unflushedVolumes(ofSilentNodes).stream()
-                .filter(volume -> haveAllAnswered
+        ofSilentNodes.forEach((volume, node) -> {
+            if (!away.getOrDefault(node, false) && !flushed.contains(volume)) {
+                excused.removeAll(List.of(node, volume));
+            }
+        });
+        sample.unflushedVolumes(ofSilentNodes.keySet()).stream()
+                .filter(volume -> !isOwnerOff
                         || volume.state().local()
                         || volume.state() == VolumeState.UNREACHABLE
                         || isPlanned(plan, volume)

@@ -8,7 +8,6 @@ import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
@@ -51,8 +50,7 @@ public final class SampleFlush implements Step {
     @Override
     public Outcome run(StepContext context) {
         FlushAnswers answers = requests.flush(context, Volumes::snapshotAndPoll);
-        Set<String> excused =
-                answers.excused(OpenVStorage.storageNodes(context.cluster()).size());
+        Set<String> excused = requests.findExcused(context, answers);
         List<DrainRow> rows = UploadProgress.addTo(
                 PlannedFlush.rows(answers.plan(), answers.sample(), excused),
                 previousRows(context),

@@ -12,7 +12,7 @@ import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
-import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
 import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.support.RecordPerRun;
@@ -32,11 +32,14 @@ final class ClusterExaminer {
     private final RecordPerRun<HealthRecord> healthRecords;
     private final BmcVerifier bmcVerifier;
     private final VPoolWrites writes;
+    private final RestartScope scope;
 
-    ClusterExaminer(RecordPerRun<HealthRecord> healthRecords, BmcVerifier bmcVerifier, VPoolWrites writes) {
+    ClusterExaminer(
+            RecordPerRun<HealthRecord> healthRecords, BmcVerifier bmcVerifier, VPoolWrites writes, RestartScope scope) {
         this.healthRecords = healthRecords;
         this.bmcVerifier = bmcVerifier;
         this.writes = writes;
+        this.scope = scope;
     }
 
     /**
@@ -93,7 +96,7 @@ final class ClusterExaminer {
      * healthy, because the probe volume needs all services.
      */
     Diagnosis diagnose(ClusterAnswers answers, StepContext context) {
-        Set<String> oldProblems = RestartPreflightResult.oldProblems(context);
+        Set<String> oldProblems = scope.oldProblems(context);
         Diagnosis services = Diagnosis.of(answers, oldProblems);
         Diagnosis diagnosis = services.healthy() ? Diagnosis.of(probeVPools(answers, context), oldProblems) : services;
         healthRecords.update(context.runId(), record -> record.withProblems(diagnosis.problems()));

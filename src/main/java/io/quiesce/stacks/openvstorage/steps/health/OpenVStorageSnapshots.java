@@ -11,6 +11,7 @@ import io.quiesce.inventory.Stack;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.finalcheck.Intent;
 import io.quiesce.run.finalcheck.Services;
+import io.quiesce.run.finalcheck.Services.Instance;
 import io.quiesce.run.finalcheck.Services.Placement;
 import io.quiesce.run.finalcheck.Snapshot;
 import io.quiesce.run.step.RunPurpose;
@@ -25,6 +26,8 @@ import io.quiesce.stacks.openvstorage.restart.RestartComparison;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.stacks.openvstorage.steps.state.LastShutdown;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.vms.CopyCode;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
@@ -48,16 +51,19 @@ final class OpenVStorageSnapshots implements StackSnapshots {
     private final LastShutdown lastShutdown;
     private final Decisions decisions;
     private final RecordPerRun<HealthRecord> health;
+    private final ShutdownRecords records;
 
     OpenVStorageSnapshots(
             ChangesInEffect changes,
             LastShutdown lastShutdown,
             Decisions decisions,
-            RecordPerRun<HealthRecord> health) {
+            RecordPerRun<HealthRecord> health,
+            ShutdownRecords records) {
         this.changes = changes;
         this.lastShutdown = lastShutdown;
         this.decisions = decisions;
         this.health = health;
+        this.records = records;
     }
 
     @Override
@@ -131,8 +137,8 @@ final class OpenVStorageSnapshots implements StackSnapshots {
     }
 
     /**
-     * Tells the final check which losses are intended: nodes that a restart leaves off, and problems that a person has
-     * accepted. If such a node is on after all, its stopped guests are not excused.
+     * Tells the final check which losses are intended: the guests of OpenStack, problems that a person has accepted, and
+     * nodes that a restart leaves off. If such a node is on after all, its stopped guests are not excused.
      */
     @Override
     public Intent intent(StepContext context, RunPurpose purpose, List<Finding> findings, Snapshot after) {
@@ -149,6 +155,15 @@ final class OpenVStorageSnapshots implements StackSnapshots {
                         .map(Problem::key)
                         .collect(Collectors.toSet())
                 : Set.of();
-        return new Intent(leftOff, accepted, Set.of());
+        Set<Instance> ofOpenStack = Stream.concat(
+                        findings.stream(),
+                        CopyCode.findOfOpenStack(
+                                records.lastSeenGuests(context.cluster().name()))
+                                .stream())
+                .filter(finding -> CopyCode.LEFT_TO_OPENSTACK.id().equals(finding.code()))
+                .flatMap(note -> note.values().getOrDefault("vms", List.of()).stream()
+                        .map(name -> new Instance(name, note.subject())))
+                .collect(Collectors.toSet());
+        return new Intent(leftOff, accepted, ofOpenStack);
     }
 }

@@ -18,7 +18,7 @@ import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
@@ -54,9 +54,11 @@ final class RestartVolumes implements Step {
     private static final int NAMED = 5;
 
     private final Decisions decisions;
+    private final RestartScope scope;
 
-    RestartVolumes(Decisions decisions) {
+    RestartVolumes(Decisions decisions, RestartScope scope) {
         this.decisions = decisions;
+        this.scope = scope;
     }
 
     @Override
@@ -79,8 +81,8 @@ final class RestartVolumes implements Step {
             if (pools.isEmpty()) {
                 return;
             }
-            Reading<VolumeReport> reading = Reading.readable(() -> volumes.restart(
-                    target, pools, idsStoppedBefore(RestartPreflightResult.oldProblems(context), pools)));
+            Reading<VolumeReport> reading = Reading.readable(
+                    () -> volumes.restart(target, pools, idsStoppedBefore(scope.oldProblems(context), pools)));
             if (reading instanceof Reading.Read<VolumeReport> read) {
                 toDo.removeAll(read.value().listed());
                 notes.addAll(resultNotes(read.value()));

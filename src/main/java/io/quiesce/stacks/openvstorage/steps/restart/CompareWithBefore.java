@@ -18,7 +18,7 @@ import io.quiesce.stacks.openvstorage.restart.RestartComparison.Difference;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.restart.StateBeforeShutdown;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushAfterRestart;
-import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies;
@@ -60,6 +60,7 @@ final class CompareWithBefore implements Step {
     private final LostLogs lostLogs;
     private final Decisions decisions;
     private final FinalChecks finalChecks;
+    private final RestartScope scope;
 
     CompareWithBefore(
             ShutdownRecords records,
@@ -67,18 +68,20 @@ final class CompareWithBefore implements Step {
             FlushAfterRestart flushAfterRestart,
             LostLogs lostLogs,
             Decisions decisions,
-            FinalChecks finalChecks) {
+            FinalChecks finalChecks,
+            RestartScope scope) {
         this.records = records;
         this.outstandingItems = outstandingItems;
         this.flushAfterRestart = flushAfterRestart;
         this.lostLogs = lostLogs;
         this.decisions = decisions;
         this.finalChecks = finalChecks;
+        this.scope = scope;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
+        RestartPlan plan = scope.plan(context);
         Optional<Map<String, String>> unflushed = flushAfterRestart.verify(context, plan);
         if (unflushed.isEmpty()) {
             return Outcome.again(Pauses.after(context.waited(), Duration.ofSeconds(1), Duration.ofSeconds(10)));

@@ -1,7 +1,5 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
-import io.quiesce.core.command.Reading;
-import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.FlushedVolumes;
@@ -21,9 +19,8 @@ import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.vms.CopyCode;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
-import io.quiesce.stacks.openvstorage.vms.MachineListing;
+import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
-import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Tells the plan of a restart what earlier runs know about volumes and guests. */
@@ -41,12 +39,15 @@ final class EarlierRuns {
     private final Plans plans;
     private final FlushedVolumes flushed;
     private final Battery battery;
+    private final AutostartGuard autostart;
 
-    EarlierRuns(ShutdownRecords records, Plans plans, FlushedVolumes flushed, Battery battery) {
+    EarlierRuns(
+            ShutdownRecords records, Plans plans, FlushedVolumes flushed, Battery battery, AutostartGuard autostart) {
         this.records = records;
         this.plans = plans;
         this.flushed = flushed;
         this.battery = battery;
+        this.autostart = autostart;
     }
 
     /** Returns the volumes that had no owner at the shutdown, if a node comes back now that was missing then. */
@@ -100,28 +101,39 @@ final class EarlierRuns {
     /** Warns of the copies of the guests that the run is to start, or that libvirt starts when their node boots. */
     List<Finding> findSecondCopies(StepContext context, RestartPlan plan, List<String> answering) {
         List<MachineToStop> recorded = records.lastSeenGuests(plan.cluster());
-        VirtualMachines libvirt = new VirtualMachines(context.runner());
-        Map<Target, Reading<MachineListing>> listings = answering.isEmpty()
-                ? Map.of()
-                : context.fanOut()
-                        .runOnEach(
-                                Target.listOf(plan.cluster(), answering),
-                                node -> Reading.readable(() -> libvirt.list(node)));
-        GuestCopies copies =
-                new GuestCopies(listings, recorded, context.cluster().vpools());
-        List<Finding> findings = new ArrayList<>(CopyCode.find(plan.cluster(), copies, plan.machines()));
+        List<String> booting = Stream.concat(plan.masters().stream(), plan.extras().stream())
+                .filter(node -> !answering.contains(node))
+                .toList();
+        Set<String> shutDown = records.findStoppingRuns(plan.cluster()).keySet();
+        List<MachineToStop> atBoot = new ArrayList<>(autostart.findGuests(plan.cluster(), booting));
+        // an older run may know the guests of a node that has crashed
         recorded.stream()
-                .filter(guest -> guest.autostart() && !answering.contains(guest.node()))
-                .filter(guest ->
-                        plan.masters().contains(guest.node()) || plan.extras().contains(guest.node()))
-                .flatMap(guest -> copies.judge(guest.toStart()).copy().stream())
-                .filter(Copy::isCertain)
-                .forEach(copy -> findings.add(Finding.needsConsent(
-                        copy.guest().node(),
-                        RestartCode.AUTOSTART_RUNS_ELSEWHERE,
-                        copy.guest().name(),
-                        copy.other().node())));
+                .filter(guest -> booting.contains(guest.node()) && !shutDown.contains(guest.node()))
+                .forEach(atBoot::add);
+        GuestCopies copies = new GuestCopies(
+                AutostartGuard.listGuests(context, answering),
+                Stream.concat(recorded.stream(), atBoot.stream()).toList(),
+                context.cluster().vpools());
+        List<Finding> findings = new ArrayList<>(CopyCode.find(plan.cluster(), copies, plan.machines()));
+        for (Copy copy : copies.findAtBoot(atBoot)) {
+            MachineToStart guest = copy.guest();
+            findings.add(
+                    copy.isSameGuest() && shutDown.contains(guest.node())
+                            ? Finding.needsConsent(guest.node(), CopyCode.STARTS_AT_BOOT, guest.name(), copy.phrase())
+                            : Finding.needsConsent(
+                                    guest.node(),
+                                    RestartCode.AUTOSTART_RUNS_ELSEWHERE,
+                                    guest.name(),
+                                    copy.other().node()));
+        }
         return findings;
+    }
+
+    /** Returns those of the plan's guests that OpenStack manages. */
+    List<MachineToStop> findOfOpenStack(RestartPlan plan) {
+        return records.lastSeenGuests(plan.cluster()).stream()
+                .filter(guest -> guest.openStack() && plan.machines().contains(guest.toStart()))
+                .toList();
     }
 
     private static ShutdownPreflightResult asShutdown(StoredPlan plan) {

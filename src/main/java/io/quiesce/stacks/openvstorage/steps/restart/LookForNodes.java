@@ -19,6 +19,7 @@ import io.quiesce.stacks.openvstorage.restart.BootReadiness;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Waits;
 import io.quiesce.steps.switching.AwaitedNodeRow;
@@ -66,11 +67,13 @@ final class LookForNodes implements Step {
     private final PowerWait power;
     private final Transcript transcript;
     private final Waits waits;
+    private final AutostartGuard autostart;
 
-    LookForNodes(PowerWait power, Transcript transcript, Waits waits) {
+    LookForNodes(PowerWait power, Transcript transcript, Waits waits, AutostartGuard autostart) {
         this.power = power;
         this.transcript = transcript;
         this.waits = waits;
+        this.autostart = autostart;
     }
 
     @Override
@@ -91,6 +94,11 @@ final class LookForNodes implements Step {
                     name(),
                     unreadable,
                     "The run continues without knowing whether these nodes are ready."));
+        }
+        Map<Target, List<Copy>> held = autostart.findHeld(context, missing.keySet());
+        missing.keySet().removeAll(held.keySet());
+        if (missing.isEmpty() && !held.isEmpty()) {
+            return Outcome.failed(AutostartGuard.failure(name(), held));
         }
         waits.show(
                 context,

@@ -19,7 +19,9 @@ import io.quiesce.stacks.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.LastShutdown;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.vms.CopyCode;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
@@ -116,7 +118,9 @@ final class SurveyBeforeRestart implements PreflightStep {
                 .filter(guest -> cluster.node(guest.node()).isPresent()
                         && !recorded.leftAlone().contains(guest.node()))
                 .toList();
+        List<MachineToStop> ofOpenStack = earlier.findOfOpenStack(recorded.withGuests(stopped));
         RestartPlan plan = recorded.withGuests(stopped)
+                .withoutGuests(ofOpenStack.stream().map(MachineToStop::toStart).toList())
                 .withUnflushed(outstanding.stillUnflushed(cluster.name(), before.map(PastShutdown::run)))
                 .withVolumesOfNodesLeftAlone(earlier.findFlushedOwners(cluster));
         List<Finding> findings = new ArrayList<>(
@@ -127,6 +131,7 @@ final class SurveyBeforeRestart implements PreflightStep {
         run.leftOut().stream()
                 .filter(name -> answering.contains(name) || cluster.node(name).isEmpty())
                 .forEach(name -> findings.add(Finding.blocks(name, RestartCode.CANNOT_BE_LEFT_OUT)));
+        findings.addAll(CopyCode.findOfOpenStack(ofOpenStack));
         findings.addAll(earlier.describeUnfinishedShutdown(lock));
         findings.addAll(earlier.findSecondCopies(context, plan, answering));
         findings.addAll(bmcs.beforeRestart(cluster.name(), context.runner()));

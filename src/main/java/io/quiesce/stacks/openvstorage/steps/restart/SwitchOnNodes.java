@@ -13,6 +13,8 @@ import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.switching.SwitchOnRequest;
 import io.quiesce.steps.switching.SwitchOnRequest.SwitchOnProgress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
@@ -21,7 +23,8 @@ import org.springframework.stereotype.Component;
         keywords = {"power on", "BMC"},
         version = 2,
         text = "Powers on, through their BMCs, the chosen nodes that are off. It skips nodes that are on. If a node"
-                + " has no BMC, or the BMC refuses, the run asks an operator at once.",
+                + " has no BMC, or the BMC refuses, the run asks an operator at once. A node stays off if libvirt would"
+                + " start a second copy of a guest when it boots.",
         parts = RestartSelection.class,
         sets = {
             @Described.Sets(
@@ -41,16 +44,21 @@ final class SwitchOnNodes implements Step {
 
     private final SwitchOnRequest request;
     private final RestartTimeouts timeouts;
+    private final AutostartGuard autostart;
 
-    SwitchOnNodes(SwitchOnRequest request, RestartTimeouts timeouts) {
+    SwitchOnNodes(SwitchOnRequest request, RestartTimeouts timeouts, AutostartGuard autostart) {
         this.request = request;
         this.timeouts = timeouts;
+        this.autostart = autostart;
     }
 
     @Override
     public Outcome run(StepContext context) {
         RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
-        Map<Target, SwitchOnProgress> answers = request.send(context, RestartSelection.select(plan, context));
+        List<Target> nodes = new ArrayList<>(RestartSelection.select(plan, context));
+        // the next step asks about these, once the others are ready
+        nodes.removeAll(autostart.findHeld(context, nodes).keySet());
+        Map<Target, SwitchOnProgress> answers = request.send(context, nodes);
         StringBuilder notes = new StringBuilder();
         answers.forEach((target, answer) -> {
             if (!answer.remark().isEmpty()) {

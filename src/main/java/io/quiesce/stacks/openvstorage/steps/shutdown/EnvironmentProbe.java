@@ -54,8 +54,17 @@ final class EnvironmentProbe {
             Optional<Reading<RabbitState>> rabbit) {}
 
     PreflightReadings probeAll(Cluster cluster, StepContext context) {
+        return probe(cluster, context, true);
+    }
+
+    /** Like {@link #probeAll}, but asks neither Arakoon nor RabbitMQ nor a BMC. */
+    PreflightReadings probeClients(Cluster cluster, StepContext context) {
+        return probe(cluster, context, false);
+    }
+
+    private PreflightReadings probe(Cluster cluster, StepContext context, boolean isFull) {
         Map<Target, ProbedNode> visits = context.fanOut()
-                .runOnEach(OpenVStorage.targets(cluster), target -> probeNode(cluster, target, context));
+                .runOnEach(OpenVStorage.targets(cluster), target -> probeNode(cluster, target, context, isFull));
         return new PreflightReadings(
                 cluster,
                 readings(visits, visit -> Optional.of(visit.node().map(NodeBasics::facts))),
@@ -65,7 +74,7 @@ final class EnvironmentProbe {
                 readings(visits, ProbedNode::rabbit),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::daemons)),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::disks)),
-                provedOff(visits, context),
+                isFull ? provedOff(visits, context) : Set.of(),
                 Set.of());
     }
 
@@ -110,7 +119,7 @@ final class EnvironmentProbe {
         return sightings.keySet();
     }
 
-    private static ProbedNode probeNode(Cluster cluster, Target target, StepContext context) {
+    private static ProbedNode probeNode(Cluster cluster, Target target, StepContext context, boolean isFull) {
         CommandRunner runner = context.runner();
         Reading<NodeBasics> node =
                 new NodeExaminer(runner, context.clock()).basicsAndConfiguration(target, cluster.vpools());
@@ -126,7 +135,7 @@ final class EnvironmentProbe {
                             .list(target)),
                     Optional.empty(),
                     Optional.empty(),
-                    readIf(isMaster, () -> new RabbitMq(runner).status(target)));
+                    readIf(isFull && isMaster, () -> new RabbitMq(runner).status(target)));
         }
         NodeFacts facts = read.value().facts();
         boolean isBackend = facts.role().equals(Optional.of(OpenVStorage.BACKEND));
@@ -134,8 +143,8 @@ final class EnvironmentProbe {
                 node,
                 readIf(!isBackend, () -> new VirtualMachines(runner).list(target)),
                 volumes(cluster, target, facts, runner),
-                readIf(facts.isMaster(), () -> new Arakoon(runner).members(target, facts)),
-                readIf(facts.hasBroker(), () -> new RabbitMq(runner).status(target)));
+                readIf(isFull && facts.isMaster(), () -> new Arakoon(runner).members(target, facts)),
+                readIf(isFull && facts.hasBroker(), () -> new RabbitMq(runner).status(target)));
     }
 
     private static <T> Optional<Reading<T>> readIf(boolean wanted, Supplier<Reading<T>> reader) {

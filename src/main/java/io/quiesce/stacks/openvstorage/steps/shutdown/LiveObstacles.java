@@ -7,11 +7,13 @@ import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.stacks.openvstorage.shutdown.Clients;
 import io.quiesce.stacks.openvstorage.shutdown.NodeStopCode;
 import io.quiesce.stacks.openvstorage.shutdown.NodeStopObstacles;
 import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootFindings;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
 import io.quiesce.stacks.openvstorage.steps.flush.AbsentOwners;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
@@ -30,8 +32,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class LiveObstacles {
 
-    private static final Set<String> WRITERS =
-            Set.of(NodeStopCode.GUEST_USES_VOLUMES.id(), NodeStopCode.NODE_USES_STORAGE.id());
+    private static final Set<String> WRITERS = Set.of(
+            NodeStopCode.GUEST_USES_VOLUMES.id(),
+            NodeStopCode.NODE_USES_STORAGE.id(),
+            VPoolCode.OUTSIDE_CLIENTS.id(),
+            VPoolCode.LOCAL_CLIENTS.id());
 
     private final PlanCheck plans;
     private final EnvironmentProbe probe;
@@ -78,6 +83,7 @@ public final class LiveObstacles {
         }
         List<Finding> findings = new ArrayList<>(
                 NodeStopObstacles.find(preflight, nodeToStop, quorum, volumesOf(nodeToStop, preflightResult.plan())));
+        findings.addAll(new Clients(preflight, Clients.keys(preflightResult.findings())).find(List.of(nodeToStop)));
         if (findings.stream().map(Finding::code).anyMatch(WRITERS::contains)
                 && !transcript.samples(context.runId(), SampleFlush.DRAIN).isEmpty()) {
             records.change(context.runId(), record -> record.withSecondFlush(SecondFlushState.DUE));
@@ -85,7 +91,7 @@ public final class LiveObstacles {
         if (preflightResult.reboot() != null) {
             findings.addAll(new RebootFindings(preflight, nodeToStop).faultsOfOthers());
         }
-        return findings;
+        return findings.stream().distinct().toList();
     }
 
     /** Returns a finding for each guest on the staying nodes that uses a volume of a node that goes off. */

@@ -29,12 +29,19 @@ public final class PowerOffGate {
     private final ShutdownRecords records;
     private final PowerOffProbe probe;
     private final Participants participants;
+    private final LateClients clients;
 
-    PowerOffGate(PlanCheck plans, ShutdownRecords records, PowerOffProbe probe, Participants participants) {
+    PowerOffGate(
+            PlanCheck plans,
+            ShutdownRecords records,
+            PowerOffProbe probe,
+            Participants participants,
+            LateClients clients) {
         this.plans = plans;
         this.records = records;
         this.probe = probe;
         this.participants = participants;
+        this.clients = clients;
     }
 
     /** @param mayClearByWaiting whether waiting may be enough to meet the precondition */
@@ -47,6 +54,8 @@ public final class PowerOffGate {
     Optional<UnmetPrecondition> findUnmetPrecondition(StepContext context, ShutdownPlan plan, Set<String> going) {
         String runId = context.runId();
         PowerOffPreconditions before = preconditions(runId, plan);
+        // listing the clients may take minutes, so the guests are listed afterwards
+        Optional<Failure> newClients = clients.find(context, plan);
         BeforePowerOff seen = probe.read(going, before, context);
         List<MachineToStop> writers = before.unexcused(seen.guests()).asPlanned();
         boolean hasFailedOver = seen.volumes()
@@ -58,6 +67,7 @@ public final class PowerOffGate {
         }
         PowerOffPreconditions current = hasFailedOver ? preconditions(runId, plan) : before;
         return current.findFirstUnmet(seen)
+                .or(() -> newClients)
                 .map(failure -> new UnmetPrecondition(failure, current.mayClearByWaiting(seen)));
     }
 

@@ -34,6 +34,10 @@ public enum OpenVStorageFailureReason implements FailureReason {
     NODE_NEEDED,
     /** A node that the plan powers off earlier is not down. */
     EARLIER_NODE_UP,
+    /** A client that the plan did not name uses the storage, or the clients could not be listed. */
+    NEW_CLIENTS,
+    /** libvirt would start a second copy of a guest when a node boots. */
+    SECOND_COPY_AT_BOOT,
     /** The power of a node could not be cut. */
     POWER_NOT_CUT,
     /** RabbitMQ could not be forced to boot. */

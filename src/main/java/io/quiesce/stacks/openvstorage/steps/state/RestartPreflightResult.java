@@ -3,11 +3,8 @@ package io.quiesce.stacks.openvstorage.steps.state;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PreflightResult;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The result of the pre-flight checks before a restart: the plan, and the findings to read before approving it. */
@@ -17,17 +14,6 @@ public record RestartPreflightResult(RestartPlan plan, List<Finding> findings) i
 
     public RestartPreflightResult {
         findings = List.copyOf(findings);
-    }
-
-    /** Returns the keys of the problems from before a shutdown or a reboot, which are left alone. */
-    public static Set<String> oldProblems(StepContext context) {
-        if (!Originals.isOriginalOrCopy(context.lock().runbook(), RESTART)) {
-            return Set.copyOf(ShutdownPreflightResult.findApprovedReboot(context)
-                    .map(ShutdownPreflightResult::known)
-                    .orElse(List.of()));
-        }
-        return Set.copyOf(
-                context.approvedPlan(RestartPreflightResult.class).plan().known());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.quiesce.stacks.openvstorage.node.ServiceUnit;
 import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
 import io.quiesce.stacks.openvstorage.shutdown.RebootPlan;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.volumes.Dtl;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param known the problems that existed before the shutdown, see {@link PreflightReadings#problemKeys}
  * @param withLog the keys of the volumes that had a transaction log; empty in the plan of an earlier release
  * @param reboot null unless the plan's one node is rebooted instead of powered off
+ * @param autostart the guests that libvirt starts at boot, whether they ran or not; null in the plan of an earlier release
  */
 public record ShutdownPreflightResult(
         ShutdownPlan plan,
@@ -36,7 +38,8 @@ public record ShutdownPreflightResult(
         Map<String, String> roles,
         List<String> known,
         List<String> withLog,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RebootPlan reboot)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RebootPlan reboot,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<MachineToStop> autostart)
         implements PreflightResult.WithPlan {
 
     public static final String REBOOT = "open-vstorage-reboot-node";
@@ -68,11 +71,23 @@ public record ShutdownPreflightResult(
                 roles,
                 List.copyOf(preflight.problemKeys()),
                 Dtl.withLog(preflight.volumeSample()),
-                null);
+                null,
+                preflight.facts().keySet().stream()
+                        .flatMap(node -> preflight.guestsOn(node).stream())
+                        .filter(MachineToStop::autostart)
+                        .toList());
     }
 
     public ShutdownPreflightResult withReboot(RebootPlan rebootPlan) {
-        return new ShutdownPreflightResult(plan, findings, services, roles, known, withLog, rebootPlan);
+        return new ShutdownPreflightResult(plan, findings, services, roles, known, withLog, rebootPlan, autostart);
+    }
+
+    /** Returns the guests that libvirt starts when this node boots. An earlier release knew only those that ran. */
+    public List<MachineToStop> startedAtBootOf(String node) {
+        return (autostart == null ? plan.machines() : autostart)
+                .stream()
+                        .filter(guest -> guest.autostart() && guest.node().equals(node))
+                        .toList();
     }
 
     /** Returns the approved plan of a run that reboots a node; empty for a run of any other runbook. */

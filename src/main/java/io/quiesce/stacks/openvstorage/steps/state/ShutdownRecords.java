@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -174,6 +176,16 @@ public final class ShutdownRecords {
             }
         }
         return new DatedShutdownRecord(last.run(), last.at(), all);
+    }
+
+    /** Returns the run that has shut each node down, for the nodes that nobody has seen on since. */
+    public Map<String, String> findStoppingRuns(String cluster) {
+        Set<String> stillOff = seen.findShutDown(cluster);
+        Map<String, String> runs = new TreeMap<>();
+        latest(cluster).forEach(dated -> dated.record().stoppedNodes().stream()
+                .filter(stillOff::contains)
+                .forEach(node -> runs.putIfAbsent(node, dated.run())));
+        return runs;
     }
 
     /** Returns the guests of recent runs, each as it was last found on its node. */

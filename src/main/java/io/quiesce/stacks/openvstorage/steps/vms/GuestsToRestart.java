@@ -10,7 +10,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
-import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies;
@@ -66,13 +66,13 @@ record GuestsToRestart(
      * Returns the guests of the approved restart plan. After a reboot, returns those that the run found running, which
      * may be more than planned, and those that an earlier run left off.
      */
-    static GuestsToRestart of(StepContext context, ShutdownRecords records) {
+    static GuestsToRestart of(StepContext context, ShutdownRecords records, RestartScope scope) {
         Cluster cluster = context.cluster();
         List<MachineToStop> recorded = records.lastSeenGuests(cluster.name());
         ShutdownPreflightResult preflightResult =
                 ShutdownPreflightResult.findApprovedReboot(context).orElse(null);
         if (preflightResult == null) {
-            return of(context.approvedPlan(RestartPreflightResult.class).plan(), recorded, cluster.vpools());
+            return of(scope.plan(context), recorded, cluster.vpools());
         }
         Set<String> names = new TreeSet<>();
         records.findByRun(context.runId()).machines().forEach(machine -> names.add(machine.name()));

@@ -10,6 +10,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -33,23 +34,26 @@ final class StartVirtualMachines implements Step {
     private final VPoolWrites writes;
     private final ChangesInEffect changes;
     private final HeldJobs held;
+    private final RestartScope scope;
 
     StartVirtualMachines(
             PresenceProbe presenceProbe,
             ShutdownRecords records,
             VPoolWrites writes,
             ChangesInEffect changes,
-            HeldJobs held) {
+            HeldJobs held,
+            RestartScope scope) {
         this.presenceProbe = presenceProbe;
         this.records = records;
         this.writes = writes;
         this.changes = changes;
         this.held = held;
+        this.scope = scope;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        GuestsToRestart machines = GuestsToRestart.of(context, records);
+        GuestsToRestart machines = GuestsToRestart.of(context, records, scope);
         if (machines.isEmpty()) {
             return Outcome.done();
         }

@@ -9,6 +9,7 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
+import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -29,15 +30,17 @@ final class WaitForVirtualMachines implements Step {
 
     private final ShutdownRecords records;
     private final ChangesInEffect changes;
+    private final RestartScope scope;
 
-    WaitForVirtualMachines(ShutdownRecords records, ChangesInEffect changes) {
+    WaitForVirtualMachines(ShutdownRecords records, ChangesInEffect changes, RestartScope scope) {
         this.records = records;
         this.changes = changes;
+        this.scope = scope;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        GuestsToRestart machines = GuestsToRestart.of(context, records);
+        GuestsToRestart machines = GuestsToRestart.of(context, records, scope);
         if (machines.isEmpty()) {
             return allRun(context);
         }

@@ -88,15 +88,6 @@ class FlushAnswersTest {
         assertThat(silent.unlessSilent("Flush", any -> Outcome.done())).isEqualTo(Outcome.transientFailure(silence));
     }
 
-    @Test
-    void onePersonCanSkipAVolumeWithoutOwnerOnlyIfThePlanLacksANode() {
-        FlushAnswers answers =
-                new FlushAnswers(PLAN, sample(volume("c", "e2", VolumeState.OWNER_DOWN)), Set.of("vp1/c"), Set.of());
-
-        assertThat(answers.excused(2)).isEmpty();
-        assertThat(answers.excused(3)).containsExactly("vp1/c");
-    }
-
     @ParameterizedTest
     @CsvSource({"HALTED, vp1/a, true", "HALTED, nothing, false", "PENDING, vp1/a, false"})
     void theFirstFlushIsHopelessIfOnlySkippedAndStuckVolumesAreLeft(

@@ -158,15 +158,18 @@ class PlannedFlushTest {
             String id, VolumeState state, boolean isNodeMissing, boolean isExcused) {
         VolumeSample sample = new VolumeSample(List.of(volume(id, state)), Map.of(), Map.of(), Set.of(), Map.of());
 
-        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/" + id), isNodeMissing))
+        assertThat(PlannedFlush.excused(
+                        PLAN, sample, Set.of("vp1/" + id), isNodeMissing ? Map.of("e3", true) : Map.of(), Set.of()))
                 .hasSize(isExcused ? 1 : 0);
     }
 
-    @Test
-    void aSkipExcusesTheVolumesOfASilentNode() {
+    @ParameterizedTest
+    @CsvSource({"true, vp1/other, 2", "false, vp1/c, 1", "false, vp1/other, 0"})
+    void aSkipExcusesTheVolumesOfASilentNodeOnlyIfItIsOffOrTheyAreFlushed(boolean isOff, String flushed, int excused) {
         VolumeSample sample = sample(Map.of(), volume("c", VolumeState.OWNER_DOWN));
 
-        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/c"), false)).containsExactly("vp1/c");
+        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("e2", "vp1/c"), Map.of("e2", isOff), Set.of(flushed)))
+                .hasSize(excused);
     }
 
     @Test
@@ -202,13 +205,12 @@ class PlannedFlushTest {
     }
 
     @Test
-    void aSilentNodeMayOwnAnUnplannedVolumeButAMissingOneOwnsNoneOfASingleServer() {
-        Volume unplanned = volume("x", VolumeState.OWNER_DOWN);
-        VolumeSample answered = Flush.sample(Map.of(Fixtures.at("e1"), read(seen(unplanned))));
+    void aSkipExcusesAnUnplannedVolumeOnlyIfEachNodeThatMayOwnItIsOff() {
+        VolumeSample sample = sample(Map.of(), volume("x", VolumeState.OWNER_DOWN));
 
-        assertThat(PlannedFlush.excused(PLAN, sample(Map.of(), unplanned), Set.of("vp1/x"), false))
+        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/x"), Map.of("e2", true), Set.of()))
                 .containsExactly("vp1/x");
-        assertThat(PlannedFlush.excused(plan("e1", List.of(), Map.of()), answered, Set.of("vp1/x"), true))
+        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/x"), Map.of("e2", true, "e3", false), Set.of()))
                 .isEmpty();
     }
 
@@ -221,7 +223,8 @@ class PlannedFlushTest {
                 Fixtures.at("e2"),
                 read(Fixtures.fault(unlisted, VolumeState.VOLUMEDRIVER_DOWN))));
 
-        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/x"), true)).hasSize(excused);
+        assertThat(PlannedFlush.excused(PLAN, sample, Set.of("vp1/x"), Map.of("e3", true), Set.of()))
+                .hasSize(excused);
     }
 
     @Test

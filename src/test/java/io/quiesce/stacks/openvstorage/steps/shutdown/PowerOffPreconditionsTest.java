@@ -304,7 +304,7 @@ class PowerOffPreconditionsTest {
     @Test
     void aMachineThatRunsIsOwedUnlessItsNodeWasLeftOut() {
         VirtualMachine web = new VirtualMachine(
-                "web", Optional.of("1-2-3"), DomainState.RUNNING, false, false, false, Optional.of(List.of()));
+                "web", Optional.of("1-2-3"), DomainState.RUNNING, false, false, false, Optional.of(List.of()), false);
         BeforePowerOff seen = withMachines(Map.of(E1, List.of(web)), Map.of());
 
         assertThat(debts().findFirstUnmet(seen))

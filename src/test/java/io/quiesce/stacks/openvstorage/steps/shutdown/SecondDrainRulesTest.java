@@ -26,7 +26,14 @@ class SecondDrainRulesTest {
             Map.of(
                     E1,
                     List.of(new VirtualMachine(
-                            "db", Optional.empty(), DomainState.RUNNING, false, false, false, Optional.of(List.of())))),
+                            "db",
+                            Optional.empty(),
+                            DomainState.RUNNING,
+                            false,
+                            false,
+                            false,
+                            Optional.of(List.of()),
+                            false))),
             Map.of(),
             false);
     private static final RunningGuests UNREAD = new RunningGuests(

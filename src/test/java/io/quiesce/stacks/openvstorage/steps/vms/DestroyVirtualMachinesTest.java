@@ -80,7 +80,7 @@ class DestroyVirtualMachinesTest {
                 List.of());
         approved.save(
                 RUN,
-                new ShutdownPreflightResult(plan, List.of(), Map.of(), Map.of(), List.of(), List.of(), null),
+                new ShutdownPreflightResult(plan, List.of(), Map.of(), Map.of(), List.of(), List.of(), null, null),
                 new PlanFixtures.Look(ShutdownPreflightResult.class),
                 new PlanView("Shut down", "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null));
         plans.approve(RUN, "olga");

@@ -37,7 +37,8 @@ class RunningGuestsTest {
                             true,
                             false,
                             false,
-                            Optional.of(List.of())))),
+                            Optional.of(List.of()),
+                            false))),
             Map.of(
                     E2, new NotRead<>("libvirt did not answer", new Exited(1, Output.EMPTY, Output.EMPTY)),
                     M1, new NotRead<>("nothing was sent", new NotStarted(Reason.UNREACHABLE, "no route"))),

@@ -1,0 +1,70 @@
+package io.quiesce.stacks.openvstorage.steps.shutdown;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.openvstorage.shutdown.Clients;
+import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/**
+ * Lists the clients again before the first power-off of a whole shutdown. A person accepts a new one with
+ * <i>Retry</i>, as they would have with the plan. {@link LiveObstacles} does the same for a single node.
+ */
+@Component
+final class LateClients {
+    private static final int MAX_NAMED = 5;
+
+    private final EnvironmentProbe probe;
+    private final Transcript transcript;
+    private final Decisions decisions;
+    private final Battery battery;
+
+    LateClients(EnvironmentProbe probe, Transcript transcript, Decisions decisions, Battery battery) {
+        this.probe = probe;
+        this.transcript = transcript;
+        this.decisions = decisions;
+        this.battery = battery;
+    }
+
+    /** Returns a failure if there are clients that nobody has accepted. */
+    Optional<Failure> find(StepContext context, ShutdownPlan plan) {
+        String runId = context.runId();
+        if (plan.coversOneNode() || !transcript.powerOffRequests(runId).isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> known =
+                Clients.keys(context.approvedPlan(ShutdownPreflightResult.class).findings());
+        decisions.findByRun(runId).stream()
+                .filter(decision -> decision.is(Decision.RETRY))
+                .forEach(retry -> known.addAll(retry.unclear()));
+        List<Target> leaving = Stream.concat(plan.extras().stream(), plan.masters().stream())
+                .map(node -> new Target(plan.cluster(), node.node()))
+                .toList();
+        List<Finding> found = new Clients(probe.probeClients(context.cluster(), context), known).find(leaving);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        String text = "This is new since the plan. " + Finding.sentences(found, MAX_NAMED);
+        if (battery.isBatteryShutdown(runId) && found.stream().noneMatch(Finding::countsOnBattery)) {
+            context.note(text);
+            return Optional.empty();
+        }
+        return Optional.of(Failure.of(OpenVStorageFailureReason.NEW_CLIENTS, Step.nameOf(PowerOffNodes.class), text)
+                .withUnclear(
+                        List.copyOf(Clients.keys(found.stream().limit(MAX_NAMED).toList())))
+                .withSkipMeaning(PowerOffSentences.ALL_STAY_ON));
+    }
+}
