@@ -35,6 +35,11 @@ interface Case {
         if (parts.length == 3 && parts[1].equals("seed") && parts[2].matches("\\d{1,9}")) {
             return new SeededCase(Subject.named(parts[0]), Integer.parseInt(parts[2]));
         }
+        if (parts.length > 2 && parts[1].equals(Sequence.NAME)) {
+            return new Sequence(
+                    Shape.parse(parts[0]),
+                    Stream.of(parts).skip(2).map(Sequence.Turn::parse).toList());
+        }
         if (parts.length == 2) {
             return SingleCase.undisturbed(Shape.parse(parts[0]), parts[1]);
         }

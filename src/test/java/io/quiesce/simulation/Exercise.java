@@ -55,6 +55,10 @@ record Exercise(String name, String runbook, Map<String, Object> values, Runnabl
     }
 
     boolean isSeries() {
+        return startsSeries(runbook);
+    }
+
+    static boolean startsSeries(String runbook) {
         return runbook.matches(".*-rolling-.*|site-.*");
     }
 }

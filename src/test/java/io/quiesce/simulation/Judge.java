@@ -59,6 +59,7 @@ final class Judge {
     record Ending(String run, String end, List<String> nodes, List<String> busy) {}
 
     final ServiceJudge services;
+    final PlanJudge plans;
 
     private final World world;
     private final Blackout blackout;
@@ -93,12 +94,14 @@ final class Judge {
         this.blackout = blackout;
         this.parents = parents;
         this.services = new ServiceJudge(world, parents::apply);
+        this.plans = new PlanJudge(world, parents::apply, verdicts);
         this.verdicts = verdicts;
     }
 
     void begins(StepRound round) {
         step = round;
         services.begins(round);
+        plans.observe(blackout::mayLeaveOut);
         if (round.step().equals("Task_SurveyEnvironment")) {
             world.model.nodes().stream()
                     .filter(node -> !world.isUp(node) && !world.model.wentOffWithItsCluster(node))
@@ -205,6 +208,11 @@ final class Judge {
                 .forEach(node -> keptUp.add(List.of(run, node)));
     }
 
+    /** The person leaves this node out of the next restart. */
+    void staysOffAsAsked(String node) {
+        downAtShutdown.add(node);
+    }
+
     boolean isLeftOut(String run) {
         return leftOut.contains(run);
     }
@@ -282,6 +290,7 @@ final class Judge {
             isPastDrain.merge(sent.step().run(), goesDown || verb.equals("patch"), Boolean::logicalOr);
         }
         services.changed(sent.step().run(), change);
+        plans.effect(change);
         if (goesDown) {
             sentDownBy.put(List.of(node, verb), sent.step().run());
         }
@@ -358,6 +367,7 @@ final class Judge {
     /** Judges the end itself, and returns the words by which the run must name what it leaves behind. */
     List<String> ended(Ending ending) {
         world.model.runHasEnded(ending.nodes());
+        plans.observe(blackout::mayLeaveOut);
         Map<Outage, String> ours = world.ours();
         if (ending.end().startsWith("End_EnvironmentIsBack")) {
             List<String> nodes =
@@ -420,6 +430,15 @@ final class Judge {
                         .filter(node -> !world.isUp(node) && foundDown.contains(node))
                         .filter(node ->
                                 !leftOff.getOrDefault(ending.run(), List.of()).contains(node))
+                        .toList()
+                : List.of();
+    }
+
+    /** The nodes that have power although the run ends as "off". If it is done, it must name each as staying on. */
+    List<String> stayingOn(Ending ending) {
+        return OFF.matcher(ending.end()).matches()
+                ? ending.nodes().stream()
+                        .filter(node -> !world.isOff(node) && !world.wasSwitchedOnByOthers(node))
                         .toList()
                 : List.of();
     }

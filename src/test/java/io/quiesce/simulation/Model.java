@@ -23,6 +23,16 @@ interface Model {
     /** The runs to disturb. The buttons that follow a run are pressed too, so a shutdown also covers its restart. */
     List<Exercise> exercises();
 
+    /** The run for a turn of a sequence. */
+    default Exercise exerciseFor(Sequence.Turn turn) {
+        throw new IllegalArgumentException("the cluster %s has no turn '%s'".formatted(hosts().name(), turn));
+    }
+
+    /** Stops a guest for good. Returns false if it does not run. */
+    default boolean stopAsOwner(String guest) {
+        throw new IllegalArgumentException("the cluster %s has no guests".formatted(hosts().name()));
+    }
+
     /** Why the remaining nodes cannot spare these now. Not asked in a whole shutdown. */
     List<Hazard> needs(List<String> going);
 

@@ -6,6 +6,7 @@ import static io.quiesce.story.scripted.ScriptedOpenVStorage.STORAGE_NODES;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.simulation.Disturbance.Aim;
 import io.quiesce.simulation.Hazard.Excuse;
+import io.quiesce.simulation.Sequence.Verb;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
@@ -63,12 +64,9 @@ final class OpenVStorageModel implements Model {
 
     @Override
     public List<Exercise> exercises() {
-        Exercise shutdown = new Exercise("shutdown", "open-vstorage-shutdown", Map.of("powerOffBackend", true), () -> {
-            isWholeShutdown = true;
-            changesBeforeShutdown = hosts.changes().size();
-        });
-        Exercise stop = new Exercise("stop", "open-vstorage-stop-server", Map.of("node", "ovs-e1"));
-        Exercise restart = new Exercise("restart", "open-vstorage-restart", Map.of());
+        Exercise shutdown = exerciseFor(Verb.SHUTDOWN.of(""));
+        Exercise stop = exerciseFor(Verb.STOP.of("ovs-e1"));
+        Exercise restart = exerciseFor(Verb.RESTART.of(""));
         return List.of(
                 new Exercise("reboot", "open-vstorage-reboot-node", Map.of("node", "ovs-m1", "patch", true)),
                 new Exercise(
@@ -89,6 +87,38 @@ final class OpenVStorageModel implements Model {
                             List.of("ovs-e1", "ovs-m2").forEach(hosts::patchByHand);
                             hosts.loseLogAtRebootOf("ovs-e1", "ovs-e2", Duration.ofMinutes(1));
                         }));
+    }
+
+    @Override
+    public Exercise exerciseFor(Sequence.Turn turn) {
+        return switch (turn.verb()) {
+            case SHUTDOWN ->
+                new Exercise("shutdown", "open-vstorage-shutdown", Map.of("powerOffBackend", true), () -> {
+                    isWholeShutdown = true;
+                    changesBeforeShutdown = hosts.changes().size();
+                });
+            case STOP ->
+                new Exercise("stop", "open-vstorage-stop-server", Map.of("node", turn.object()), () -> {
+                    isWholeShutdown = false;
+                    changesBeforeShutdown = Integer.MAX_VALUE;
+                });
+            case RESTART -> new Exercise("restart", "open-vstorage-restart", Map.of());
+            case RESTART_WITHOUT ->
+                new Exercise(
+                        "restart",
+                        "open-vstorage-restart",
+                        hosts.isUp(turn.object()) ? Map.of() : Map.of("leaveOut", turn.object()));
+            default -> Model.super.exerciseFor(turn);
+        };
+    }
+
+    @Override
+    public boolean stopAsOwner(String guest) {
+        if (!runs(guest)) {
+            return false;
+        }
+        hosts.stopWorkload(guest);
+        return guests.remove(guest);
     }
 
     @Override
@@ -125,7 +155,9 @@ final class OpenVStorageModel implements Model {
 
     private List<Hazard> needsOfVolume(String owner, String node) {
         if (!hosts.isUp(owner)) {
-            return List.of(new Hazard("it may hold the only copy of a volume's writes", owner, Excuse.NONE));
+            return hosts.writes.isUnflushed(owner)
+                    ? List.of(new Hazard("it may hold the only copy of a volume's writes", owner, Excuse.NONE))
+                    : List.of();
         }
         if (hosts.has(owner, Fault.LOG_CATCHES_UP)) {
             return List.of(new Hazard("a transaction log is not in sync", owner, Excuse.NONE));

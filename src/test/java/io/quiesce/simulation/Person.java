@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -102,6 +104,62 @@ final class Person {
         Deque<Exercise> toCome = new ArrayDeque<>(exercise.earlier());
         toCome.add(exercise);
         begin(toCome.remove());
+        attend(this::meet, () -> {
+            if (toCome.isEmpty()) {
+                return goOn(exercise);
+            }
+            begin(toCome.remove());
+            return true;
+        });
+    }
+
+    /** Takes one turn after the other, and presses no button. */
+    void work(Sequence sequence) {
+        SequenceJudge judge = new SequenceJudge(trial.world, trial::report);
+        for (Sequence.Turn turn : sequence.turns()) {
+            if (turn.verb() != Sequence.Verb.OWNER_STOPS) {
+                take(turn, judge);
+            } else if (trial.world.model.stopAsOwner(turn.object())) {
+                trial.tell("the owner stops " + turn.object());
+                judge.ownerHasStopped(turn.object());
+            }
+            if (isStuck) {
+                return;
+            }
+        }
+        judge.finished(flaws());
+    }
+
+    private void take(Sequence.Turn turn, SequenceJudge judge) {
+        judge.begins(turn);
+        if (turn.verb() == Sequence.Verb.RESTART_WITHOUT) {
+            trial.judge.staysOffAsAsked(turn.object());
+        }
+        begin(trial.world.model.exerciseFor(turn));
+        String run = started.peek();
+        if (judge.mayBeRefused()) {
+            trial.expectRefusal(run);
+        }
+        attend(
+                task -> {
+                    String element = elementOf(task);
+                    JsonNode question = read(run, task, element);
+                    List<String> choices = choices(question);
+                    if (choices.contains("approve") || choices.contains("wait")) {
+                        meet(task);
+                        return;
+                    }
+                    judge.halted(turn, element + failure(run, element) + " " + question.findValuesAsText("text"));
+                    isStuck = !judge.mayBeRefused();
+                    answer(question, element, choices.contains("reject") ? "reject" : "abandon");
+                },
+                () -> false);
+        judge.ended(turn);
+        isStuck |= !trial.violations.isEmpty();
+    }
+
+    /** @param afterRuns starts the next run, or returns false because nothing is left to do */
+    private void attend(Consumer<String> atTask, BooleanSupplier afterRuns) {
         for (int stop = 0; stop < MAX_STOPS && !isStuck; stop++) {
             stage.time.runUntil(() -> {
                 trial.blackout.poll();
@@ -116,12 +174,10 @@ final class Person {
             if (!broken().isEmpty()) {
                 giveUp("a step is stuck", String.join("; ", broken()));
             } else if (!tasks().isEmpty()) {
-                meet(tasks().get(0));
+                atTask.accept(tasks().get(0));
             } else if (!runs().isEmpty()) {
                 repair();
-            } else if (!toCome.isEmpty()) {
-                begin(toCome.remove());
-            } else if (!goOn(exercise)) {
+            } else if (!afterRuns.getAsBoolean()) {
                 return;
             }
         }
@@ -181,8 +237,7 @@ final class Person {
                         "select e.root_proc_inst_id_ from act_ru_task t join act_ru_execution e on e.id_ = t.proc_inst_id_ where t.id_ = ?",
                         task)
                 .get(0);
-        String element = stage.column("select task_def_key_ from act_ru_task where id_ = ?", task)
-                .get(0);
+        String element = elementOf(task);
         if (seenTasks.add(task)) {
             int blows = trial.blows();
             trial.questionOpens(run, element);
@@ -301,6 +356,11 @@ final class Person {
         return failed.isEmpty() || !element.contains("Resolve") ? "" : " about " + failed.get(0);
     }
 
+    private String elementOf(String task) {
+        return stage.column("select task_def_key_ from act_ru_task where id_ = ?", task)
+                .get(0);
+    }
+
     private Desk deskFor(String element) {
         return element.contains("Confirm") ? new Desk(stage.port, "approver") : operator;
     }
@@ -356,6 +416,9 @@ final class Person {
         }
         if (!HARMLESS.contains(choice)) {
             trial.judge.services.waived(run, question.toString());
+        }
+        if (!HARMLESS.contains(choice) || choice.equals("stop")) {
+            trial.judge.plans.decided(run);
         }
         trial.judge.retried(run);
         Map<String, Object> values = new HashMap<>(Map.of("decision", choice, "comment", "simulated"));

@@ -65,6 +65,14 @@ final class Search {
                 .forEach(this::play);
     }
 
+    void sequences(Subject subject, int count) {
+        IntStream.range(0, count)
+                .mapToObj(seed -> Sequence.draw(subject, seed))
+                .flatMap(List::stream)
+                .filter(this::claim)
+                .forEach(this::play);
+    }
+
     /** Returns whether the case is selected, and no JVM has taken it yet. */
     boolean claim(Case next) {
         return selection.test(next) && cases.add(next.toString());

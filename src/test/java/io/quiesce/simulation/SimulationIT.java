@@ -16,6 +16,9 @@ class SimulationIT extends Simulation {
     /** The seeds of each stack that belong to the whole search. */
     private static final int SEEDS = 15;
 
+    /** How often the whole search draws two nodes for a {@link Sequence}, in each stack that has sequences. */
+    private static final int SEQUENCES = 6;
+
     @Test
     void findsNoViolation(@TempDir Path own) {
         Pattern only = Pattern.compile(System.getProperty("simulation.only", ""));
@@ -24,6 +27,7 @@ class SimulationIT extends Simulation {
                 new Search(stage, played -> only.matcher(played.toString()).find(), shared);
         String replay = System.getProperty("simulation.replay", "");
         int moreSeeds = Integer.getInteger("simulation.seeds", 0);
+        int onlySequences = Integer.getInteger("simulation.sequences", 0);
         List<Subject> subjects = subjects();
 
         if (!replay.isEmpty()) {
@@ -35,9 +39,12 @@ class SimulationIT extends Simulation {
             int each = (moreSeeds + subjects.size() - 1) / subjects.size();
             subjects.forEach(
                     subject -> search.seeds(subject, Integer.getInteger("simulation.first-seed", SEEDS), each));
+        } else if (onlySequences > 0) {
+            subjects.forEach(subject -> search.sequences(subject, onlySequences));
         } else {
             subjects.forEach(search::everyMoment);
             subjects.forEach(search::everyShape);
+            subjects.forEach(subject -> search.sequences(subject, SEQUENCES));
             subjects.forEach(subject -> search.seeds(subject, 0, SEEDS));
         }
 
@@ -45,6 +52,7 @@ class SimulationIT extends Simulation {
         search.assertClean();
         if (replay.isEmpty()
                 && moreSeeds == 0
+                && onlySequences == 0
                 && only.pattern().isEmpty()
                 && subjects.size() == Subject.values().length) {
             search.assertEachHazardOccurredAlone();

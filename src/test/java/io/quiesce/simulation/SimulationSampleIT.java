@@ -60,7 +60,12 @@ class SimulationSampleIT extends Simulation {
             "vcs+clusterware/leave/Task_LeaveCluster-1/launch-is-lost/vb-2",
             "site/seed/50",
             "site/seed/66",
-            "vcs/reboot/Task_RebootHosts-1/joins/vb-2");
+            "vcs/reboot/Task_RebootHosts-1/joins/vb-2",
+            "vxvm+3/sequence/leave:vb-1/leave:vb-3/rejoin:vb-3/rejoin:vb-1",
+            "vcs+3/sequence/leave:vb-2/leave:vb-1/rejoin:vb-2/rejoin:vb-1",
+            "ovs/sequence/stop:ovs-e1/stop:ovs-e2/restart-without:ovs-e2/restart",
+            "ovs/sequence/shutdown/restart/stop:ovs-e1/restart/owner-stops:web01/restart",
+            "vcs+3/sequence/leave:vb-2/leave:vb-1/rejoin:vb-1/rejoin:vb-2");
 
     @Test
     void findsNoViolation(@TempDir Path folder) {

@@ -1,6 +1,7 @@
 package io.quiesce.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.core.basics.Json;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.scripted.ScriptedCluster;
@@ -57,7 +58,11 @@ final class Trial {
     private final Map<String, List<String>> toBeNamed = new LinkedHashMap<>();
     private final Map<String, List<String>> toBeSummarised = new HashMap<>();
     private final Map<String, List<Outage>> losses = new HashMap<>();
+    private final Map<String, String> approvedPlans = new HashMap<>();
+    private final Map<String, List<PlannedChange>> unmade = new HashMap<>();
+    private final Map<String, List<String>> stayingOn = new HashMap<>();
     private final Set<String> undisturbed = new HashSet<>();
+    private final Set<String> toBeRefused = new HashSet<>();
     private final List<BooleanSupplier> pending = new ArrayList<>();
     private StepRound step = StepRound.NONE;
     private Runnable delayed = () -> {};
@@ -81,7 +86,11 @@ final class Trial {
         tell("the cluster is " + played.shape());
         world.model.describe().forEach(this::tell);
         try {
-            person.work(exercise);
+            if (played instanceof Sequence sequence) {
+                person.work(sequence);
+            } else {
+                person.work(exercise);
+            }
         } catch (RuntimeException | AssertionError e) {
             List<StackTraceElement> ours = Stream.of(e.getStackTrace())
                     .filter(frame -> frame.getClassName().startsWith("io.quiesce"))
@@ -120,7 +129,25 @@ final class Trial {
             reach(visitOfWork.get(context.workId()) + "-waits", purpose, run, true);
         }
         blackout.stepBegins();
+        active.keySet().forEach(this::readPlan);
         judge.begins(step);
+    }
+
+    /** Shows the judge a plan that has been approved, whether by a person, a series or an approval in advance. */
+    private void readPlan(String run) {
+        String approved = " from plan where root_id = ? and approved_at is not null";
+        for (String hash : stage.column("select hash" + approved, run)) {
+            if (!hash.equals(approvedPlans.put(run, hash))) {
+                String body = stage.column("select body" + approved, run).get(0);
+                judge.plans.approved(
+                        run, Json.readTree("a plan", body).path("view"), Exercise.startsSeries(runbookOf(run)));
+            }
+        }
+    }
+
+    private String runbookOf(String run) {
+        return stage.column("select proc_def_key_ from act_hi_procinst where id_ = ?", run)
+                .get(0);
     }
 
     void questionOpens(String run, String task) {
@@ -202,6 +229,11 @@ final class Trial {
 
     // Ends
 
+    /** The cluster cannot spare the node of this run, so it need not end green. */
+    void expectRefusal(String run) {
+        toBeRefused.add(run);
+    }
+
     void judgeEnds() {
         List<String> running = stage.column("select id_ from act_ru_execution where id_ = root_proc_inst_id_");
         for (String run : List.copyOf(active.keySet())) {
@@ -215,11 +247,15 @@ final class Trial {
                         .formatted(batch.isEmpty() ? "" : "for " + String.join(", ", batch) + " ", end));
                 List<String> nodes = batch.isEmpty() ? nodesOf(run, end) : batch;
                 Judge.Ending ending = new Judge.Ending(run, end, nodes, wire.busyFor(run));
+                readPlan(run);
                 toBeNamed.put(run, judge.ended(ending));
+                unmade.put(run, judge.plans.ended(run));
+                // the runs of a site's clusters name their own nodes
+                stayingOn.put(run, Exercise.startsSeries(runbookOf(run)) ? List.of() : judge.stayingOn(ending));
                 losses.put(run, judge.services.ended(ending));
                 // a power failure rejects the plan that it finds waiting
                 boolean isPreempted = played.exercise(world.model).isOnBattery() && end.equals("End_PlanWasRejected");
-                if (blows == 0 && !isPreempted && !judge.mayLeaveOff(ending)) {
+                if (blows == 0 && !isPreempted && !toBeRefused.contains(run) && !judge.mayLeaveOff(ending)) {
                     undisturbed.add(run);
                 }
                 toBeSummarised.put(run, judge.seenDown(ending).isEmpty() ? List.of() : List.of(" node"));
@@ -255,7 +291,32 @@ final class Trial {
                 "the end of a run"));
         toBeNamed.keySet().forEach(this::judgeLeftovers);
         toBeNamed.keySet().forEach(this::judgeStatus);
+        toBeNamed.keySet().forEach(this::judgeResult);
         toBeNamed.clear();
+    }
+
+    /** A result must come from the hosts, and not from the end at which the run has arrived. */
+    private void judgeResult(String run) {
+        List<PlannedChange> changes = unmade.remove(run);
+        List<String> nodes = stayingOn.remove(run);
+        if (changes.isEmpty() && nodes.isEmpty()) {
+            return;
+        }
+        JsonNode page = new Desk(stage.port, "operator")
+                .get("/runs/%s/live".formatted(run))
+                .body();
+        if (!page.at("/answer/word").asText().startsWith("Done")) {
+            return;
+        }
+        if (!changes.isEmpty()) {
+            report(new Violation("a run is done without a change of its plan", changes.toString()));
+        }
+        String shown = page.at("/answer/headline").asText()
+                + stage.column(
+                        "select text from note where root_id = ? and text like 'Not powered off, because%'", run);
+        nodes.stream()
+                .filter(node -> !shown.contains(node))
+                .forEach(node -> report(new Violation("off without naming a node that stays on", node + ": " + shown)));
     }
 
     private void judgeStatus(String run) {
@@ -290,9 +351,7 @@ final class Trial {
 
     /** A reboot that only other nodes keep from going on must return its node to service before it asks. */
     void requireNotDrainedForNothing(String run) {
-        boolean declaresReturn = stage.column("select proc_def_key_ from act_hi_procinst where id_ = ?", run)
-                .get(0)
-                .endsWith("-reboot-host");
+        boolean declaresReturn = runbookOf(run).endsWith("-reboot-host");
         if (declaresReturn
                 && struck.size() == 1
                 && struck.get(0).startsWith("peer-")

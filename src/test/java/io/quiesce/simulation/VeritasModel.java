@@ -83,6 +83,15 @@ final class VeritasModel implements Model {
     }
 
     @Override
+    public Exercise exerciseFor(Sequence.Turn turn) {
+        return switch (turn.verb()) {
+            case LEAVE -> new Exercise("leave", "vxvm-clean-leave", Map.of("node", turn.object()));
+            case REJOIN -> new Exercise("rejoin", "vxvm-rejoin", Map.of("node", turn.object()));
+            default -> Model.super.exerciseFor(turn);
+        };
+    }
+
+    @Override
     public Optional<String> roleOf(String node) {
         return Optional.of("member");
     }

@@ -196,6 +196,7 @@ final class Wire implements CommandRunner {
         ScriptedCluster cluster = world.clusterOf(target.node());
         int before = cluster.changes().size();
         CommandResult result = cluster.run(target, command);
+        judge.plans.delivered(target.node(), command.line());
         List<String> changes = cluster.changes();
         for (String change : changes.subList(before, changes.size())) {
             effects.accept(target.node(), change);
