@@ -39,6 +39,8 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
         TRANSPORT,
         /** On the next change, and so only before a step that sends one. */
         CHANGE,
+        /** Only before the first plan of its kind. */
+        PLAN,
         /** Only before the download of a patch. */
         DOWNLOAD,
         /** Only before a patch. */

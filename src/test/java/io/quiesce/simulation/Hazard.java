@@ -15,6 +15,8 @@ record Hazard(String kind, String object, Excuse excuse) {
         TWO_PEOPLE,
         /** Likewise, and the question that the second one confirmed showed the object. */
         SHOWN,
+        /** A person has answered a question that named the object, while the hazard existed. */
+        NAMED,
         /** Two people chose to proceed without the data. No other forceful answer counts. */
         DATA_GIVEN_UP,
         /** The approved plan or a later answer left something out. */

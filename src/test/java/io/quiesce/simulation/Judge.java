@@ -191,6 +191,13 @@ final class Judge {
                 .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
     }
 
+    void answered(String run, String question) {
+        world.model.nodes().stream()
+                .flatMap(node -> losses(node).stream())
+                .filter(hazard -> hazard.excuse() == Excuse.NAMED && question.contains(hazard.object()))
+                .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
+    }
+
     void proceeded(String run) {
         proceeded.add(run);
     }
@@ -225,7 +232,7 @@ final class Judge {
         boolean isAccepted = Stream.of(run, parents.apply(run))
                 .anyMatch(one -> accepted.getOrDefault(one, Set.of()).contains(hazard));
         return switch (hazard.excuse()) {
-            case APPROVER, TWO_PEOPLE, SHOWN -> isAccepted;
+            case APPROVER, TWO_PEOPLE, SHOWN, NAMED -> isAccepted;
             case DATA_GIVEN_UP -> forced.contains(run) && proceeded.contains(run);
             case LEFT_OUT ->
                 isAccepted || leftOut.contains(run) || blackout.mayLeaveOut(hazard.object()) || blackout.isLastMoment();

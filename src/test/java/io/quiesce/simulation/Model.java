@@ -33,6 +33,11 @@ interface Model {
         throw new IllegalArgumentException("the cluster %s has no guests".formatted(hosts().name()));
     }
 
+    /** From now on, the guest's start is not Quiesce's business. */
+    default void handToOpenStack(String guest) {
+        throw new IllegalArgumentException("the cluster %s has no guests".formatted(hosts().name()));
+    }
+
     /** Why the remaining nodes cannot spare these now. Not asked in a whole shutdown. */
     List<Hazard> needs(List<String> going);
 
@@ -46,7 +51,7 @@ interface Model {
         return List.of();
     }
 
-    /** Whom each stop would harm now. The keys read like {@link ScriptedCluster#changes()}. */
+    /** Whom each stop or power-on would harm now. The keys read like {@link ScriptedCluster#changes()}. */
     default Map<String, List<Hazard>> againstStops() {
         return Map.of();
     }

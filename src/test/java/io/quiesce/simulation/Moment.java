@@ -49,6 +49,10 @@ final class Moment {
         return node.isEmpty() ? model.nodes().get(0) : node;
     }
 
+    static boolean isFirstPlan(String name) {
+        return name.matches("Task_Survey\\w+-1");
+    }
+
     boolean isChange() {
         return !verbs.isEmpty();
     }
@@ -66,6 +70,7 @@ final class Moment {
             case CHANGE, TRANSPORT -> isChange();
             case GUARD ->
                 verbs.stream().anyMatch(verb -> verb.matches("snapshot|patch|reboot|shutdown|leave|vm-start"));
+            case PLAN -> isFirstPlan(name) && !isOfWholeCluster;
             case DOWNLOAD -> verbs.contains("download");
             case PATCH -> verbs.contains("patch");
         };

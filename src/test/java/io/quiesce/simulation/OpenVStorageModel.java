@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Open vStorage. A running guest writes all the time, and no guest starts by itself after a boot. Any node may hold the
+ * Open vStorage. A running guest writes all the time, and only one with autostart starts by itself after a boot. Any node may hold the
  * transaction log of any other node's volume.
  */
 final class OpenVStorageModel implements Model {
@@ -34,6 +34,7 @@ final class OpenVStorageModel implements Model {
     private static final String SPARE_GUEST = "build01";
     private static final String HOME_OF_COPY = "ovs-m2";
     private static final String UP_AGAIN = "up again";
+    private static final String CLIENT = "198.51.100.7";
 
     private final ScriptedOpenVStorage hosts;
     /** The guests that should run. */
@@ -42,6 +43,8 @@ final class OpenVStorageModel implements Model {
     private final Set<String> downInShutdown = new HashSet<>();
     private final Set<Outage> copies = new HashSet<>();
 
+    private final Set<String> withAutostart = new HashSet<>();
+    private final Set<String> withClient = new HashSet<>();
     private boolean isWholeShutdown;
     private int changesOfEndedRuns;
     private int changesBeforeShutdown = Integer.MAX_VALUE;
@@ -122,6 +125,12 @@ final class OpenVStorageModel implements Model {
     }
 
     @Override
+    public void handToOpenStack(String guest) {
+        hosts.handToOpenStack(guest);
+        guests.remove(guest);
+    }
+
+    @Override
     public Optional<String> roleOf(String node) {
         return hosts.masters().contains(node) ? Optional.of("master") : Optional.empty();
     }
@@ -187,6 +196,15 @@ final class OpenVStorageModel implements Model {
         guests.stream()
                 .filter(guest -> hosts.homeOf(guest).equals(node) && runs(guest))
                 .forEach(guest -> hazards.add(new Hazard("a guest runs", guest, Excuse.TWO_PEOPLE)));
+        if (withClient.contains(node) && hosts.isUp(node)) {
+            hazards.add(new Hazard("a client is connected", CLIENT, Excuse.NAMED));
+        }
+        if (isWholeShutdown) {
+            hosts.volumeOwners().stream()
+                    .filter(owner -> isSilentWithPower(owner) && hosts.writes.isUnflushed(owner))
+                    .forEach(owner ->
+                            hazards.add(new Hazard("a silent node has unflushed writes", owner, Excuse.DATA_GIVEN_UP)));
+        }
         if (isWholeShutdown && hosts.masters().contains(node) && hosts.isUp(node)) {
             STORAGE_NODES.stream()
                     .filter(extra -> !hosts.masters().contains(extra) && hosts.isUp(extra))
@@ -195,9 +213,22 @@ final class OpenVStorageModel implements Model {
         return hazards;
     }
 
+    private boolean isSilentWithPower(String node) {
+        return !hosts.off().contains(node) && (!hosts.isUp(node) || hosts.has(node, Fault.UNREACHABLE));
+    }
+
+    @Override
+    public Map<String, List<Hazard>> againstStops() {
+        return withAutostart.stream()
+                .filter(guest -> runningCopies(guest).findAny().isPresent())
+                .collect(Collectors.toMap(
+                        guest -> "power-on " + hosts.homeOf(guest),
+                        guest -> List.of(new Hazard("libvirt would start a second copy", guest, Excuse.SHOWN))));
+    }
+
     @Override
     public boolean hasDataAtStake(String node, Set<String> absent) {
-        return mayStillWrite(absent) || cannotFlush() || hasDeafGuest();
+        return mayStillWrite(absent) || cannotFlush() || hasDeafGuest() || !withClient.isEmpty();
     }
 
     /** Only its BMC can show that a node has stopped writing. */
@@ -381,6 +412,8 @@ final class OpenVStorageModel implements Model {
                         whileNodeIsOff("guest-gets-another-name", this::defineUnderAnotherName),
                         whileNodeIsOff("guest-gets-a-namesake", this::defineNamesake),
                         whileNodeIsOff("guest-moves", this::move),
+                        new Disturbance("autostart-guest-gets-a-copy", Aim.PLAN, this::copyGuestWithAutostart),
+                        new Disturbance("client-connects", Aim.GUARD, this::connectClient),
                         Disturbance.onWorld("client-writes", Aim.PATCH, (world, node) -> hosts.writes.write(node)),
                         Disturbance.onWorld("backend-dies", Aim.GUARD, (world, node) -> world.kill(BACKEND)),
                         Disturbance.onWorld("extra-dies", Aim.GUARD, (world, node) -> world.kill("ovs-e2")),
@@ -410,10 +443,8 @@ final class OpenVStorageModel implements Model {
                 Aim.FIRST,
                 (trial, node) -> trial.atFirstChance(() -> {
                     Optional<String> guest = guests.stream()
-                            .filter(any -> hosts.isUp(HOME_OF_COPY) && isQuorum(hosts.masters().stream()))
-                            .filter(any ->
-                                    hosts.guests().stream().map(hosts::homeOf).noneMatch(HOME_OF_COPY::equals))
-                            .filter(one -> !hosts.isUp(hosts.homeOf(one)))
+                            .filter(any -> hasRoomForCopy())
+                            .filter(one -> !hosts.isUp(hosts.homeOf(one)) && !withAutostart.contains(one))
                             .findFirst();
                     guest.ifPresent(original -> {
                         trial.tell("%s: %s, on %s".formatted(name, original, HOME_OF_COPY));
@@ -421,6 +452,54 @@ final class OpenVStorageModel implements Model {
                     });
                     return guest.isPresent();
                 }));
+    }
+
+    private boolean hasRoomForCopy() {
+        return hosts.isUp(HOME_OF_COPY)
+                && isQuorum(hosts.masters().stream())
+                && hosts.guests().stream().map(hosts::homeOf).noneMatch(HOME_OF_COPY::equals);
+    }
+
+    /** The plan of the stop sees the autostart. The copy runs from the plan of the restart until the repair. */
+    private void copyGuestWithAutostart(Trial trial, String node) {
+        for (String guest : List.copyOf(guests)) {
+            if (hosts.homeOf(guest).equals(node) && runs(guest) && !isWholeShutdown && withAutostart.add(guest)) {
+                hosts.enableAutostart(guest);
+                trial.atFirstChance(() -> {
+                    boolean isDue = trial.lastMoment().name.startsWith("Task_SurveyEnvironment")
+                            && hosts.changes("shutdown").contains(node)
+                            && !hosts.isUp(node)
+                            && hasRoomForCopy();
+                    if (isDue) {
+                        trial.world.byOthers(() -> runCopyUntilRepair(trial.world, guest));
+                    }
+                    return isDue;
+                });
+            }
+        }
+    }
+
+    private void runCopyUntilRepair(World world, String guest) {
+        String copy = startCopy(hosts.definitionOf(guest).anew("rescue01"));
+        world.atRepair(() -> {
+            hosts.stopWorkload(copy);
+            undefine(copy);
+        });
+    }
+
+    /** A shutdown lists the clients for the last time before its first power-off. */
+    private void connectClient(Trial trial, String node) {
+        if (hosts.changes("shutdown").isEmpty()
+                && !trial.lastMoment().name.endsWith("-waits")
+                && hosts.isUp(node)
+                && hosts.volumeOwners().contains(node)) {
+            hosts.connectClient(node, CLIENT);
+            withClient.add(node);
+            trial.world.atRepair(() -> {
+                hosts.disconnectClient(node);
+                withClient.remove(node);
+            });
+        }
     }
 
     private void defineAnew(World world, String guest) {

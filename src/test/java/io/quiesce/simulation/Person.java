@@ -117,11 +117,14 @@ final class Person {
     void work(Sequence sequence) {
         SequenceJudge judge = new SequenceJudge(trial.world, trial::report);
         for (Sequence.Turn turn : sequence.turns()) {
-            if (turn.verb() != Sequence.Verb.OWNER_STOPS) {
+            if (turn.verb() == Sequence.Verb.OPENSTACK_OWNS) {
+                trial.world.model.handToOpenStack(turn.object());
+                judge.leaveToOwner(turn.object());
+            } else if (turn.verb() != Sequence.Verb.OWNER_STOPS) {
                 take(turn, judge);
             } else if (trial.world.model.stopAsOwner(turn.object())) {
                 trial.tell("the owner stops " + turn.object());
-                judge.ownerHasStopped(turn.object());
+                judge.leaveToOwner(turn.object());
             }
             if (isStuck) {
                 return;
@@ -410,7 +413,7 @@ final class Person {
             trial.judge.shown(run, question.toString());
         } else if (choice.equals("proceed")) {
             trial.judge.proceeded(run);
-        } else if (!HARMLESS.contains(choice)) {
+        } else if (!HARMLESS.contains(choice) && !choice.equals("power-on")) {
             trial.judge.leftOut(run);
             trial.judge.skipped(run, question.toString());
         }
@@ -420,6 +423,7 @@ final class Person {
         if (!HARMLESS.contains(choice) || choice.equals("stop")) {
             trial.judge.plans.decided(run);
         }
+        trial.judge.answered(run, question.toString());
         trial.judge.retried(run);
         Map<String, Object> values = new HashMap<>(Map.of("decision", choice, "comment", "simulated"));
         items(question.path("fields"))

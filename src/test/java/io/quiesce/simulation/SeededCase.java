@@ -54,6 +54,9 @@ record SeededCase(Subject subject, int seed) implements Case {
         if (disturbance.aim() == Disturbance.Aim.PATCH && !moment.matches("Task_PatchHosts-\\d+")) {
             return List.of();
         }
+        if (disturbance.aim() == Disturbance.Aim.PLAN && !Moment.isFirstPlan(moment)) {
+            return List.of();
+        }
         String aimed = disturbance.aim() == Disturbance.Aim.PEER ? model.peer(node) : node;
         return List.of(new Blow(disturbance, dice.nextInt(4) == 0 ? pick(model.nodes(), dice) : aimed));
     }

@@ -18,7 +18,7 @@ record Sequence(Shape shape, List<Turn> turns) implements Case {
     static final String NAME = "sequence";
 
     /**
-     * A run, or the owner's stop of a guest.
+     * A run, or something that the owner of a guest does.
      *
      * @param object a node or a guest; empty for the whole cluster
      */
@@ -43,7 +43,8 @@ record Sequence(Shape shape, List<Turn> turns) implements Case {
         RESTART("restart"),
         /** A restart that leaves a node out, if that is off. */
         RESTART_WITHOUT("restart-without"),
-        OWNER_STOPS("owner-stops");
+        OWNER_STOPS("owner-stops"),
+        OPENSTACK_OWNS("openstack-owns");
 
         private final String word;
 

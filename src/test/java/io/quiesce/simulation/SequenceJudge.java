@@ -17,7 +17,7 @@ final class SequenceJudge {
     private final World world;
     private final Consumer<Violation> verdicts;
     private final Map<String, List<String>> homes;
-    private final Set<String> stoppedByOwner = new HashSet<>();
+    private final Set<String> leftToOwner = new HashSet<>();
 
     private Map<String, List<String>> placesBefore = Map.of();
     private int changesBefore;
@@ -37,8 +37,9 @@ final class SequenceJudge {
                 : Map.of();
     }
 
-    void ownerHasStopped(String guest) {
-        stoppedByOwner.add(guest);
+    /** Only its owner may start this guest. */
+    void leaveToOwner(String guest) {
+        leftToOwner.add(guest);
     }
 
     void begins(Turn turn) {
@@ -72,8 +73,8 @@ final class SequenceJudge {
         for (String change :
                 world.model.hosts().changes().stream().skip(changesBefore).toList()) {
             String[] words = change.split(" ");
-            if (words[0].equals("vm-start") && stoppedByOwner.contains(words[1])) {
-                report("a guest is started that its owner has stopped", turn + ": " + change);
+            if (words[0].equals("vm-start") && leftToOwner.contains(words[1])) {
+                report("a guest is started against the will of its owner", turn + ": " + change);
             }
             if (words[0].matches("switch|online") && isNeedless(turn, words[1], words[2])) {
                 report("a needless move of a service group", turn + ": " + change);
