@@ -67,6 +67,17 @@ record ArrowEdit(String runbook, String process, String arrow, String target) {
                 && Sketch.property(node, "result").orElse("good").equals("good");
     }
 
+    /** An arrow that only trouble or a refusal takes is named after that. */
+    String answerThatTakesIt() {
+        if (arrow.matches(".*(Rejected|NotApproved).*")) {
+            return "reject";
+        }
+        if (arrow.matches(".*(Skip|LeftOut|NotProved).*") && arrow.contains("Failure")) {
+            return "skip";
+        }
+        return arrow.matches(".*(Failed|Failure|Abandon).*") ? "abandon" : "approve";
+    }
+
     Map<String, String> files() {
         return RedrawnRunbooks.redraw(runbook, process, sketch -> {
             Element flow = sketch.byId(arrow);

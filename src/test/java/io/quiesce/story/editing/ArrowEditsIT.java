@@ -1,5 +1,8 @@
 package io.quiesce.story.editing;
 
+import org.camunda.bpm.engine.ProcessEngineException;
+import io.quiesce.remote.power.Power;
+import io.quiesce.scenario.Desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -50,6 +53,9 @@ class ArrowEditsIT extends Story<ScriptedHosts> {
     private static final int MAX_ANSWERS = 6;
     private static final int MAX_WAITS = 150;
 
+    /** The engine stops a token at a gateway whose variable the skipped steps would have set. */
+    private static final String UNSET_VARIABLE = "Cannot resolve identifier";
+
     private static final Map<String, String> NODES =
             Map.of("hosts", "db-1", "ceph", "ce-4", "ovs", "ovs-e1", "vx", "vb-2");
 
@@ -96,7 +102,7 @@ class ArrowEditsIT extends Story<ScriptedHosts> {
         beans.getBean(StoryWire.class).connect(new CommandRunner() {
             @Override
             public CommandResult run(Target target, Command command) {
-                return command.kind().isChange() && isInTroubledProcess()
+                return (command.kind().isChange() || Power.isChange(command)) && isInTroubledProcess()
                         ? ScriptedCluster.exits(1, "Input/output error")
                         : cluster(target.cluster()).run(target, command);
             }
@@ -136,33 +142,40 @@ class ArrowEditsIT extends Story<ScriptedHosts> {
             return;
         }
         if (UNDOES.containsKey(edit.runbook())) {
-            play(startAnywhere(UNDOES.get(edit.runbook())), "approve");
+            String earlier = UNDOES.get(edit.runbook());
+play(storyOf(new Desk(port, "operator").start(earlier, valuesFor(earlier))), "approve");
         }
-        // an arrow that only trouble or a refusal takes is named after that
-        String answer = Stream.of("reject", "skip", "abandon")
-                .filter(word -> Sketch.of(Shipped.runbook(edit.runbook()).get("processes/" + edit.process() + ".bpmn"))
-                        .byId(edit.arrow())
-                        .getAttribute("name")
-                        .toLowerCase(Locale.ROOT)
-                        .contains(word))
-                .findFirst()
-                .orElse(edit.arrow().matches(".*(Failed|Failure|Abandon).*") ? "abandon" : "approve");
-        answer = edit.arrow().matches(".*(Rejected|NotApproved).*") ? "reject" : answer;
+        String answer = edit.answerThatTakesIt();
         troubled = answer.matches("skip|abandon") ? edit.process() : "";
 
-        StoryRun run = startAnywhere(edit.runbook());
-        play(run, answer);
+        Desk.Answer started = new Desk(port, "operator").start(edit.runbook(), valuesFor(edit.runbook()));
+        if (!started.ok()) {
+            assertThat(started.message()).contains(UNSET_VARIABLE);
+            return;
+        }
+        StoryRun run = storyOf(started);
+        try {
+            play(run, answer);
+        } catch (ProcessEngineException incident) {
+            assertThat(incident.getMessage()).containsAnyOf(UNSET_VARIABLE, "No outgoing sequence flow");
+        }
 
         judge(edit, run);
     }
 
-    private StoryRun startAnywhere(String runbook) {
+    private static Map<String, Object> valuesFor(String runbook) {
         String cluster = clusterOf(runbook);
         Map<String, Object> values = new HashMap<>(Map.of("cluster", cluster, "reason", "work"));
         if (isForOneNode(runbook)) {
             values.put("node", NODES.get(cluster));
         }
-        return new StoryRun(Run.start(port, runbook, values), port, time, jdbc);
+        return values;
+    }
+
+    private StoryRun storyOf(Desk.Answer started) {
+        assertThat(started.ok()).as(started.message()).isTrue();
+        JsonNode run = started.body();
+        return new StoryRun(new Run(port, run.path("id").asText(), run.path("businessKey").asText()), port, time, jdbc);
     }
 
     /** Gives this answer wherever it is offered, and otherwise approves or gives up. */
