@@ -1,8 +1,5 @@
 package io.quiesce.story.editing;
 
-import org.camunda.bpm.engine.ProcessEngineException;
-import io.quiesce.remote.power.Power;
-import io.quiesce.scenario.Desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,9 +7,10 @@ import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
-import io.quiesce.runbooks.Sketch;
+import io.quiesce.remote.power.Power;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.refusals.DeploymentRefusedException;
+import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.RedrawnRunbooks;
@@ -29,12 +27,12 @@ import java.time.Clock;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.camunda.bpm.engine.ProcessEngineException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -143,7 +141,7 @@ class ArrowEditsIT extends Story<ScriptedHosts> {
         }
         if (UNDOES.containsKey(edit.runbook())) {
             String earlier = UNDOES.get(edit.runbook());
-play(storyOf(new Desk(port, "operator").start(earlier, valuesFor(earlier))), "approve");
+            play(storyOf(new Desk(port, "operator").start(earlier, valuesFor(earlier))), "approve");
         }
         String answer = edit.answerThatTakesIt();
         troubled = answer.matches("skip|abandon") ? edit.process() : "";
@@ -175,7 +173,8 @@ play(storyOf(new Desk(port, "operator").start(earlier, valuesFor(earlier))), "ap
     private StoryRun storyOf(Desk.Answer started) {
         assertThat(started.ok()).as(started.message()).isTrue();
         JsonNode run = started.body();
-        return new StoryRun(new Run(port, run.path("id").asText(), run.path("businessKey").asText()), port, time, jdbc);
+        return new StoryRun(
+                new Run(port, run.path("id").asText(), run.path("businessKey").asText()), port, time, jdbc);
     }
 
     /** Gives this answer wherever it is offered, and otherwise approves or gives up. */

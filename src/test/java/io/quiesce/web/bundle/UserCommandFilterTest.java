@@ -37,7 +37,7 @@ class UserCommandFilterTest {
             patch.auto-command patch.not-tried patch.packages-unknown series.invalid-nodes
             vxvm.cvm.member-is-silent vxvm.cvm.node-is-silent vxvm.cvm.outsider-is-silent
             vxvm.cvm.possible-member-is-silent vxvm.cvm.probe-unread vxvm.join.last-reason
-            vxvm.leave.second-probe-failed vxvm.volume.unreadable""";
+            vxvm.leave.second-probe-failed vxvm.vcs.target-refused vxvm.volume.unreadable""";
 
     private final UserCommandFilter own = new UserCommandFilter(false);
 
