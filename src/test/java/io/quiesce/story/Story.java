@@ -128,6 +128,9 @@ public abstract class Story<C extends ScriptedCluster> {
                 .forEach(run -> runtime.deleteProcessInstance(run.getId(), "the story is over"));
         time.runUntil(() -> false);
         RECORDS.forEach(table -> jdbc.sql("delete from " + table).update());
+        // a restart looks for the last one in the engine's history
+        jdbc.sql("delete from act_hi_varinst where name_ = 'outcome' and text_ like 'End_EnvironmentIsBack%'")
+                .update();
         // all engines of the JVM share Camunda's clock
         ClockUtil.reset();
     }

@@ -1,10 +1,12 @@
 package io.quiesce.story.site;
 
+import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.stacks.openvstorage.restart.RestartCode;
 import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.vms.CopyCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
@@ -112,7 +114,7 @@ class NodeAwayStoriesIT extends BatteryStory {
         stopNode();
         hosts.ovs.rewriteOutput("ovs-m1", "db01", "web01");
 
-        run("restart").findings().assertHas(RestartCode.AUTOSTART_RUNS_ELSEWHERE, "web01", "ovs-m1");
+        run("restart").findings().assertHas(CopyCode.STARTS_AT_BOOT, "web01", ANY + "ovs-m1" + ANY);
     }
 
     @ParameterizedTest
