@@ -15,7 +15,7 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * The database and lab state that an earlier release left behind. Files that a lab recreates are left out: programs,
- * keys, ports, and the large, empty volumes.
+ * keys, ports, {@code /proc/net}, and the large, empty volumes.
  */
 public final class LeftBehind {
 
@@ -57,7 +57,7 @@ public final class LeftBehind {
 
     public static final String DATABASE = "db.mv.db";
 
-    private static final Set<String> MADE_ANEW = Set.of("bin", "node.json", ".lock", "vpools");
+    private static final Set<String> MADE_ANEW = Set.of("bin", "node.json", ".lock", "vpools", "net");
 
     private LeftBehind() {}
 
