@@ -66,6 +66,7 @@ class SimulationSampleIT extends Simulation {
             "ovs/shutdown/Task_BeginFlush-1/unreachable/ovs-e2/skip/insist",
             "ovs/sequence/openstack-owns:web01/shutdown/restart",
             "vxvm+3/sequence/leave:vb-1/leave:vb-3/rejoin:vb-3/rejoin:vb-1",
+            "vxvm+3/sequence/leave:vb-1/leave:vb-3/rejoin:vb-1/rejoin:vb-3",
             "vcs+3/sequence/leave:vb-2/leave:vb-1/rejoin:vb-2/rejoin:vb-1",
             "ovs/sequence/stop:ovs-e1/stop:ovs-e2/restart-without:ovs-e2/restart",
             "ovs/sequence/shutdown/restart/stop:ovs-e1/restart/owner-stops:web01/restart",

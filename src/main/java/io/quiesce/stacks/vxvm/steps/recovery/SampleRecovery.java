@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -82,8 +83,7 @@ public final class SampleRecovery implements Step {
         List<DrainRow> rows = new ArrayList<>(RecoveryRows.volumeRows(recovery));
         // while the node is out, the mirrors on its disks cannot return
         if (members.containsKey(own.node())) {
-            rows.addAll(RecoveryRows.mirrorRows(
-                    members.values(), records.findToUndo(context).mirrors()));
+            rows.addAll(RecoveryRows.mirrorRows(members.values(), awaitedMirrors(context, members.keySet())));
             if (rows.isEmpty()) {
                 rounds.nodeChanges().close(context, own.node(), ChangeKind.MIRRORS, "");
             }
@@ -92,5 +92,21 @@ public final class SampleRecovery implements Step {
             context.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
         }
         return drains.recordSampleWithProgress(context, "recovery", "volumes", rows);
+    }
+
+    /**
+     * A node that left later may have taken more mirrors with it, which return only when it does. Its leave found fewer
+     * mirrors current than this node's, and its own rejoin waits for all of those.
+     */
+    private List<String> awaitedMirrors(StepContext context, Set<String> members) {
+        List<String> own = records.findToUndo(context).mirrors();
+        List<String> awaited = new ArrayList<>(own);
+        context.cluster().nodeNames().stream()
+                .filter(node -> !members.contains(node))
+                .flatMap(node -> records.findLastLeave(context.lock().cluster(), node).stream())
+                .map(leave -> leave.record().mirrors())
+                .filter(later -> !later.containsAll(own) && own.containsAll(later))
+                .forEach(awaited::removeAll);
+        return awaited;
     }
 }
