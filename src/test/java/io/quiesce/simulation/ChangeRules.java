@@ -33,12 +33,17 @@ final class ChangeRules {
 
     private void addRulesOfHosts() {
         add("shutdown -h now", "shutdown", (node, line) -> world.isUp(node));
-        add("shutdown -r now.*", "reboot", (node, line) -> true);
+        add("shutdown -r now.*", "reboot", (node, line) -> !awaitsReturnFromReboot(node));
         add("patch: .*", "patch", (node, line) -> !isPatched(node));
         add("download the patch: .*", "download", (node, line) -> !isPatched(node));
         add("(?:switch|power) on.*", "power-on", (node, line) -> world.isOff(node));
         add("depool", "depool", (node, line) -> !isDepooled(node));
         add("repool", "repool", (node, line) -> isDepooled(node));
+        // the plan promises this stop only for a node on which the application uses a mount
+        add(
+                "(?:.*\\()?(%s) stop\\)?".formatted(HoldersModel.COLLECTOR),
+                "",
+                (node, line) -> holdsMount(node, line.group(1)));
         add("(?:.*\\()?(\\w+) stop\\)?", "", (node, line) -> succeeds(node, line.group(1) + " status"));
         add("(?:.*\\()?(\\w+) start\\)?", "", (node, line) -> isStoppedByQuiesce(node, line.group(1)));
         add("scripts/\\w+/(?:restore|return|open|start).*", "", (node, line) -> world.ours().keySet().stream()
@@ -73,7 +78,11 @@ final class ChangeRules {
         add("mount .* (\\S+)", "", (node, line) -> !vxvm(node).mountsOn(node).contains(line.group(1)));
         // a role also passes on when somebody else takes its holder away
         add("vxclustadm setmaster .*", "master", (node, line) -> world.foreignChanges() == 0);
-        add("fsclustadm -v setprimary .*", "primary", (node, line) -> world.foreignChanges() == 0);
+        add(
+                "fsclustadm -v setprimary (\\S+)",
+                "primary",
+                (node, line) ->
+                        world.foreignChanges() == 0 && !node.equals(vxvm(node).primaryOf(line.group(1))));
         add("hastop .*|fsclustadm cfsdeinit", "", (node, line) -> !vxvm(node).hasClosedPorts(node));
         add("hagrp -offline (\\S+) -sys (\\S+)", "", (node, line) -> runs(line.group(1), line.group(2)));
         add("hares -offline (\\S+) -sys (\\S+)", "", (node, line) -> isOnline(line.group(1), line.group(2)));
@@ -121,6 +130,19 @@ final class ChangeRules {
         return cluster.run(new Target(cluster.name(), node), Command.readOnly("judge", line, Duration.ofSeconds(1)))
                         instanceof Exited exited
                 && exited.ok();
+    }
+
+    private boolean holdsMount(String node, String application) {
+        return vxvm(node).mountsOn(node).stream()
+                .flatMap(point -> vxvm(node).holdersOf(node, point).stream())
+                .anyMatch(holder -> holder.user().equals(application));
+    }
+
+    /** A repeated turn only brings back a node that its first try has rebooted. */
+    private boolean awaitsReturnFromReboot(String node) {
+        return world.clusterOf(node).changes("reboot").contains(node)
+                && world.ours().keySet().stream()
+                        .anyMatch(outage -> outage.node().equals(node));
     }
 
     private boolean isPatched(String node) {

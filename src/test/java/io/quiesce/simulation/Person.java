@@ -422,6 +422,8 @@ final class Person {
         }
         if (!HARMLESS.contains(choice) || choice.equals("stop")) {
             trial.judge.plans.decided(run);
+        } else if (choice.equals("abandon")) {
+            trial.abandoned.add(run);
         }
         trial.judge.answered(run, question.toString());
         trial.judge.retried(run);

@@ -46,6 +46,9 @@ final class Trial {
     /** The node that the inventory calls otherwise. No scripted host answers to that name. */
     volatile String renamed = "";
 
+    /** The runs in which the person has abandoned a phase. They may still end as done, but not green. */
+    final Set<String> abandoned = new HashSet<>();
+
     private final Stage stage;
     private final Instant begun;
     private final List<String> story = new CopyOnWriteArrayList<>();
@@ -308,7 +311,8 @@ final class Trial {
         if (!page.at("/answer/word").asText().startsWith("Done")) {
             return;
         }
-        if (!changes.isEmpty()) {
+        boolean isGreen = page.at("/answer/tone").asText().equals("good");
+        if (!changes.isEmpty() && (isGreen || !abandoned.contains(run))) {
             report(new Violation("a run is done without a change of its plan", changes.toString()));
         }
         String shown = page.at("/answer/headline").asText()

@@ -255,7 +255,7 @@ public class ScriptedVxvm extends ScriptedCluster {
     }
 
     /** The role passes to another node when its holder unmounts. */
-    private String primaryOf(String point) {
+    public synchronized String primaryOf(String point) {
         return Stream.concat(Stream.ofNullable(primaries.get(point)), nodes().stream())
                 .filter(node -> mountsOn(node).contains(point))
                 .findFirst()
