@@ -76,29 +76,16 @@ public record RestartPlan(
     /** Adds guests to start, after the others. The same name on another node does not prove that a guest has moved. */
     public RestartPlan withGuests(List<MachineToStart> stopped) {
         Stream<MachineToStart> more = stopped.stream().filter(guest -> !machines.contains(guest));
-        return new RestartPlan(
-                cluster,
-                shutdown,
-                backends,
-                masters,
-                extras,
-                leftAlone,
-                Stream.concat(machines.stream(), more).toList(),
-                known,
-                unflushed);
+        return starting(Stream.concat(machines.stream(), more));
     }
 
     public RestartPlan withoutGuests(List<MachineToStart> guests) {
+        return starting(machines.stream().filter(guest -> !guests.contains(guest)));
+    }
+
+    private RestartPlan starting(Stream<MachineToStart> guests) {
         return new RestartPlan(
-                cluster,
-                shutdown,
-                backends,
-                masters,
-                extras,
-                leftAlone,
-                machines.stream().filter(guest -> !guests.contains(guest)).toList(),
-                known,
-                unflushed);
+                cluster, shutdown, backends, masters, extras, leftAlone, guests.toList(), known, unflushed);
     }
 
     /** Returns a copy that expects nothing of these nodes, as if they had been left out from the start. */

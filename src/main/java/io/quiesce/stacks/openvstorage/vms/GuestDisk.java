@@ -27,7 +27,7 @@ public record GuestDisk(String source, Access access, String server) {
     }
 
     public GuestDisk {
-        // records stored by an earlier release lack this field
+        // a stored plan may lack this field
         server = server == null ? "" : server;
     }
 

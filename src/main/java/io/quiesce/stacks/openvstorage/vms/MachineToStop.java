@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param uuid empty if it is unknown, as in the records of release 1.3.0 and earlier
  * @param disks likewise
- * @param openStack whether OpenStack manages it; false in the records of release 1.4.0 and earlier
+ * @param openStack whether OpenStack manages it
  */
 public record MachineToStop(
         String node,

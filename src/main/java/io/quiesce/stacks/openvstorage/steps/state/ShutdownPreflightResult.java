@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param known the problems that existed before the shutdown, see {@link PreflightReadings#problemKeys}
  * @param withLog the keys of the volumes that had a transaction log; empty in the plan of an earlier release
  * @param reboot null unless the plan's one node is rebooted instead of powered off
- * @param autostart the guests that libvirt starts at boot, whether they ran or not; null in the plan of an earlier release
+ * @param autostart the guests that libvirt starts at boot, whether they ran or not; a stored plan may lack them
  */
 public record ShutdownPreflightResult(
         ShutdownPlan plan,
@@ -82,7 +82,7 @@ public record ShutdownPreflightResult(
         return new ShutdownPreflightResult(plan, findings, services, roles, known, withLog, rebootPlan, autostart);
     }
 
-    /** Returns the guests that libvirt starts when this node boots. An earlier release knew only those that ran. */
+    /** Returns the guests that libvirt starts when this node boots. Without that list, only those that ran are known. */
     public List<MachineToStop> startedAtBootOf(String node) {
         return (autostart == null ? plan.machines() : autostart)
                 .stream()
