@@ -2,6 +2,7 @@ package io.quiesce.web.history;
 
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.facts.OutstandingItem;
+import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.run.catalogue.StepCatalogue;
@@ -184,6 +185,8 @@ public final class RunList {
 
     /** Appends the outstanding items. The end's name alone could say "off" and hide that volumes were not flushed. */
     private static RunFacts facts(RunRow run, @Nullable Definition deployed, List<OutstandingItem> outstanding) {
+        // the reason of a failure already names the nodes that are still on
+        boolean hasFailed = RunRow.FAILED.equals(run.outcome());
         return new RunFacts(
                 run.id(),
                 deployed == null
@@ -201,7 +204,9 @@ public final class RunList {
                         ? null
                         : Stream.concat(
                                         Stream.of(run.ending()),
-                                        outstanding.stream().map(OutstandingItem::phrase))
+                                        outstanding.stream()
+                                                .filter(item -> !hasFailed || item.kind() != OutstandingKind.NODES_ON)
+                                                .map(OutstandingItem::phrase))
                                 .collect(Collectors.joining(", ")),
                 run.state() == RunState.running ? List.of() : outstanding,
                 run.state());

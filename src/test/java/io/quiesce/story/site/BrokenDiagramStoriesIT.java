@@ -60,7 +60,9 @@ class BrokenDiagramStoriesIT extends BatteryStory {
         run.endsAt(FAILED);
         JsonNode answer = run.page("live").path("answer");
         assertThat(answer.path("word").asText()).isEqualTo(FAILED);
-        assertThat(answer.path("headline").asText()).contains("Did not finish, because " + why);
+        assertThat(answer.path("headline").asText())
+                .contains("Did not finish, because " + why)
+                .doesNotContain("not powered off");
         assertThat(run.column("select text from audit_event where run_id = ? and kind = 'run-ended'"))
                 .singleElement(STRING)
                 .contains("The run ended: Failed", why);
@@ -116,6 +118,13 @@ class BrokenDiagramStoriesIT extends BatteryStory {
                 "processes/shut-down-hosts.bpmn"));
 
         assertFails(startOn("hosts", HOSTS, Map.of()).approve(), "db-1 and db-2 are not off");
+    }
+
+    @Test
+    void theHeadlineNamesTheNodesThatAreStillOnOnce() {
+        StoryRun run = runUnchecked("ovs", OVS, OVS, sketch -> sketch.takeOut(sketch.byId("Call_PowerOffMasters")));
+
+        assertFails(run.approve(), "ovs-m1, ovs-m2 and ovs-m3 are not off");
     }
 
     @Test
