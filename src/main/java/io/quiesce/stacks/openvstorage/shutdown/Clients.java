@@ -36,9 +36,10 @@ public record Clients(PreflightReadings preflight, Set<String> known) {
                 findings.add(Finding.needsConsent(node.node(), VPoolCode.NFS_UNREAD, failed.why())
                         .withKind(NFS));
             }
-            findOutside(node).ifPresent(findings::add);
-            findLocal(node).ifPresent(findings::add);
+            findings.add(findOutside(node));
+            findings.add(findLocal(node));
         }
+        // this also drops the findings that name no client
         findings.removeIf(finding -> known.containsAll(keys(List.of(finding))));
         return findings;
     }
@@ -71,7 +72,7 @@ public record Clients(PreflightReadings preflight, Set<String> known) {
         return keys;
     }
 
-    private Optional<Finding> findOutside(Target portal) {
+    private Finding findOutside(Target portal) {
         Map<String, Set<String>> usesByAddress = new TreeMap<>();
         connections(portal)
                 .filter(client -> preflight.nodeAt(client.address, portal).isEmpty() && !known.contains(client.address))
@@ -81,14 +82,12 @@ public record Clients(PreflightReadings preflight, Set<String> known) {
         List<String> clients = usesByAddress.entrySet().stream()
                 .map(use -> use.getKey() + " (" + String.join(", ", use.getValue()) + ")")
                 .toList();
-        return clients.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Finding.needsConsent(portal.node(), VPoolCode.OUTSIDE_CLIENTS, clients)
-                        .withKind("clients " + usesByAddress.keySet()));
+        return Finding.needsConsent(portal.node(), VPoolCode.OUTSIDE_CLIENTS, clients)
+                .withKind("clients " + usesByAddress.keySet());
     }
 
     /** A client on the node may connect through any other. A connection without an open volume has nothing to lose. */
-    private Optional<Finding> findLocal(Target node) {
+    private Finding findLocal(Target node) {
         Set<String> uses = preflight.facts().keySet().stream()
                 .flatMap(this::connections)
                 .filter(client ->
@@ -96,9 +95,7 @@ public record Clients(PreflightReadings preflight, Set<String> known) {
                 .map(Connection::use)
                 .filter(use -> !use.endsWith("/") && !isOfGuest(use, node) && !known.contains(node.node() + " " + use))
                 .collect(Collectors.toCollection(TreeSet::new));
-        return uses.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Finding.needsConsent(node.node(), VPoolCode.LOCAL_CLIENTS, uses));
+        return Finding.needsConsent(node.node(), VPoolCode.LOCAL_CLIENTS, uses);
     }
 
     private boolean isOfGuest(String use, Target node) {

@@ -48,8 +48,7 @@ public final class GroupReturns {
                             && move.waitsFor().contains(child.group()));
             return away.filter(any -> awaitsChild || !move.leavesNode()).map(move::restartingOn);
         }
-        boolean hasLostNode = !move.leavesNode()
-                && away.isEmpty()
+        boolean hasLostNode = away.isEmpty()
                 && vcs.cvm().filter(cvm -> cvm.isOffline(move.from())).isPresent();
         return hasLostNode ? Optional.empty() : Optional.of(move);
     }

@@ -240,4 +240,47 @@ class GuestCopiesTest {
         assertThat(copies().findRunningTwice())
                 .containsExactly(new Copy(WIKI, new MachineToStart("m1", "docs"), Likeness.DISK, DISK, true));
     }
+
+    @Test
+    void theBackingFilesOfARunningGuestAreThoseThatItsNodeLists() {
+        List<GuestDisk> chain =
+                List.of(new GuestDisk("/srv/top.qcow2", Access.EXCLUSIVE, ""), new GuestDisk(DISK, Access.BACKING, ""));
+        recorded.add(new MachineToStop("e1", "wiki", "running", false, Optional.of("1"), Optional.of(chain), false));
+        lists("e1", guest("wiki", "1", RUNNING, "/srv/top.qcow2"));
+        lists("m1", guest("docs", "2", RUNNING, DISK));
+
+        assertThat(copies().findRunningTwice()).isEmpty();
+    }
+
+    @Test
+    void aBootStartsASecondCopyOfAGuestWithAutostartThatRunsElsewhere() {
+        recorded.add(new MachineToStop("e1", "wiki", "running", true, Optional.of("1"), Optional.of(List.of()), false));
+        lists("m1", guest("docs", "1", RUNNING, DISK));
+
+        assertThat(copies().findAtBoot(recorded))
+                .containsExactly(new Copy(WIKI, new MachineToStart("m1", "docs"), Likeness.UUID, "", true));
+    }
+
+    @Test
+    void aGuestOfOpenStackIsLeftToIt() {
+        lists(
+                "e1",
+                new VirtualMachine(
+                        "wiki", Optional.of("1"), SHUT_OFF, false, false, false, Optional.of(List.of()), true));
+
+        assertThat(together(WIKI)).containsExactly(Standing.LEFT_TO_OPENSTACK);
+    }
+
+    @Test
+    void aVPoolIsTheSameOverNfs() {
+        assertThat(new GuestDisk(DISK, Access.EXCLUSIVE, "10.0.0.2").sharedNames(VPOOLS))
+                .containsExactly(DISK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/mnt/vp1/a.raw, '', true", "/srv/a.raw, '', false", "images/a.raw, pool, true"})
+    void aVolumeOfAnUnknownStoragePoolMayLieOnAnyVPool(String source, String server, boolean mayLie) {
+        assertThat(new GuestDisk(source, Access.EXCLUSIVE, server).mayLieOn(VPOOLS.get(1)))
+                .isEqualTo(mayLie);
+    }
 }

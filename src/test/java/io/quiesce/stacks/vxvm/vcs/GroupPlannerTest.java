@@ -113,6 +113,7 @@ class GroupPlannerTest {
 
     @Test
     void aParentElsewhereStopsItsProgramsBeforeTheDrainAndHasNoMountsHere() {
+        vcs.usingOthers.add("db");
         vcs.application("dns").on("a");
         vcs.database("db").firm(Location.GLOBAL, "dns").on("c");
 
@@ -430,5 +431,26 @@ class GroupPlannerTest {
         vcs.application("db").on("a");
 
         assertThat(vcs.move("db").to()).isEqualTo("c");
+    }
+
+    @Test
+    void aGroupWhoseProgramsMustStopFirstAlsoMovesFirst() {
+        vcs.usingOthers.add("y");
+        vcs.database("x").on("a");
+        vcs.database("y").on("a");
+
+        assertThat(order()).containsExactly("y", "x");
+    }
+
+    @Test
+    void aParentKeepsItsPlaceUnlessItWouldBeDownDuringTheDrain() {
+        vcs.mounts("files", "/files").parallel().on("a", "b");
+        vcs.application("web").firm(Location.LOCAL, "files").on("a");
+        vcs.application("zone").on("a");
+        vcs.database("db").firm(Location.GLOBAL, "store").on("a");
+        vcs.database("mail").on("a");
+        vcs.database("store").on("a");
+
+        assertThat(order()).containsExactly("web", "zone", "db", "store", "mail", "files");
     }
 }

@@ -260,4 +260,34 @@ class GroupReturnsTest {
 
         assertThat(GroupReturns.withoutRoom(moves, vcs.build(), "a")).containsExactly(moves.get(1));
     }
+
+    @Test
+    void aGroupOfAnotherNodeThatRunsOnlyInPartIsStillDue() {
+        vcs.application("web").resource("ip", "IP").on("b").without("b", "ip");
+        vcs.cvm().on("b");
+        GroupMove visitor = new GroupMove("web", "b", false).belongingTo("c");
+        GroupMove parent = new GroupMove("web", "c", false, "c", List.of("db"), List.of());
+
+        assertThat(refreshed(List.of(visitor))).containsExactly(visitor);
+        assertThat(refreshed(List.of(parent))).containsExactly(parent);
+    }
+
+    @Test
+    void aGroupOfAnotherNodeDoesNotRestartForOtherMoves() {
+        vcs.application("web").on("c");
+        GroupMove parent = new GroupMove("web", "b", false, "", List.of("db"), List.of()).belongingTo("c");
+        GroupMove childElsewhere = new GroupMove("db", "b", false, "b", List.of("dns"), List.of());
+        GroupMove unrelated = new GroupMove("dns", "b", false);
+
+        assertThat(refreshed(List.of(parent, childElsewhere, unrelated))).containsExactly(childElsewhere, unrelated);
+    }
+
+    @Test
+    void aGroupOfThisNodeThatRunsNowhereReturnsWhicheverNodesAreOut() {
+        vcs.application("web");
+        vcs.cvm().on("b");
+        GroupMove move = new GroupMove("web", "c", false);
+
+        assertThat(refreshed(List.of(move))).containsExactly(move);
+    }
 }

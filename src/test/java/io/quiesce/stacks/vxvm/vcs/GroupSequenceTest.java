@@ -324,4 +324,47 @@ class GroupSequenceTest {
                         "hagrp -offline db -sys b",
                         "hagrp -online db -sys a");
     }
+
+    @Test
+    void aProgramThatMayHoldOtherMountsRunsUntilAGroupHasToUnmount() {
+        vcs.usingOthers.add("db");
+        vcs.database("db").on("a");
+        GroupMove db = vcs.move("db");
+        GroupMove switched = new GroupMove("db", "b", false).withContents(db.contents());
+
+        assertThat(firstOfReturn(db, new GroupMove("logs", "b", true).staying(true)))
+                .isEqualTo("keep logs");
+        assertThat(firstOfReturn(db, new GroupMove("logs", "", true))).isEqualTo("hagrp -online logs -sys a");
+        assertThat(firstOfReturn(switched, new GroupMove("dns", "b", false))).isEqualTo("hagrp -switch dns -to a");
+    }
+
+    private static String firstOfReturn(GroupMove... moves) {
+        return commands(new GroupSequence(List.of(moves), "a").returning(moves[0].mounts()))
+                .get(0);
+    }
+
+    @Test
+    void unrelatedDatabasesReturnOneAfterTheOther() {
+        vcs.database("x").on("a");
+        vcs.database("y").on("a");
+
+        assertThat(returning(true))
+                .startsWith(
+                        "hares -offline y_lsnr -sys b",
+                        "hares -offline y_ora -sys b",
+                        "hagrp -offline y -sys b",
+                        "hagrp -online y -sys a");
+    }
+
+    @Test
+    void theOrderThatPlansHashStopsAllProgramsThatGoFirstTogether() {
+        vcs.database("x").on("b");
+        vcs.database("y").on("b");
+        List<GroupMove> recorded = List.of(new GroupMove("x", "b", false), new GroupMove("y", "b", false));
+        GroupSequence sequence = new GroupSequence(GroupReturns.refresh(recorded, vcs.build(), "a"), "a");
+
+        assertThat(commands(sequence.returningByKind(false)))
+                .containsSequence("hares -offline y_ora -sys b", "hagrp -offline x -sys b");
+        assertThat(sequence.returningByKind(true)).isEmpty();
+    }
 }

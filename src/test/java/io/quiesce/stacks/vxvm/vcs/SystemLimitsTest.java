@@ -28,4 +28,13 @@ class SystemLimitsTest {
     void refusesAMissingOrDamagedRow(String row) {
         assertThatThrownBy(() -> read(row)).isInstanceOf(UnreadableOutputException.class);
     }
+
+    @Test
+    void saysWhatASystemLacksOnceTheOtherGroupsRunThere() {
+        SystemLimits limits = new SystemLimits(
+                Map.of("a", Map.of("Slots", 3L)), Map.of("db", Map.of("Slots", 2L), "web", Map.of("Slots", 2L)));
+
+        assertThat(limits.shortage("db", "a", List.of("web")))
+                .contains("db needs Slots 2, and the Limits of a leave 1");
+    }
 }

@@ -162,11 +162,16 @@ class HeldVolumesTest {
                 1,
                 List.of(),
                 List.of(whole, bind),
-                Map.of("dg/pool", List.of(Holder.of(whole), Holder.of(bind), inside, beside)),
+                Map.of(
+                        "dg/pool",
+                        List.of(Holder.of(whole), Holder.of(bind), inside, beside),
+                        "dg/tape",
+                        List.of(inside)),
                 Map.of(),
                 Map.of("/orders", Set.of(inside), "/pool", Set.of(beside)));
 
-        assertThat(HeldVolumes.ofMounts(usage, Set.of("/orders")).allHolders()).containsExactly(inside);
+        assertThat(HeldVolumes.ofMounts(usage, Set.of("/orders")).holders())
+                .isEqualTo(Map.of("dg/pool", List.of(inside), "dg/tape", List.of()));
         assertThat(HeldVolumes.ofMounts(usage, Set.of("/pool")).allHolders())
                 .containsExactly(Holder.of(bind), inside, beside);
     }
