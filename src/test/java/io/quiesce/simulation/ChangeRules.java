@@ -46,6 +46,8 @@ final class ChangeRules {
                 (node, line) -> holdsMount(node, line.group(1)));
         add("(?:.*\\()?(\\w+) stop\\)?", "", (node, line) -> succeeds(node, line.group(1) + " status"));
         add("(?:.*\\()?(\\w+) start\\)?", "", (node, line) -> isStoppedByQuiesce(node, line.group(1)));
+        // in the model, Quiesce has a record of each flag that it has set
+        add("scripts/ceph/restore-unrecorded.*", "", (node, line) -> false);
         add("scripts/\\w+/(?:restore|return|open|start).*", "", (node, line) -> world.ours().keySet().stream()
                 .anyMatch(outage -> !outage.isWorkload() && List.of("", node).contains(outage.node())));
         add("scripts/.*", "", (node, line) -> world.isUp(node));
