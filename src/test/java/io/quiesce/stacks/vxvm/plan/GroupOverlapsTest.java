@@ -79,6 +79,14 @@ class GroupOverlapsTest {
     }
 
     @Test
+    void aProcessWithTheNameOfADatabaseIsNotTakenForAnUnknownProgram() {
+        vcs.mounts("y", "/y");
+        vcs.application("y").on("a");
+
+        assertThat(overlaps(OF_X, "p3 cora_arc0_x Loracle f3u n/y/log")).contains("x");
+    }
+
+    @Test
     void aChildGoesAfterItsParentAnyway() {
         vcs.mounts("y", "/y").on("a");
         vcs.group("x").firm(Location.LOCAL, "y");
