@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The open changes and waiting runs of release 1.4.0, which must fare like those of 1.3.0. */
 @Tag(Part.UPGRADE)
-class OpenChangesOfFormat7IT extends OpenChangesOfFormat6IT {
+class OpenChangesOfFormat7IT extends RecentChangesLeftOpen {
 
     OpenChangesOfFormat7IT() {
         super(LeftBehind.FORMAT_7_OPEN);
