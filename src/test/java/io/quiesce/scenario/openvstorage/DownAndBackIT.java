@@ -1,6 +1,7 @@
 package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
@@ -48,14 +49,25 @@ class DownAndBackIT extends SharedRunIT {
         jdbc.sql("delete from shutdown_record").update();
         // This is eight real seconds. From five on, the last wait of the record is that for the node, not the flush.
         hosts.fault("os-e1", "slow-shutdown", Map.of("seconds", 160));
+        hosts.fault("os-e1", "frozen-flush", Map.of());
         shutdown = start(
                 "open-vstorage-shutdown", Map.of("cluster", cluster(), "reason", "power work in the server room"));
         shutdown.approve();
+        // the page folds repeated polls, and a quick flush would need only one
+        await().atMost(Run.PATIENCE).until(() -> pollsOfTheFlush() > 1);
+        hosts.fix("os-e1", "frozen-flush");
         assertThat(shutdown.end()).isEqualTo("End_EnvironmentIsOff");
         offAfterTheShutdown = hosts.off();
         restart = shutdown.next("open-vstorage-restart");
         restart.approve();
         assertThat(restart.end()).isEqualTo("End_EnvironmentIsBack");
+    }
+
+    private long pollsOfTheFlush() {
+        return jdbc.sql("select count(*) from command where root_id = ? and node = 'os-e1' and line like '% - poll %'")
+                .param(shutdown.id())
+                .query(Long.class)
+                .single();
     }
 
     private List<String> objects(String effect) {

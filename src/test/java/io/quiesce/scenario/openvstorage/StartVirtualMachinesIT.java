@@ -90,6 +90,8 @@ class StartVirtualMachinesIT extends ScenarioIT {
 
     @Test
     void aRestartHoldsAGuestThatWasDefinedAnewUntilTheOldDefinitionIsGone() {
+        // with autostart, its node would not even be powered on
+        byHand("ovs-e1", "virsh autostart --disable web01");
         String definition = byHand("ovs-e1", "virsh dumpxml web01").replaceFirst("<uuid>.*</uuid>", "");
         Run stop =
                 start("open-vstorage-stop-server", Map.of("cluster", cluster(), "node", "ovs-e1", "reason", "repair"));
