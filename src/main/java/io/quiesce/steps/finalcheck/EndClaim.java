@@ -13,7 +13,7 @@ enum EndClaim {
 
     EndClaim(String words) {
         this.label = Pattern.compile(
-                "((the|all)\\s+)?(site|cluster|environment|hosts?|nodes?|servers?)\\s+%s\\b.*"
+                "(?!no\\b)(the\\s+)?(\\S+\\s+)?(site|cluster|environment|hosts?|nodes?|servers?)\\s+%s\\b.*"
                         .formatted(words.replace(" ", "\\s+")),
                 Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     }
