@@ -195,6 +195,11 @@ class BrokenRunbooksTest {
                                 sketch.byId("Flow_AnythingToRecover_NothingNeedsRecovery"),
                                 sketch.byId("Task_AssessRecovery")))
                         .breaks(Rule.ENDLESS_LOOP, "Task_AssessRecovery"),
+                when("an arrow that leads back over a drain", SHUTDOWN, "stop-virtual-machines")
+                        .sketching(sketch -> sketch.lead(
+                                sketch.byId("Flow_DrainVirtualMachines_VmDrainOutcome"),
+                                sketch.byId("Task_RecordRunningVirtualMachines")))
+                        .breaks(Rule.ENDLESS_LOOP, "Task_RecordRunningVirtualMachines"),
                 when("a task without a template", SHUTDOWN)
                         .sketching(sketch -> insertTask(sketch, "task"))
                         .breaks(Rule.EMPTY_TASK, "Idle"),

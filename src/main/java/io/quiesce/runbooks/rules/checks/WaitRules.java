@@ -3,6 +3,7 @@ package io.quiesce.runbooks.rules.checks;
 import static io.quiesce.runbooks.rules.model.Diagram.has;
 
 import io.quiesce.run.step.VariableRole;
+import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CatchEvent;
 import org.camunda.bpm.model.bpmn.instance.ConditionalEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
@@ -64,11 +66,7 @@ public final class WaitRules {
     }
 
     private Stream<Violation> endlessLoop(Diagram diagram) {
-        Function<FlowNode, List<FlowNode>> atOnce = node ->
-                diagram.subtreeOf(node, CatchEvent.class).anyMatch(event -> isTimer(event) || waitsForAnEvent(event))
-                                || node instanceof ReceiveTask
-                        ? List.of()
-                        : next(diagram, node);
+        Function<FlowNode, List<FlowNode>> atOnce = node -> nextAtOnce(diagram, node);
         List<Violation> violations = new ArrayList<>();
         Set<FlowNode> reported = new HashSet<>();
         // a run enters a loop where two arrows meet
@@ -87,6 +85,31 @@ public final class WaitRules {
             }
         }
         return violations.stream();
+    }
+
+    /** A drain or a wait is no pause: it ends at its first sample if nothing is left. */
+    private List<FlowNode> nextAtOnce(Diagram diagram, FlowNode node) {
+        boolean mayPause = node instanceof ReceiveTask
+                || diagram.subtreeOf(node, CatchEvent.class)
+                        .anyMatch(event -> isTimer(event) || waitsForAnEvent(event));
+        if (!mayPause) {
+            return next(diagram, node);
+        }
+        return Diagram.reachable(diagram.startsOf(node), inner -> nextAtOnce(diagram, inner)).stream()
+                .filter(EndEvent.class::isInstance)
+                .flatMap(end -> ExtensionProperty.find(end, "sets").stream())
+                .flatMap(sets -> diagram.after(node).stream().flatMap(next -> chosenBy(sets, diagram, next)))
+                .toList();
+    }
+
+    /** Looks past a gateway, to the branches that test for the value which an end event sets. */
+    private static Stream<FlowNode> chosenBy(String sets, Diagram diagram, FlowNode next) {
+        String value = "== '%s'".formatted(sets.substring(sets.indexOf('=') + 1).strip());
+        return next instanceof ExclusiveGateway && diagram.after(next).size() > 1
+                ? diagram.flowsFrom(next).stream()
+                        .filter(flow -> Expressions.conditionTexts(flow).anyMatch(text -> text.contains(value)))
+                        .map(SequenceFlow::getTarget)
+                : Stream.of(next);
     }
 
     private Stream<Violation> endlessWait(Diagram diagram) {
