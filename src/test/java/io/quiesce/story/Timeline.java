@@ -52,6 +52,13 @@ public final class Timeline {
     private final MovableClock clock;
     private final Wordings wordings;
 
+    private long jobsLeft = Long.MAX_VALUE;
+
+    /** A run has used up the jobs that {@link #limitJobs} allows. */
+    public static final class GoesRound extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
     /** A timer or a postponed step. Each round of a loop has the same name. */
     private record Wait(String name, Instant until) {}
 
@@ -92,6 +99,11 @@ public final class Timeline {
         }
         wordings.collect();
         return true;
+    }
+
+    /** For a diagram that may go round without a pause. The limit is lifted when it is reached. */
+    public void limitJobs(int jobs) {
+        jobsLeft = jobs;
     }
 
     /** Moves the clock in one jump, and runs what has become due. */
@@ -144,6 +156,9 @@ public final class Timeline {
 
     private boolean runNextJob() {
         Optional<String> next = nextJob();
+        if (next.isPresent() && jobsLeft-- == 0) {
+            throw new GoesRound();
+        }
         next.ifPresent(jobs::executeJob);
         return next.isPresent();
     }

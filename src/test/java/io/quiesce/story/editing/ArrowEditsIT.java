@@ -14,9 +14,10 @@ import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.RedrawnRunbooks;
-import io.quiesce.story.Story;
+import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.StoryWire;
+import io.quiesce.story.Timeline;
 import io.quiesce.story.scripted.ScriptedCeph;
 import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.scripted.ScriptedHosts;
@@ -39,7 +40,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -47,11 +47,12 @@ import org.springframework.context.ApplicationContext;
  * what is true of the hosts. An edit that only the rules about arrows refuse is run without them, too.
  */
 @Tag(Part.STORIES)
-class ArrowEditsIT extends Story<ScriptedHosts> {
+class ArrowEditsIT extends SeriesStory<ScriptedHosts> {
 
     private static final int MAX_ANSWERS = 6;
     private static final int MAX_WAITS = 150;
     private static final int USUAL_COMMANDS = 600;
+    private static final int MAX_JOBS = 3000;
 
     /** The engine stops a token at a gateway whose variable the skipped steps would have set. */
     private static final String UNSET_VARIABLE = "Cannot resolve identifier";
@@ -67,9 +68,6 @@ class ArrowEditsIT extends Story<ScriptedHosts> {
             "open-vstorage-restart", "open-vstorage-shutdown",
             "site-restart", "site-shutdown",
             "vxvm-rejoin", "vxvm-clean-leave");
-
-    @LocalServerPort
-    private int port;
 
     private RedrawnRunbooks runbooks;
     private ScriptedVxvm veritas;
@@ -159,8 +157,13 @@ class ArrowEditsIT extends Story<ScriptedHosts> {
             return;
         }
         StoryRun run = storyOf(started);
+        time.limitJobs(MAX_JOBS);
         try {
             play(run, answer);
+        } catch (Timeline.GoesRound endless) {
+            assertThat(Shipped.broken(files))
+                    .as("the rules that refuse an endless run")
+                    .isNotEmpty();
         } catch (ProcessEngineException incident) {
             assertThat(incident.getMessage())
                     .containsAnyOf(
