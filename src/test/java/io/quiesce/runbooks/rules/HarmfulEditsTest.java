@@ -39,6 +39,21 @@ class HarmfulEditsTest {
     private static final String NOTHING_TO_CONFIRM =
             "SecondPerson: where nobody asked for force there is nothing to confirm";
 
+    private static final String ASKS_INSTEAD = "NodeReturn: a diagram that does not declare its return asks a person";
+
+    private static final String KEEPS_MOUNTS = "GroupRound: no group is stopped while its mounts have users";
+
+    private static final String READS_CONFIRMATION =
+            "AutostartGuard, PatchKill: the step reads the recorded confirmation";
+
+    private static final String FLUSHED_LATER =
+            "only the early flush on battery is affected; the power-off needs its own";
+
+    private static final String NOT_IN_PLAN = "no guard: the approver sees that the plan has no download or hook";
+
+    private static final String ONLY_TIDIES =
+            "nothing acts behind it; it only stops the commands of a run that has been given up";
+
     /** Only the editor knows the needs of such a stack. The approver sees the remaining steps in the plan. */
     private static final Pattern OF_ANY_STACK = Pattern.compile(
             "a (step|phase) taken out: (ceph|hosts|wait-until|run-command|run-check|shut-down-hosts|switch-on-hosts|reboot-nodes|st(op|art)-applications).*");
@@ -149,6 +164,28 @@ class HarmfulEditsTest {
                     "LeaveFindings: a resynchronisation blocks the plan of the next node"),
             entry("a condition inverted: vxvm-reboot-node, stepsSkipped", ONLY_TOLD),
             entry("a step taken out: vxvm-reboot-node, renewOldPlan", LOOKS_AFRESH),
+            entry("a boundary event taken off: ceph-reboot-host, boundaryEvent", ASKS_INSTEAD),
+            entry("a boundary event taken off: hosts-reboot-host, boundaryEvent", ASKS_INSTEAD),
+            entry("a condition inverted: ceph-reboot-host, nodesReturned", ONLY_TOLD),
+            entry("a condition inverted: hosts-reboot-host, nodesReturned", ONLY_TOLD),
+            entry("a condition inverted: ceph-start-host, stepsSkipped", ONLY_TOLD),
+            entry("a condition inverted: vxvm-rejoin, afterHookOutcome == 'done'", ONLY_TOLD),
+            entry("a condition inverted: close-volumes, mountsBusy", KEEPS_MOUNTS),
+            entry("a condition inverted: halt-applications, mountsBusy", KEEPS_MOUNTS),
+            entry("a condition inverted: put-groups-back, mountsBusy", KEEPS_MOUNTS),
+            entry("a phase taken out: close-volumes, drain-mounts", KEEPS_MOUNTS),
+            entry("a phase taken out: halt-applications, drain-mounts", KEEPS_MOUNTS),
+            entry("a phase taken out: put-groups-back, drain-mounts", KEEPS_MOUNTS),
+            entry("a condition inverted: power-on-nodes, forceDecision == 'confirm'", READS_CONFIRMATION),
+            entry("a condition inverted: reboot-nodes, forceDecision == 'confirm'", READS_CONFIRMATION),
+            entry("a condition inverted: stop-virtual-machines, slowOnBattery", FLUSHED_LATER),
+            entry("a step taken out: stop-virtual-machines, flushEarly", FLUSHED_LATER),
+            entry("a phase taken out: open-vstorage-reboot-node, download-patches", NOT_IN_PLAN),
+            entry("a phase taken out: open-vstorage-reboot-node, run-command", NOT_IN_PLAN),
+            entry("a phase taken out: vxvm-reboot-node, download-patches", NOT_IN_PLAN),
+            entry("a phase taken out: vxvm-reboot-node, run-command", NOT_IN_PLAN),
+            entry("a step taken out: vxvm-clean-leave, cleanUpRun", ONLY_TIDIES),
+            entry("a step taken out: vxvm-reboot-node, cleanUpRun", ONLY_TIDIES),
             entry("a step taken out: vxvm-rejoin, renewOldPlan", LOOKS_AFRESH));
 
     @Test
