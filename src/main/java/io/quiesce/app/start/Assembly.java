@@ -2,6 +2,7 @@ package io.quiesce.app.start;
 
 import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.command.FanOut;
+import io.quiesce.core.database.H2File;
 import io.quiesce.core.database.LabDatabase;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Inventory;
@@ -28,6 +29,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -35,6 +38,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -72,17 +76,23 @@ class Assembly {
     @Bean
     FlywayMigrationStrategy entrance(
             Presence presence,
+            JdbcConnectionDetails address,
             LabDatabase database,
             ObjectProvider<Lab> labWithoutInventory,
             LabSettings settings,
             ZoneId zone) {
-        return flyway -> presence.register(() -> {
+        Consumer<DataSource> check = unmigrated -> {
             if (labWithoutInventory.getIfAvailable() != null && !settings.labDatabase()) {
-                database.require();
+                new LabDatabase(unmigrated).require();
             }
-            flyway.migrate();
-            database.recordOwner(settings.lab());
-        });
+        };
+        Runnable recordOwner = () -> database.recordOwner(settings.lab());
+        return flyway -> presence.register(() -> H2File.at(address)
+                .ifPresentOrElse(file -> file.prepare(flyway.getConfiguration(), check, recordOwner), () -> {
+                    check.accept(flyway.getConfiguration().getDataSource());
+                    flyway.migrate();
+                    recordOwner.run();
+                }));
     }
 
     @Bean

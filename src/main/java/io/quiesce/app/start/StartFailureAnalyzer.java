@@ -3,6 +3,7 @@ package io.quiesce.app.start;
 import io.quiesce.access.directory.InvalidSsoSettingException;
 import io.quiesce.automation.notifications.channels.NotificationSettingsException;
 import io.quiesce.core.database.NotALabDatabaseException;
+import io.quiesce.core.database.UnusableDatabaseException;
 import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.lab.state.LabException;
 import io.quiesce.run.execution.engines.EngineNameTakenException;
@@ -32,6 +33,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
                     NotALabDatabaseException.class,
                     "For real hosts, name the inventory: --quiesce.inventory=…. For the lab, name another database,"
                             + " or mark this one as a lab database: --quiesce.lab-database=true. Nothing in it was changed."),
+            new Advice(UnusableDatabaseException.class, "Nothing was started, and no data was changed."),
             new Advice(
                     LabException.class,
                     "Fix this, or start with an inventory of real hosts (inventory/sample.yml explains it)."),

@@ -28,7 +28,7 @@ public final class LabDatabase {
     private final JdbcClient jdbc;
     private final JdbcTemplate connections;
 
-    LabDatabase(DataSource pool) {
+    public LabDatabase(DataSource pool) {
         this.jdbc = JdbcClient.create(pool);
         this.connections = new JdbcTemplate(pool);
     }

@@ -4,6 +4,7 @@ import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Text;
+import io.quiesce.core.database.H2File;
 import io.quiesce.record.seal.ChainContents;
 import io.quiesce.record.seal.chain.SealFault;
 import io.quiesce.record.seal.chain.Stamp;
@@ -11,6 +12,7 @@ import io.quiesce.record.seal.chain.Verification;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;
@@ -115,6 +117,14 @@ final class CopyCommand implements Callable<Integer> {
 
         console.note("Comparing the row counts, and verifying the seals.");
         Report report = verify(original, copy, rows);
+        // first, so that no moment leaves two databases that would both carry out the runs
+        Files.writeString(
+                H2File.markOfCopy(from),
+                "This database was copied to %s.%n".formatted(targetName()),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
         target.commit();
         return report;
     }
@@ -153,8 +163,8 @@ final class CopyCommand implements Callable<Integer> {
         }
         console.line(
                 "Now set spring.datasource.url, username and password, and start the server. Keep its folder data/seal.");
-        console.note("Warning: never start Quiesce on %s again. It would resume the same runs a second time."
-                .formatted(from));
+        console.note(
+                "The server now refuses %s, because it would carry out the same runs a second time.".formatted(from));
         console.document(report);
     }
 }
