@@ -2,6 +2,9 @@ server:
   port: 8080
   shutdown: graceful
   tomcat:
+    remoteip:
+      # Tomcat would believe the X-Forwarded headers of any private address
+      internal-proxies: 127.0.0.0/8, ::1/128
     threads:
       # more than ordinary requests and waiting logins may take, so that power reports, aborts and answers find one
       max: 320

@@ -14,24 +14,31 @@ final class Greeting {
     private final ServletWebServerApplicationContext web;
     private final String path;
     private final boolean lab;
+    private final ListenAddress address;
 
     Greeting(
             ServletWebServerApplicationContext web,
             @Value("${server.servlet.context-path:}") String path,
-            LabSettings settings) {
+            LabSettings settings,
+            ListenAddress address) {
         this.web = web;
         this.path = path;
         this.lab = settings.lab();
+        this.address = address;
     }
 
     @EventListener(ApplicationReadyEvent.class)
     void greet() {
-        String at =
-                "http://localhost:" + Objects.requireNonNull(web.getWebServer()).getPort() + path;
+        String at = "http://%s:%d%s"
+                .formatted(
+                        address.host(),
+                        Objects.requireNonNull(web.getWebServer()).getPort(),
+                        path);
         String block = lab
                 ? """
 
                   Quiesce is ready. This is a lab: its hosts are simulated, and no real host is contacted.
+                  %2$s
                     Clusters  %1$s/
                     Tasklist  %1$s/camunda/app/tasklist/
                     Manual    %1$s/manual/
@@ -41,12 +48,12 @@ final class Greeting {
                   """
                 : """
 
-                  Quiesce is ready.
+                  Quiesce is ready. %2$s
                     Clusters  %1$s/
                     Tasklist  %1$s/camunda/app/tasklist/
                     Manual    %1$s/manual/
 
                   """;
-        System.out.print(block.formatted(at));
+        System.out.print(block.formatted(at, address.sentence()));
     }
 }

@@ -25,7 +25,7 @@ final class RenamedSettings implements EnvironmentPostProcessor {
             "spring.jackson", "spring.jackson2");
 
     /**
-     * By default, Tomcat believes what a proxy in a private network says of the browser's connection. That default
+     * By default, Tomcat believes what a trusted proxy says of the browser's connection. That default
      * cannot stand in {@code application.yml}: Spring Boot still reads the old name, and refuses to start with both.
      */
     private static final String FORWARDED = "server.request.header.forwarded.strategy";
