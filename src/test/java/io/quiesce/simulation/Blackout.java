@@ -71,6 +71,7 @@ final class Blackout {
             return;
         }
         kind = wanted;
+        trial.terms.powerFails();
         shutDown.clear();
         struckBefore = trial.struck.size();
         hasStruck = true;
@@ -111,7 +112,7 @@ final class Blackout {
         world.byOthers(
                 () -> world.model.nodes().forEach(node -> world.clusterOf(node).cutPower(node)));
         trial.wire.catchUp();
-        stage.clock.putForward(away);
+        trial.terms.stayAway(away);
         world.byOthers(() -> world.model.nodes().forEach(world::rebootOrSwitchOn));
         restartEngine();
         since = Optional.empty();
@@ -197,7 +198,7 @@ final class Blackout {
         atNextMoment.ifPresent(this::strike);
         atNextMoment = Optional.empty();
         if (isOn() && kind == Kind.FLICKERS) {
-            CompletableFuture.runAsync(this::end).join();
+            endNow(true);
         } else if (!isOn() && kind == Kind.TWICE && isRestarting) {
             strike(Kind.LASTS);
         }
@@ -226,7 +227,7 @@ final class Blackout {
                 new BatteryJudge(trial, absent).atEnd(() -> stage.ups.report(name()));
             }
             isRestarting = false;
-            end();
+            end(true);
         }
         bootedAt.ifPresent(this::afterEmptyBattery);
         poll();
@@ -264,9 +265,17 @@ final class Blackout {
         }
     }
 
-    private void end() {
+    /** @param keepsLoad false if the UPS has begun its own shutdown, as with NUT's FSD */
+    void endNow(boolean keepsLoad) {
+        if (isOn()) {
+            CompletableFuture.runAsync(() -> end(keepsLoad)).join();
+        }
+    }
+
+    private void end(boolean keepsLoad) {
         since = Optional.empty();
-        stage.ups.reportBack(name());
+        stage.ups.reportBack(name(), keepsLoad);
+        trial.terms.powerReturns(keepsLoad);
         trial.tell("the power is back");
     }
 

@@ -58,6 +58,8 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
     static final Disturbance ABORT_OF_SERIES =
             new Disturbance("abort-of-series", Aim.RUN, (trial, node) -> trial.person.abort(false));
 
+    static final Disturbance PAUSE = new Disturbance("pause", Aim.RUN, (trial, node) -> trial.terms.pauseSeries());
+
     static final List<Disturbance> ALL = List.of(
             onWorld("dies", Aim.NODE, World::kill),
             onWorld("peer-dies", Aim.PEER, World::kill),
@@ -105,6 +107,13 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
                     (trial, node) -> trial.blackout.runOut(Duration.ofHours(2), false)),
             new Disturbance("hosts-die-one-by-one", Aim.BATTERY, (trial, node) -> trial.blackout.killOneByOne(node)),
             new Disturbance("engine-restarts", Aim.BATTERY, (trial, node) -> trial.blackout.restartEngine()),
+            new Disturbance("power-returns", Aim.BATTERY, (trial, node) -> trial.blackout.endNow(true)),
+            new Disturbance("power-returns-under-fsd", Aim.BATTERY, (trial, node) -> trial.blackout.endNow(false)),
+            new Disturbance("engine-is-away", Aim.NODE, (trial, node) -> trial.terms.stayAway()),
+            new Disturbance("engine-restarts-briefly", Aim.RUN, (trial, node) -> trial.terms.restartBriefly()),
+            new Disturbance("backup-is-restored", Aim.RUN, (trial, node) -> trial.terms.restoreBackup()),
+            new Disturbance("window-closes", Aim.RUN, (trial, node) -> trial.terms.closeWindow()),
+            PAUSE,
             fault(Fault.APPLICATION_DOES_NOT_STOP, Aim.FIRST),
             fault(Fault.INHIBITOR, Aim.GUARD),
             onWorld("application-crashes-after-its-turn", Aim.BETWEEN, World::crash),

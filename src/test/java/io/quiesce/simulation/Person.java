@@ -425,6 +425,7 @@ final class Person {
         } else if (choice.equals("abandon")) {
             trial.abandoned.add(run);
         }
+        trial.terms.answered(run, choice, failure(run, element));
         trial.judge.answered(run, question.toString());
         trial.judge.retried(run);
         Map<String, Object> values = new HashMap<>(Map.of("decision", choice, "comment", "simulated"));

@@ -132,7 +132,10 @@ final class SearchPlan {
                                     && exercise.isSeries()
                                     && EnumSet.of(Aim.PEER, Aim.BETWEEN, Aim.LIFE)
                                             .contains(aim)))
-                    && (disturbance != Disturbance.ABORT_OF_SERIES || exercise.isSeries())
+                    && (!Set.of(Disturbance.ABORT_OF_SERIES, Disturbance.PAUSE).contains(disturbance)
+                            || exercise.isSeries())
+                    && (!disturbance.name().equals("window-closes")
+                            || exercise.name().equals("later"))
                     && switch (aim) {
                         case BATTERY -> false;
                         case BETWEEN -> exercise.isSeries();

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.automation.status.StateAfterRuns;
 import io.quiesce.automation.status.StatusRuns;
-import io.quiesce.core.command.CommandRunner;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.run.execution.RunnerChain;
 import io.quiesce.run.reload.InventoryPoll;
+import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.scenario.MovableClock;
@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -33,7 +34,7 @@ final class Stage {
 
     /** The tables that a case leaves alone, or that must outlive it. */
     private static final String KEPT =
-            "(?i)act_(?!hi_).*|flyway.*|engine|lab_database|deployed_runbook|runbook_release|script_text|audit_event|seal.*";
+            "(?i)act_(?!hi_).*|flyway.*|engine|last_work|lab_database|deployed_runbook|runbook_release|script_text|audit_event|seal.*";
 
     /** Tells the current case that a round of a step begins. */
     @Primary
@@ -52,9 +53,9 @@ final class Stage {
         }
 
         @Override
-        public CommandRunner gated(StepContext recorded, Step step) {
+        public Outcome runGated(StepContext recorded, Step step, Function<StepContext, Outcome> round) {
             listener.accept(recorded);
-            return chain.gated(recorded, step);
+            return chain.runGated(recorded, step, round);
         }
     }
 
@@ -83,6 +84,7 @@ final class Stage {
 
     Trial play(Case played) {
         clock.standStill();
+        time.beAway(Duration.ZERO);
         ups.restartEngine();
         clock.putForward(Duration.ofSeconds(1));
         Trial trial = new Trial(this, played);

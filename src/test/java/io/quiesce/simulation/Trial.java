@@ -34,6 +34,7 @@ final class Trial {
     final Wire wire;
     final Person person;
     final Blackout blackout;
+    final TermJudge terms;
     final List<Violation> violations = new CopyOnWriteArrayList<>();
     final List<Moment> moments = new ArrayList<>();
 
@@ -77,8 +78,10 @@ final class Trial {
         this.begun = stage.clock.instant();
         this.world = new World(played.shape().newModel(stage.clock));
         this.blackout = new Blackout(stage, this);
+        this.terms = new TermJudge(stage, this);
         this.judge = new Judge(world, blackout, this::seriesOf, this::report);
-        this.wire = new Wire(world, judge, stage.clock, this::tell, this::changed);
+        this.wire = new Wire(
+                world, judge, stage.clock, this::tell, this::changed, command -> terms.launches(step, command));
         this.person = new Person(stage, this);
     }
 
@@ -224,7 +227,7 @@ final class Trial {
         return Stream.of(businessKey(run).split("/|, ?")).skip(1).toList();
     }
 
-    private String seriesOf(String run) {
+    String seriesOf(String run) {
         return stage.column("select parent_id from child_run where child_id = ?", run).stream()
                 .findFirst()
                 .orElse(run);

@@ -68,6 +68,7 @@ final class Wire implements CommandRunner {
     private final Clock clock;
     private final Consumer<String> story;
     private final BiConsumer<String, String> effects;
+    private final Consumer<Command> launches;
     private final Set<Mishap> armed = EnumSet.noneOf(Mishap.class);
     private final Map<String, Job> jobs = new LinkedHashMap<>();
     /** The results of the changes that never reached the scripted hosts, by their ids. */
@@ -76,12 +77,19 @@ final class Wire implements CommandRunner {
     private final Set<String> launched = new HashSet<>();
     private boolean isEngineDead;
 
-    Wire(World world, Judge judge, Clock clock, Consumer<String> story, BiConsumer<String, String> effects) {
+    Wire(
+            World world,
+            Judge judge,
+            Clock clock,
+            Consumer<String> story,
+            BiConsumer<String, String> effects,
+            Consumer<Command> launches) {
         this.effects = effects;
         this.world = world;
         this.judge = judge;
         this.clock = clock;
         this.story = story;
+        this.launches = launches;
     }
 
     synchronized boolean isPatching(String node) {
@@ -147,6 +155,9 @@ final class Wire implements CommandRunner {
             return results.get(command.id());
         }
         Judge.Sending sending = sending(target, command);
+        if (isPower || !launched.contains(command.id())) {
+            launches.accept(command);
+        }
         // the mishaps are kept for the start itself; those of the test are tried in the health check
         return isPower || (launched.add(command.id()) && !sending.isTestBeforeGuests())
                 ? launch(target, command, sending)

@@ -57,6 +57,7 @@ public abstract class Story<C extends ScriptedCluster> {
     private static final List<String> RECORDS = List.of(
             "lease",
             "waiting_run",
+            "held_run",
             "machine_lock",
             "drawn_record",
             "final_check_record",

@@ -2,9 +2,13 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.basics.Sha256;
+import io.quiesce.record.seal.chain.Stamp;
 import io.quiesce.record.transcript.ManualWords;
+import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.execution.ManualWork;
 import io.quiesce.scenario.MovableClock;
+import java.nio.file.Path;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -23,6 +28,7 @@ import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /**
  * Drives the engine from the test's thread, and skips the time in which it would only wait.
@@ -51,6 +57,10 @@ public final class Timeline {
     private final JdbcClient jdbc;
     private final MovableClock clock;
     private final Wordings wordings;
+    private final Downtimes downtimes;
+    private final Object sealFolder;
+
+    private final Map<String, Runnable> beforeTask = new HashMap<>();
 
     private long jobsLeft = Long.MAX_VALUE;
 
@@ -70,6 +80,31 @@ public final class Timeline {
         this.jdbc = beans.getBean(JdbcClient.class);
         this.clock = beans.getBean(MovableClock.class);
         this.wordings = new Wordings(beans, this::runWhatIsDue);
+        this.downtimes = beans.getBean(Downtimes.class);
+        this.sealFolder = beans.getBean("sealFolder");
+        // without its heartbeat, an engine that has waited for its next test would look as if it had been away
+        jdbc.sql("update last_work set worked_at = current_timestamp").update();
+    }
+
+    /** Puts the database behind the seal's file, as if a backup of this moment had been restored. */
+    public void restoreBackup() {
+        Path head = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(sealFolder, "headFile"));
+        ReflectionTestUtils.invokeMethod(
+                sealFolder,
+                "saveHead",
+                new Stamp(Integer.MAX_VALUE, clock.instant(), Sha256.hex(clock.instant() + "")));
+        beAway(Duration.ofMinutes(1));
+        // as the manual says
+        assertThat(head.toFile().delete()).isTrue();
+    }
+
+    /** Skips a time in which no engine works. */
+    public void beAway(Duration time) {
+        jdbc.sql("update last_work set worked_at = dateadd(second, ?, current_timestamp)")
+                .param(-time.toSeconds())
+                .update();
+        clock.putForward(time);
+        downtimes.catchUp();
     }
 
     /**
@@ -99,6 +134,11 @@ public final class Timeline {
         }
         wordings.collect();
         return true;
+    }
+
+    /** Does something once, just before the next visit of a task. */
+    public void before(String task, Runnable action) {
+        beforeTask.put(task, action);
     }
 
     /** For a diagram that may go round without a pause. The limit is lifted when it is reached. */
@@ -159,6 +199,14 @@ public final class Timeline {
         if (next.isPresent() && jobsLeft-- == 0) {
             throw new GoesRound();
         }
+        next.filter(any -> !beforeTask.isEmpty())
+                .map(job -> jdbc.sql(
+                                "select d.act_id_ from act_ru_job j join act_ru_jobdef d on d.id_ = j.job_def_id_ where j.id_ = ?")
+                        .param(job)
+                        .query(String.class)
+                        .single())
+                .map(beforeTask::remove)
+                .ifPresent(Runnable::run);
         next.ifPresent(jobs::executeJob);
         return next.isPresent();
     }

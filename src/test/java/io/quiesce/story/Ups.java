@@ -66,7 +66,11 @@ public final class Ups {
     }
 
     public void reportBack(String name) {
-        assertThat(desk().delete(PATH + name).ok()).isTrue();
+        reportBack(name, true);
+    }
+
+    public void reportBack(String name, boolean keepsLoad) {
+        assertThat(desk().delete(PATH + name + "&keepsLoad=" + keepsLoad).ok()).isTrue();
     }
 
     public JsonNode readiness(String name) {

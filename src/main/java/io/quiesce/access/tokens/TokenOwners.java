@@ -26,8 +26,8 @@ final class TokenOwners {
         this.identities = identities;
     }
 
-    List<String> serviceAccounts() {
-        return identities.createUserQuery().memberOfGroup(ServiceAccounts.GROUP).orderByUserId().asc().list().stream()
+    List<String> membersOf(String group) {
+        return identities.createUserQuery().memberOfGroup(group).orderByUserId().asc().list().stream()
                 .map(User::getId)
                 .toList();
     }

@@ -5,6 +5,7 @@ import io.quiesce.core.api.IssuedToken;
 import io.quiesce.core.api.TokenEntry;
 import io.quiesce.core.api.TokenEntry.State;
 import io.quiesce.core.api.TokenRequest;
+import io.quiesce.core.basics.ServiceAccounts;
 import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditEvent;
@@ -95,9 +96,18 @@ public final class Tokens {
                 .toList();
     }
 
+    /** Returns the tokens of a group's members that are active, or have ended lately. */
+    public List<TokenEntry> findOfGroup(String group) {
+        List<String> members = owners.membersOf(group);
+        return rows.findValidAt(clock.instant().minus(LISTED_AFTER_END)).stream()
+                .filter(row -> members.contains(row.owner()))
+                .map(this::entry)
+                .toList();
+    }
+
     /** Returns the service accounts for which the caller may issue tokens. */
     List<String> serviceAccounts(Caller caller) {
-        return caller.isAdministrator() ? owners.serviceAccounts() : List.of();
+        return caller.isAdministrator() ? owners.membersOf(ServiceAccounts.GROUP) : List.of();
     }
 
     /** @throws RequestRefused if the caller may not, or a value is wrong */

@@ -18,9 +18,11 @@ import io.quiesce.remote.ssh.SshSettings;
 import io.quiesce.run.execution.RunnerChain;
 import io.quiesce.run.execution.engines.Presence;
 import io.quiesce.run.gate.CommandGate;
+import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -47,9 +49,9 @@ class Runners {
             CommandGate gate, Silences silences, Transcript transcript, CommandRunner wire, ProbeSettings probes) {
         return new RunnerChain() {
             @Override
-            public CommandRunner gated(StepContext recorded, Step step) {
+            public Outcome runGated(StepContext recorded, Step step, Function<StepContext, Outcome> round) {
                 CommandRunner runner = silences.wrapRunner(recorded).withProbeTimeouts(probes.timeouts());
-                return gate.guard(recorded.with(runner), step);
+                return gate.run(recorded.with(runner), step, round);
             }
 
             @Override

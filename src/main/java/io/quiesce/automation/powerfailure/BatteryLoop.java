@@ -4,6 +4,7 @@ import io.quiesce.automation.powerfailure.BatteryMove.Kind;
 import io.quiesce.automation.powerfailure.Situation.Shutdown;
 import io.quiesce.automation.powerfailure.Situation.Stage;
 import io.quiesce.core.command.Target;
+import io.quiesce.run.execution.Downtimes;
 import io.quiesce.steps.machines.HostWatch;
 import io.quiesce.steps.machines.HostWatch.Scope;
 import java.time.Duration;
@@ -37,6 +38,7 @@ final class BatteryLoop {
     private final ShutdownRuns shutdowns;
     private final HostWatch watch;
     private final PowerAlarms alarms;
+    private final Downtimes downtimes;
 
     BatteryLoop(
             PowerFailureRows failures,
@@ -46,7 +48,8 @@ final class BatteryLoop {
             Preemption preemption,
             ShutdownRuns shutdowns,
             HostWatch watch,
-            PowerAlarms alarms) {
+            PowerAlarms alarms,
+            Downtimes downtimes) {
         this.failures = failures;
         this.runs = runs;
         this.situations = situations;
@@ -55,6 +58,7 @@ final class BatteryLoop {
         this.shutdowns = shutdowns;
         this.watch = watch;
         this.alarms = alarms;
+        this.downtimes = downtimes;
     }
 
     /** Returns the clusters and sites for which something may be left to do. */
@@ -68,6 +72,7 @@ final class BatteryLoop {
 
     /** Returns the response to a report; empty if there is nothing to do, or if other engines won every race. */
     Optional<PowerReportOutcome> run(String name, boolean isReport) {
+        downtimes.catchUp();
         synchronized (monitors.computeIfAbsent(name, any -> new Object())) {
             return repeatMoves(name, isReport);
         }

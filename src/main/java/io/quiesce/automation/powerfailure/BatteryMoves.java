@@ -4,6 +4,7 @@ import io.quiesce.automation.powerfailure.BatteryMove.Kind;
 import io.quiesce.automation.powerfailure.PowerFailureRuns.OpenTask;
 import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
 import io.quiesce.automation.powerfailure.Situation.Question;
+import io.quiesce.automation.powerfailure.Situation.Topic;
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.decisions.Decision;
@@ -89,7 +90,8 @@ final class BatteryMoves {
             if (move.kind() != Kind.TELL_PEOPLE
                     && move.question().isPresent()
                     && !task(move).isTold()) {
-                var asked = new Question(task(move), move.question().get().cluster(), why, Optional.empty(), false);
+                var asked =
+                        new Question(task(move), move.question().get().cluster(), why, Optional.empty(), Topic.OTHER);
                 return make(Kind.TELL_PEOPLE.forRun(move.run(), asked), facts);
             }
             Kind instead = move.kind() == Kind.START ? Kind.DONE : Kind.WAIT;
@@ -132,7 +134,13 @@ final class BatteryMoves {
             }
             case LEAVE_OUT -> leftOut.goOnWithout(run, move.hosts());
             case RETRY ->
-                answer(move, failure, Decision.RETRY, "Power failure: the run continues without an unreachable host.");
+                answer(
+                        move,
+                        failure,
+                        Decision.RETRY,
+                        move.question().orElseThrow().topic() == Topic.POWER_IS_BACK
+                                ? "The power has failed again."
+                                : "Power failure: the run continues without an unreachable host.");
             case REPEAT_TURN -> leftOut.repeatTurns(run, move.hosts());
             case TELL_PEOPLE -> {
                 runs.markNotified(run, task(move));

@@ -13,6 +13,7 @@ import io.quiesce.automation.powerfailure.Situation.Host;
 import io.quiesce.automation.powerfailure.Situation.Question;
 import io.quiesce.automation.powerfailure.Situation.Shutdown;
 import io.quiesce.automation.powerfailure.Situation.Stage;
+import io.quiesce.automation.powerfailure.Situation.Topic;
 import io.quiesce.automation.powerfailure.Situation.WaitingPlan;
 import io.quiesce.core.command.Target;
 import io.quiesce.runbooks.files.RunbookPurpose;
@@ -116,7 +117,7 @@ final class BatteryPolicy {
 
     /**
      * Once the failure is over, rejects the waiting plan of a shutdown that Quiesce started. A shutdown that is
-     * approved, or that a person started, continues.
+     * approved, or that a person started, is left to the gate and to people.
      */
     private BatteryMove whenOver() {
         Optional<String> own = facts.running()
@@ -172,13 +173,18 @@ final class BatteryPolicy {
     private BatteryMove duringShutdown(Shutdown shutdown) {
         String run = shutdown.run();
         if (shutdown.isOfSite()) {
-            return progress(Kind.DONE, shutdown, "The shutdown of its site is in progress.");
+            return facts.questions().stream()
+                    .filter(question -> question.topic() == Topic.POWER_IS_BACK
+                            && question.cluster().equals(failure.cluster()))
+                    .map(question -> Kind.RETRY.forRun(run, question))
+                    .findFirst()
+                    .orElseGet(() -> progress(Kind.DONE, shutdown, "The shutdown of its site is in progress."));
         }
         boolean isDraft = shutdown.stage() == Stage.UNAPPROVED && !shutdown.isOwn();
         if (isDraft && isStopped) {
             return Kind.DONE.forRun(run).withResponse(facts, ignored, STOPPED);
         }
-        if (facts.approval().isPresent() && (isDraft || isOutdated(shutdown))) {
+        if (facts.approval().isPresent() && (isDraft || shutdown.isHeld() || isOutdated(shutdown))) {
             return Kind.END_RUN.forRun(run);
         }
         Instant joinedAt = shutdown.link()
@@ -235,7 +241,9 @@ final class BatteryPolicy {
         OpenTask task = question.task();
         Kind byPeople = task.isTold() ? Kind.WAIT : Kind.TELL_PEOPLE;
         if (question.plan().isEmpty()) {
-            return facts.goesOn() && question.isAboutLeftOut() && !task.isClaimed() ? Kind.RETRY : byPeople;
+            boolean isSettled = question.topic() == Topic.POWER_IS_BACK
+                    || (question.topic() == Topic.LEFT_OUT && facts.goesOn() && !task.isClaimed());
+            return isSettled ? Kind.RETRY : byPeople;
         }
         WaitingPlan plan = question.plan().get();
         boolean isFromBefore = plan.madeAt().isBefore(failure.failedAt());

@@ -1,5 +1,6 @@
 package io.quiesce.automation.powerfailure;
 
+import io.quiesce.automation.powerfailure.PowerFailureRuns.Link;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Inventory;
@@ -101,12 +102,25 @@ final class BatteryState implements Battery {
     public boolean mayBeUnnecessary(String runId) {
         return runs.findLink(runId)
                 .filter(link -> !(isBatteryShutdown(runId) && isCertain(link.cluster())))
+                .filter(link -> failures.find(link.cluster())
+                        .filter(failure -> failure.mayStillCutLoad(clock.instant()))
+                        .isEmpty())
                 .filter(link -> onBatterySince(link.cluster()).isPresent()
                         || (link.isOwn()
                                 && !approvals
                                         .findCovering(link.cluster(), link.reportedAt())
                                         .isEmpty()))
                 .isPresent();
+    }
+
+    @Override
+    public Optional<Instant> findEndOfFailure(String runId, String cluster) {
+        Instant now = clock.instant();
+        return runs.findLink(runId)
+                .filter(Link::isOwn)
+                .flatMap(link -> failures.find(link.cluster()))
+                .filter(any -> failuresOf(cluster).noneMatch(its -> its.isOngoing(now) || its.mayStillCutLoad(now)))
+                .map(PowerFailure::endedAt);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.quiesce.inventory.ClusterRight;
 import io.quiesce.run.approval.ClusterRules;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.questions.StandingApproval.Grant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +31,10 @@ final class DelegatedDecisions {
     }
 
     void approve(String task, Grant grant) {
-        Respondent.named(grant.person(), identity)
-                .impersonate(identity, () -> submit(task, "approve", grant.comment()));
+        List<String> groups =
+                new ArrayList<>(Respondent.named(grant.person(), identity).groups());
+        groups.add(Starter.IN_ADVANCE);
+        new Respondent(grant.person(), groups).impersonate(identity, () -> submit(task, "approve", grant.comment()));
     }
 
     /** Acts with operator rights under the login that reported a power failure, which may be a power supply's. */

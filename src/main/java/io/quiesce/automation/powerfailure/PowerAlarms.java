@@ -26,9 +26,6 @@ final class PowerAlarms {
 
     private static final Logger log = LoggerFactory.getLogger(PowerAlarms.class);
 
-    static final String GOES_ON =
-            "Quiesce approves no further shutdown. One that is already approved continues: abort it if it is no longer needed.";
-
     private static final String ON_ITS_WAY = "Power failure: a shutdown is in progress";
 
     private final Alarm alarm;
@@ -126,7 +123,16 @@ final class PowerAlarms {
         return UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    void powerIsBack(String cluster, boolean isShuttingDown) {
-        alarm.resolve(cluster, "The power is back", isShuttingDown ? GOES_ON : "");
+    void powerIsBack(String cluster, String detail) {
+        alarm.resolve(cluster, "The power is back", detail);
+    }
+
+    /** Says what becomes of a shutdown that is in progress when the power returns. */
+    static String afterReturn(boolean keepsLoad) {
+        return "Quiesce approves no further shutdown. %s A shutdown that a person has approved continues: abort it if it is no longer needed."
+                .formatted(
+                        keepsLoad
+                                ? "One that was approved in advance asks before it powers a cluster off."
+                                : "The UPS may still cut its load, so one that was approved in advance continues for 15 minutes, and then asks before it powers a cluster off.");
     }
 }

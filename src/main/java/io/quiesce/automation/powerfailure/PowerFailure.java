@@ -2,6 +2,7 @@ package io.quiesce.automation.powerfailure;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param reportedAt when it was last reported
  * @param refusedAt when the last report was refused for some cluster; null if it was not
  * @param backAt when the power came back; null until that is reported
+ * @param keepsLoad whether that report said that the UPS will not cut its load
  * @param isInDoubt whether the power may be back although nobody has reported that
  * @param isSettled whether nothing is left to do until the next report
  * @param version grows with each report and each move
@@ -23,12 +25,16 @@ record PowerFailure(
         Instant reportedAt,
         @Nullable Instant refusedAt,
         @Nullable Instant backAt,
+        boolean keepsLoad,
         boolean isInDoubt,
         boolean isSettled,
         long version) {
 
     /** A failure counts as over this long after its last report, because no backup battery lasts longer. */
     static final Duration MAX_SILENCE = Duration.ofHours(6);
+
+    /** A UPS that has begun its own shutdown cuts its load within this time, although the power is back. */
+    private static final Duration MAX_CUT_DELAY = Duration.ofMinutes(15);
 
     /** The script of earlier releases sleeps this long after a refusal, and then repeats its whole report. */
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(15);
@@ -38,6 +44,16 @@ record PowerFailure(
     /** Whether the failure has neither been reported over nor expired. It may still be in doubt. */
     boolean isOngoing(Instant now) {
         return backAt == null && now.isBefore(reportedAt.plus(MAX_SILENCE));
+    }
+
+    /** Whether the power is back, but the hosts may lose it all the same. */
+    boolean mayStillCutLoad(Instant now) {
+        return backAt != null && !keepsLoad && !isInDoubt && now.isBefore(backAt.plus(MAX_CUT_DELAY));
+    }
+
+    /** Returns when a failure that is not ongoing has ended. */
+    Instant endedAt() {
+        return Objects.requireNonNullElse(backAt, reportedAt.plus(MAX_SILENCE));
     }
 
     /**

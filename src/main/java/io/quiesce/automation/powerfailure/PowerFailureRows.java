@@ -1,10 +1,12 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.core.database.SqlClient;
+import io.quiesce.run.execution.Downtime;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.context.event.EventListener;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -15,7 +17,7 @@ final class PowerFailureRows {
 
     private static final String SELECT =
             """
-            select cluster, reported_by, failed_at, reported_at, refused_at, back_at, in_doubt as is_in_doubt,
+            select cluster, reported_by, failed_at, reported_at, refused_at, back_at, keeps_load, in_doubt as is_in_doubt,
                 settled as is_settled, version from power_failure\s""";
 
     private final SqlClient database;
@@ -76,13 +78,20 @@ final class PowerFailureRows {
         update("in_doubt = true where cluster = ? and reported_at = ?", failure.cluster(), failure.reportedAt());
     }
 
+    /** Whatever was reported during a downtime is lost, so no earlier report may start or approve anything. */
+    @EventListener(Downtime.class)
+    void markAllInDoubt() {
+        update("in_doubt = true where back_at is null");
+    }
+
     /** Records that a report which named this cluster was refused, for this cluster or another. */
     void markRefused(String cluster) {
         update("refused_at = ? where cluster = ?", clock.instant(), cluster);
     }
 
     /** Records that the power is back. Returns false if it was not out. */
-    boolean markPowerBack(String cluster, String person) {
+    boolean markPowerBack(String cluster, String person, boolean keepsLoad) {
+        update("keeps_load = ? where cluster = ?", keepsLoad, cluster);
         String change = "back_at = ?, reported_by = ?, settled = false where cluster = ? and back_at is null";
         return update(change, clock.instant(), person, cluster);
     }

@@ -1,19 +1,27 @@
 package io.quiesce.automation.powerfailure;
 
 import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.core.database.TransientErrors;
+import io.quiesce.run.execution.Downtimes;
 import io.quiesce.runbooks.release.RunbookVersions;
 import java.time.Clock;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Starts a shutdown for each cluster that loses its power. An alarm tells all groups whether the shutdown began. */
 @Component
 public final class PowerFailures {
+
+    private static final int MAX_RETRIES = 10;
 
     private final ShutdownRuns shutdowns;
     private final BatteryLoop loop;
@@ -22,6 +30,7 @@ public final class PowerFailures {
     private final PowerAlarms alarms;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final Downtimes downtimes;
 
     PowerFailures(
             ShutdownRuns shutdowns,
@@ -30,7 +39,8 @@ public final class PowerFailures {
             DelegatedDecisions delegatedDecisions,
             PowerAlarms alarms,
             TransactionTemplate transaction,
-            Clock clock) {
+            Clock clock,
+            Downtimes downtimes) {
         this.shutdowns = shutdowns;
         this.loop = loop;
         this.failures = failures;
@@ -38,6 +48,7 @@ public final class PowerFailures {
         this.alarms = alarms;
         this.transaction = transaction;
         this.clock = clock;
+        this.downtimes = downtimes;
     }
 
     /** Returns the clusters and sites that Quiesce can shut down by itself. */
@@ -78,6 +89,8 @@ public final class PowerFailures {
      * @param mayBeEarlierScript whether the script of earlier releases may have sent the report
      */
     public List<PowerReportOutcome> reportFailure(Collection<String> names, String person, boolean mayBeEarlierScript) {
+        // first, or a downtime that has just ended would put this report in doubt
+        downtimes.catchUp();
         List<String> clusters = distinct(names);
         boolean isRetry = mayBeEarlierScript
                 && clusters.stream().allMatch(cluster -> failures.find(cluster)
@@ -98,7 +111,7 @@ public final class PowerFailures {
     /** @param isRetry whether the report is an automatic retry, which says nothing new about the power */
     private PowerReportOutcome report(String cluster, String person, boolean isRetry) {
         if (!isRetry) {
-            failures.report(cluster, person);
+            despiteLockTimeouts(() -> failures.report(cluster, person));
         }
         PowerFailure failure = failures.find(cluster).orElseThrow();
         if (failure.backAt() != null || clusters().contains(cluster)) {
@@ -118,21 +131,34 @@ public final class PowerFailures {
     }
 
     /**
-     * Records that the power is back. A plan that still waits is rejected soon; an approved shutdown continues.
+     * Records that the power is back. A plan that still waits is rejected soon. A shutdown that was approved in advance
+     * asks before it powers off, once the UPS is known to keep its load.
      *
      * @return the clusters with a shutdown in progress for which a power failure had been reported
      */
-    public List<PowerReportOutcome> reportRestored(Collection<String> names, String person) {
-        List<PowerReportOutcome> outcomes = new ArrayList<>();
-        distinct(names)
-                .forEach(cluster -> transaction.executeWithoutResult(status -> {
-                    boolean wasOut = failures.markPowerBack(cluster, person);
-                    Optional<String> running = shutdowns.running(cluster).filter(run -> wasOut);
-                    alarms.powerIsBack(cluster, running.isPresent());
-                    running.ifPresent(run -> outcomes.add(
-                            new PowerReportOutcome(cluster, ReportState.running, run, PowerAlarms.GOES_ON, false)));
-                }));
-        return outcomes;
+    public List<PowerReportOutcome> reportRestored(Collection<String> names, String person, boolean keepsLoad) {
+        Map<String, PowerReportOutcome> outcomes = new LinkedHashMap<>();
+        String text = PowerAlarms.afterReturn(keepsLoad);
+        for (String cluster : distinct(names)) {
+            despiteLockTimeouts(() -> transaction.executeWithoutResult(status -> {
+                boolean wasOut = failures.markPowerBack(cluster, person, keepsLoad);
+                Optional<String> running = shutdowns.running(cluster).filter(run -> wasOut);
+                alarms.powerIsBack(cluster, running.isPresent() ? text : "");
+                running.ifPresent(run ->
+                        outcomes.put(cluster, new PowerReportOutcome(cluster, ReportState.running, run, text, false)));
+            }));
+        }
+        return List.copyOf(outcomes.values());
+    }
+
+    /** The start of a shutdown holds the failure's row, on a busy machine for longer than H2 waits for it. */
+    private static void despiteLockTimeouts(Runnable write) {
+        new RetryTemplate(RetryPolicy.builder()
+                        .predicate(TransientErrors::isRace)
+                        .maxRetries(MAX_RETRIES)
+                        .delay(Duration.ZERO)
+                        .build())
+                .invoke(write);
     }
 
     /** A report that names no cluster is filed under the empty name. */

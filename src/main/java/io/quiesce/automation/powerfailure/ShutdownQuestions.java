@@ -2,6 +2,7 @@ package io.quiesce.automation.powerfailure;
 
 import io.quiesce.automation.powerfailure.PowerFailureRuns.OpenTask;
 import io.quiesce.automation.powerfailure.Situation.Question;
+import io.quiesce.automation.powerfailure.Situation.Topic;
 import io.quiesce.automation.powerfailure.Situation.WaitingPlan;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
@@ -15,6 +16,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.steps.children.SiteCode;
 import io.quiesce.steps.machines.LeftOutHosts;
+import io.quiesce.steps.support.StepFailureReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,7 +71,14 @@ final class ShutdownQuestions {
                 lock.cluster(),
                 cause,
                 Optional.empty(),
-                failed.filter(leftOut::explainsFailure).isPresent());
+                failed.map(this::topicOf).orElse(Topic.OTHER));
+    }
+
+    private Topic topicOf(StepFailures.FailedStep step) {
+        if (StepFailureReason.POWER_IS_BACK.code().equals(step.failure().code())) {
+            return Topic.POWER_IS_BACK;
+        }
+        return leftOut.explainsFailure(step) ? Topic.LEFT_OUT : Topic.OTHER;
     }
 
     private Question aboutPlan(OpenTask task, ClusterLock lock) {
@@ -83,7 +92,8 @@ final class ShutdownQuestions {
         // an editor may ask for a second approval in the middle of a run, which no new plan can replace
         boolean isApproved = stored.map(StoredPlan::approvedBy).isPresent();
         String cause = blocks.isEmpty() ? refusal : Finding.sentences(blocks, NAMED);
-        return new Question(task, lock.cluster(), cause, isApproved ? Optional.empty() : Optional.of(plan), false);
+        return new Question(
+                task, lock.cluster(), cause, isApproved ? Optional.empty() : Optional.of(plan), Topic.OTHER);
     }
 
     /**

@@ -4,7 +4,9 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
 import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
@@ -47,6 +49,8 @@ final class ShutdownRuns {
     private final SeriesStore series;
     private final Battery battery;
     private final DelegatedDecisions delegatedDecisions;
+    private final Downtimes downtimes;
+    private final ChildRuns children;
 
     ShutdownRuns(
             Inventory inventory,
@@ -61,7 +65,9 @@ final class ShutdownRuns {
             RunRows rows,
             SeriesStore series,
             Battery battery,
-            DelegatedDecisions delegatedDecisions) {
+            DelegatedDecisions delegatedDecisions,
+            Downtimes downtimes,
+            ChildRuns children) {
         this.inventory = inventory;
         this.runbooks = runbooks;
         this.further = further;
@@ -75,6 +81,8 @@ final class ShutdownRuns {
         this.series = series;
         this.battery = battery;
         this.delegatedDecisions = delegatedDecisions;
+        this.downtimes = downtimes;
+        this.children = children;
     }
 
     /**
@@ -144,7 +152,13 @@ final class ShutdownRuns {
                 && rows.findByIds(List.of(holder.runId())).values().stream()
                         .allMatch(run -> history.findPurpose(run) == RunbookPurpose.SHUTDOWN)
                 && isApproved(holder.runId())
-                && !isAborted(holder.runId());
+                && !isAborted(holder.runId())
+                && !isHeld(holder.runId());
+    }
+
+    boolean isHeld(String run) {
+        return Stream.concat(Stream.of(run), children.activeIds(run).stream())
+                .anyMatch(each -> downtimes.findHolding(each).isPresent());
     }
 
     boolean isApproved(String run) {
@@ -163,7 +177,7 @@ final class ShutdownRuns {
                 .filter(run -> locks.findHeldByRun(run)
                         .filter(site -> !LeaveOut.of(site).has(cluster))
                         .isPresent())
-                .filter(run -> !isAborted(run) && !skips(run, cluster))
+                .filter(run -> !isAborted(run) && !isHeld(run) && !skips(run, cluster))
                 .findFirst();
     }
 

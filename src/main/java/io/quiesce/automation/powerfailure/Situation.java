@@ -41,9 +41,10 @@ record Situation(
 
     /**
      * @param isOfSite whether the run shuts down the whole site to which the reported cluster belongs
+     * @param isHeld whether it, or one of its children, waits for a person after a downtime
      * @param since when it started or, if it is over, when it ended
      */
-    record Shutdown(String run, Stage stage, boolean isOfSite, Instant since, Optional<Link> link) {
+    record Shutdown(String run, Stage stage, boolean isOfSite, boolean isHeld, Instant since, Optional<Link> link) {
 
         boolean isOwn() {
             return !isOfSite && link.filter(Link::isOwn).isPresent();
@@ -57,11 +58,15 @@ record Situation(
     /** @param blocksStart false if it holds only one cluster of the reported site */
     record Holder(String run, boolean yields, boolean blocksStart) {}
 
-    /**
-     * @param cause a sentence for people
-     * @param isAboutLeftOut whether the failed step began before a host was left out, so that a retry may succeed
-     */
-    record Question(OpenTask task, String cluster, String cause, Optional<WaitingPlan> plan, boolean isAboutLeftOut) {}
+    /** @param cause a sentence for people */
+    record Question(OpenTask task, String cluster, String cause, Optional<WaitingPlan> plan, Topic topic) {}
+
+    enum Topic {
+        /** The failed step began before a host was left out, so a retry may succeed. */
+        LEFT_OUT,
+        POWER_IS_BACK,
+        OTHER
+    }
 
     /**
      * @param hasChanged whether it was approved once, and asks again

@@ -122,7 +122,7 @@ final class SituationReader {
     private Optional<Shutdown> shutdown(String run, boolean isOfSite) {
         return Optional.ofNullable(rows.findByIds(List.of(run)).get(run)).map(row -> {
             Instant since = Objects.requireNonNullElse(row.endedAt(), row.startedAt());
-            return new Shutdown(run, stage(row), isOfSite, since, runs.findLink(run));
+            return new Shutdown(run, stage(row), isOfSite, shutdowns.isHeld(run), since, runs.findLink(run));
         });
     }
 

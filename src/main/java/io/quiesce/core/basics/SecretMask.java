@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * Replaces secrets in text by {@value #MASKED}. Thread-safe.
+ * Replaces the secrets that it was given, and {@link SecretPatterns}, by {@value #MASKED}. Thread-safe.
  *
  * <p>White space, quotes and backslashes are ignored in both secret and text. So a secret is found when it is wrapped
  * over lines, or quoted for JSON or a shell any number of times. Any of its characters may be percent-encoded. The text keeps its line breaks.
@@ -104,6 +104,7 @@ public final class SecretMask {
         }
         BitSet hidden = new BitSet();
         hidden.set(0, end);
+        SecretPatterns.REST_OF_KEY.matcher(text).results().forEach(match -> hidden.set(0, match.end()));
         return replaced(text, hidden);
     }
 
@@ -141,6 +142,9 @@ public final class SecretMask {
      */
     private BitSet findPlainOrEncoded(String text) {
         BitSet hidden = find(text);
+        SecretPatterns.ALL.stream()
+                .flatMap(pattern -> pattern.matcher(text).results())
+                .forEach(match -> hidden.set(match.end(1), match.end()));
         for (int escape = forms.isEmpty() ? -1 : text.indexOf('%');
                 escape >= 0;
                 escape = text.indexOf('%', escape + PIECE)) {

@@ -2,6 +2,7 @@ package io.quiesce.core.command;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -61,9 +62,11 @@ public record Command(
      * @param isLaunched whether the node has confirmed its start. The call then only attaches, and never starts it
      * @param listener gets the output while the job runs
      * @param machine where it may start
+     * @param isPolled see {@link #polled}
      */
-    public record Job(boolean isLaunched, Optional<OutputListener> listener, ExpectedMachine machine) {
-        static final Job NEW = new Job(false, Optional.empty(), ExpectedMachine.ANY);
+    public record Job(
+            boolean isLaunched, Optional<OutputListener> listener, ExpectedMachine machine, boolean isPolled) {
+        static final Job NEW = new Job(false, Optional.empty(), ExpectedMachine.ANY, false);
     }
 
     /** How a command is run on its node. */
@@ -215,7 +218,20 @@ public record Command(
 
     /** The same change, which any other machine or boot refuses with {@code WRONG_MACHINE}. */
     public Command onlyOn(ExpectedMachine machine) {
-        return withJob(new Job(job.isLaunched(), job.listener(), machine));
+        return withJob(new Job(job.isLaunched(), job.listener(), machine, job.isPolled()));
+    }
+
+    /**
+     * The same change, for a step that asks for its result in later rounds. Its launch waits for a few seconds, and a poll
+     * not at all. The step is woken when the change ends, so it may pause for up to half a minute.
+     */
+    public Command polled() {
+        return withJob(new Job(job.isLaunched(), job.listener(), job.machine(), true));
+    }
+
+    /** Returns the names of the secrets that the command gets. */
+    public Set<String> secretNames() {
+        return byUser ? CommandSecrets.namesIn(line, script.map(ScriptCall::script)) : Set.of();
     }
 
     /** What the record calls the command: its script's first comment line, or else its purpose. Empty if it has neither. */

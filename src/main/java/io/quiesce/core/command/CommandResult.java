@@ -96,7 +96,7 @@ public sealed interface CommandResult {
         NOT_HERE,
         /** The command names a secret that cannot be fetched. */
         NO_SECRET,
-        /** A patch is still running on the node, and no other change is sent until it ends. */
+        /** Quiesce holds the change back, because a patch still runs on the node or the approval has ended. */
         BUSY,
         /** The caller was told to stop before the command was sent. */
         CANCELLED;

@@ -9,4 +9,13 @@ public interface OutputListener {
      * @return whether further output is wanted
      */
     boolean printed(Output out, Output err);
+
+    /**
+     * Says that a {@linkplain Command#polled polled} change has ended, or can no longer be followed.
+     *
+     * @return false if its step is in the middle of a round, so that the call must be repeated
+     */
+    default boolean wakeStep() {
+        return true;
+    }
 }

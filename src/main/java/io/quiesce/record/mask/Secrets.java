@@ -1,9 +1,11 @@
 package io.quiesce.record.mask;
 
+import io.quiesce.core.basics.SecretPatterns;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Removes apparent secrets from the places where people and programs usually write them. Text pasted into an issue
@@ -44,16 +46,9 @@ public final class Secrets {
             secret("(\\bipmitool\\s[^\\n|;]{0,100}?(?<=\\s)-P\\s{1,4})(?:" + QUOTED + "|\\S+)"),
             secret("((?<=\\s)(?:-u|--user)[\\s=]{1,4}[\"']?(?!\\d+:|\\w+://)[^\\s:\"']{1,100}:)[^\\s\"']+"),
             secret("(\\bredis-cli\\s[^\\n|;]{0,100}?(?<=\\s)-a\\s{1,4})(?:" + QUOTED + "|\\S+)"),
-            // tokens of Quiesce, GitHub, GitLab and Slack, a key id of AWS, a JWT and a key of Ceph
+            // shortened tokens, and any JSON in base 64
             secret("(qsc_|gh[pousr]_|github_pat_|glpat-|xox[abprs]-)[\\w-]{10,}"),
-            secret("(?-i)(A[KS]IA)[A-Z0-9]{16}"),
             secret("(?-i)(eyJ)[\\w-]{8,}+[\\w.-]*"),
-            secret("(?-i)(AQ)[A-D][A-Za-z0-9+/]{35}=="),
-            secret("(hooks\\.slack\\.com/\\w{1,20}/)[\\w/-]+"),
-            // the password in a URL
-            secret("(://[^\\s:/@]{0,100}:)[^\\s/\"]+(?=@)"),
-            // a private key with its headers, up to its last line or the end of a text that was cut
-            secret("(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----)(?s:.+?)(?=-----|\\z)"),
             // the hash of a password, as in /etc/shadow
             secret("(\\$(?:1|2[aby]|5|6|y)\\$)[\\w./$,=]{16,}"));
 
@@ -82,7 +77,8 @@ public final class Secrets {
 
     private static String redact(String text, Function<MatchResult, String> replacement) {
         String safe = text;
-        for (Pattern kind : KINDS) {
+        for (Pattern kind :
+                Stream.concat(KINDS.stream(), SecretPatterns.ALL.stream()).toList()) {
             safe = kind.matcher(safe).replaceAll(replacement);
         }
         return safe;

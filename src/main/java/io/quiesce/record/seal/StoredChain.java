@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 
 /** Verifies and exports the chain in the database. Neither holds a transaction or a connection open. Thread-safe. */
 @Component
-final class StoredChain {
+public final class StoredChain {
 
     private static final int MAX_TRIES = 3;
 
@@ -49,6 +49,15 @@ final class StoredChain {
     /** Returns the newest seal of this engine, if the database no longer has it. */
     private Optional<Stamp> lostHead() throws IOException {
         return folder.head().filter(own -> !rows.contains(own));
+    }
+
+    /** Like {@link #lostHead}. A file that cannot be read proves no loss, and the verification reports it. */
+    public Optional<Stamp> findLostHead() {
+        try {
+            return lostHead();
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
     /** Starts again if the clean-up has removed records meanwhile, which would look like a fault. */

@@ -75,6 +75,12 @@ public final class ChangeEntries {
         return database.sql(sql, commandId).single(Long.class) > 0;
     }
 
+    /** Whether a change of this work item may still be running. */
+    public boolean hasRunning(String workId) {
+        String sql = "select count(*) from followed_job where work_id = ? and state = 'RUNNING'";
+        return database.sql(sql, workId).single(Long.class) > 0;
+    }
+
     /**
      * One launch or poll.
      *
@@ -117,7 +123,8 @@ public final class ChangeEntries {
         return new Command.Job(
                 isLaunched,
                 Optional.of(new Listener(this, change.id(), call.no())),
-                change.job().machine());
+                change.job().machine(),
+                change.job().isPolled());
     }
 
     /** Equal for all polls of one entry. */
@@ -128,6 +135,26 @@ public final class ChangeEntries {
             return entries.saveOutput(
                     commandId, no, MaskedResults.maskUnfinished(out), MaskedResults.maskUnfinished(err));
         }
+
+        @Override
+        public boolean wakeStep() {
+            return entries.wakeStep(commandId);
+        }
+    }
+
+    /** The event that the pause of a run's step should end, because one of its changes has a result. */
+    public record ResultIsDue(String runId) {}
+
+    private boolean wakeStep(String commandId) {
+        record Waiter(String runId, String state) {}
+        String sql =
+                """
+                select j.root_id as run_id, w.state from followed_job j join work w on w.id = j.work_id
+                where j.command_id = ? and j.state <> 'ENDED'""";
+        Optional<Waiter> waiter = database.sql(sql, commandId).optional(Waiter.class);
+        waiter.filter(its -> its.state().equals("QUEUED"))
+                .ifPresent(its -> events.publishEvent(new ResultIsDue(its.runId())));
+        return waiter.filter(its -> its.state().equals("RUNNING")).isEmpty();
     }
 
     private boolean saveOutput(String commandId, long number, Output out, Output err) {

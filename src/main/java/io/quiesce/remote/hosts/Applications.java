@@ -20,7 +20,7 @@ public final class Applications {
 
     private static final Duration PROBE_DEADLINE = Duration.ofSeconds(30);
 
-    /** How long one call waits for a halt or a start. The step calls again until the timeout has passed. */
+    /** How long a node may take to answer one call. The step calls again until the timeout has passed. */
     private static final Duration MAX_POLL = Duration.ofSeconds(30);
 
     private final CommandRunner runner;
@@ -78,6 +78,7 @@ public final class Applications {
                 .filter(timeout -> timeout.compareTo(MAX_POLL) < 0)
                 .orElse(MAX_POLL);
         return Command.change(CommandLabel.build(verb, application.name()), line, wait)
+                .polled()
                 .inHostLocale();
     }
 }

@@ -134,7 +134,7 @@ public final class Patch {
                         functions(packages) + SPARE_STACK + WATCHED_UPGRADE + (isDownloaded ? "" : REFRESH) + APPLY,
                         poll)
                 : Command.change(ID, line, poll).inHostLocale();
-        return patch.describedAs("Patch the host");
+        return patch.polled().describedAs("Patch the host");
     }
 
     /**
@@ -145,6 +145,7 @@ public final class Patch {
         String script = functions(packages) + SPARE_STACK + HAS_ROOM + PackageManager.downloadFunction() + REFRESH
                 + "spare_stack\ndownload\n";
         return Command.change(Command.DOWNLOAD, script, Collections.min(List.of(timeout, POLL)))
+                .polled()
                 .describedAs("Download the patch");
     }
 

@@ -79,6 +79,12 @@ public final class SecretFetcher {
         return value;
     }
 
+    /** Makes the next {@link #fetchWhole} ask the store, however fresh its last answer is. */
+    void outdate(SecretSource source) {
+        Optional.ofNullable(commands.get(List.of(source, SECRET, true)))
+                .ifPresent(last -> last.validUntil = nanoTime.getAsLong());
+    }
+
     /** Says why a command failed when {@link #fetchWhole} last ran it; empty if it did not. */
     public Optional<String> outage(SecretSource source) {
         return Optional.ofNullable(commands.get(List.of(source, SECRET, true)))
@@ -180,7 +186,7 @@ public final class SecretFetcher {
         private final ReentrantLock lock = new ReentrantLock();
         private @Nullable String value;
         private volatile @Nullable SecretUnavailableException failure;
-        private long validUntil = nanoTime.getAsLong();
+        private volatile long validUntil = nanoTime.getAsLong();
 
         String get(String subject, Fetch fetch) throws SecretUnavailableException {
             try {

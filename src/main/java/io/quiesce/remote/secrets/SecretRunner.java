@@ -8,14 +8,15 @@ import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.CommandSecrets;
-import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.remote.secrets.SecretUnavailableException.Fault;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ import java.util.stream.Collectors;
  */
 public final class SecretRunner implements CommandRunner {
 
-    /** How long a cluster's first command waits for secrets that it does not need. */
+    /** How long a run's first command waits for secrets that it does not need. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(2);
 
     /**
@@ -44,12 +45,14 @@ public final class SecretRunner implements CommandRunner {
      */
     private static final int TAG_DIGITS = 4;
 
+    private static final int MAX_RUNS = 1000;
+
     private static final ThreadFactory LEARNERS = DaemonThreads.named("quiesce-secret");
 
     private final CommandRunner shells;
     private final Inventory inventory;
     private final SecretFetcher fetcher;
-    private final Map<SecretSource, CompletableFuture<Boolean>> firstFetches = new ConcurrentHashMap<>();
+    private final Map<SecretSource, Learner> learners = new ConcurrentHashMap<>();
     private final Map<SecretSource, Set<String>> seen = new ConcurrentHashMap<>();
 
     public SecretRunner(CommandRunner shells, Inventory inventory, SecretFetcher fetcher) {
@@ -62,10 +65,10 @@ public final class SecretRunner implements CommandRunner {
     public CommandResult run(Target target, Command command) {
         Map<String, SecretSource> sources =
                 inventory.cluster(target.cluster()).map(Cluster::secrets).orElse(Map.of());
-        fetchForMasking(sources.values());
+        fetchForMasking(sources.values(), command);
         Map<String, String> values = new HashMap<>();
         Optional<String> missing = Optional.empty();
-        for (String name : needed(command)) {
+        for (String name : command.secretNames()) {
             try {
                 values.put(name, fetch(SecretFetcher.source(sources, name)));
             } catch (SecretUnavailableException e) {
@@ -85,16 +88,14 @@ public final class SecretRunner implements CommandRunner {
                 .filter(any -> command.kind().isChange())
                 .flatMap(source -> seen.getOrDefault(source, Set.of()).stream())
                 .toList();
-        CommandSecrets secrets =
-                new CommandSecrets(values, tags(command, values.values()), tags(command, maskable), missing);
+        // a poll starts nothing, so its values were fetched only to be masked
+        CommandSecrets secrets = new CommandSecrets(
+                command.job().isLaunched() ? Map.of() : values,
+                tags(command, values.values()),
+                tags(command, maskable),
+                missing);
         CommandResult result = shells.run(target, command.withSecrets(secrets));
         return command.byUser() ? MaskedResults.maskAll(result) : MaskedResults.maskExceptStdout(result);
-    }
-
-    private static Set<String> needed(Command command) {
-        return command.byUser()
-                ? CommandSecrets.namesIn(command.line(), command.script().map(ScriptCall::script))
-                : Set.of();
     }
 
     private String fetch(SecretSource source) throws SecretUnavailableException {
@@ -103,27 +104,57 @@ public final class SecretRunner implements CommandRunner {
         return value;
     }
 
-    /**
-     * Fetches each secret once so that it can be masked. A host may print one that it got from an earlier run or
-     * another engine.
-     */
-    private void fetchForMasking(Collection<SecretSource> sources) {
+    /** Fetches each secret so that it can be masked. A host may print one that no command has given it. */
+    private void fetchForMasking(Collection<SecretSource> sources, Command command) {
+        // the ids of a run's commands share their first part
+        String run = command.id().split("\\.", 2)[0];
         sources.stream()
-                .map(source -> firstFetches.computeIfAbsent(source, any -> CompletableFuture.supplyAsync(
-                                () -> tryFetch(source),
-                                task -> LEARNERS.newThread(task).start())
-                        .exceptionally(broken -> false)
-                        .completeOnTimeout(false, FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS)))
+                .map(source -> learners.computeIfAbsent(source, Learner::new).fetchIfDue(run))
                 .toList()
                 .forEach(CompletableFuture::join);
     }
 
-    private boolean tryFetch(SecretSource source) {
-        try {
-            fetch(source);
-            return true;
-        } catch (SecretUnavailableException e) {
-            return false; // reported when a command needs it
+    /** Fetches one secret in the background: once for each run, since it may have been rotated, and after a failure. */
+    private final class Learner {
+
+        private final SecretSource source;
+        private final Deque<String> runs = new ArrayDeque<>();
+        private CompletableFuture<Boolean> fetched = CompletableFuture.completedFuture(false);
+        private CompletableFuture<Boolean> awaited = fetched;
+
+        Learner(SecretSource source) {
+            this.source = source;
+        }
+
+        /** Returns what the command waits for. */
+        synchronized CompletableFuture<Boolean> fetchIfDue(String run) {
+            if (fetched.isDone() && (!runs.contains(run) || !fetched.join())) {
+                if (!runs.contains(run)) {
+                    remember(run);
+                    fetcher.outdate(source);
+                }
+                fetched = CompletableFuture.supplyAsync(
+                                this::tryFetch, task -> LEARNERS.newThread(task).start())
+                        .exceptionally(broken -> false);
+                awaited = fetched.copy().completeOnTimeout(false, FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            }
+            return awaited;
+        }
+
+        private void remember(String run) {
+            runs.addFirst(run);
+            if (runs.size() > MAX_RUNS) {
+                runs.removeLast();
+            }
+        }
+
+        private boolean tryFetch() {
+            try {
+                fetch(source);
+                return fetcher.outage(source).isEmpty();
+            } catch (SecretUnavailableException e) {
+                return false; // reported when a command needs it
+            }
         }
     }
 

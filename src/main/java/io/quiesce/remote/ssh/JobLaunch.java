@@ -10,6 +10,8 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -23,6 +25,9 @@ record JobLaunch(Command command, boolean sudo, int cap) {
     private static final Duration WAIT_FOR_LONG_CHANGE = Duration.ofMillis(500);
     // a shutdown command waits one second before the host accepts or refuses it
     private static final Duration WAIT_FOR_LAST_CHANGE = Duration.ofMillis(2500);
+    // most changes end sooner, and a second round would cost more than this wait
+    private static final Duration WAIT_FOR_POLLED_CHANGE = Duration.ofSeconds(5);
+
     private static final Output WITHHELD = Output.of(
             SecretMask.MASKED
                     + " The output is withheld: the command got a secret that this server does not have, and so cannot mask.\n");
@@ -39,10 +44,15 @@ record JobLaunch(Command command, boolean sudo, int cap) {
     }
 
     Duration longestWait() {
-        return waitOnNode().plus(GRACE);
+        return (command.job().isPolled() ? command.deadline() : waitOnNode()).plus(GRACE);
     }
 
     private Duration waitOnNode() {
+        if (command.job().isPolled()) {
+            return command.job().isLaunched()
+                    ? Duration.ZERO
+                    : Collections.min(List.of(command.deadline(), WAIT_FOR_POLLED_CHANGE));
+        }
         return switch (command.kind()) {
             case LAST_ACT -> WAIT_FOR_LAST_CHANGE;
             case LONG_ACT -> WAIT_FOR_LONG_CHANGE;

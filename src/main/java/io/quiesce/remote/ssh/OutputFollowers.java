@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Reads the output of running jobs in the background, and hands it to their listeners. Thread-safe.
  *
  * <p>This works apart from the polls of a step, which may pause for half a minute. A follower gives up at any trouble,
- * and the next poll starts another. No result of a command depends on it.
+ * and the next poll starts another. When it ends, it wakes the step of a polled change. No result of a command depends on it.
  */
 final class OutputFollowers {
 
@@ -77,10 +77,13 @@ final class OutputFollowers {
 
         private Follower follow() throws InterruptedException {
             try {
-                while (System.nanoTime() - polledAt < PATIENCE.toNanos()
-                        && read().filter(this::report).isPresent()) {
+                Optional<Status> status = read();
+                while (status.filter(this::report).isPresent() && isWanted()) {
                     Thread.sleep(PAUSE.toMillis());
+                    status = read();
                 }
+                // after trouble, the next poll must not follow at once and start a follower that meets the same
+                Thread.sleep(status.isEmpty() ? PAUSE.toMillis() : 0);
             } catch (NotConnectedException | RuntimeException e) {
                 log.debug(
                         "the output of {} is not followed until its next poll",
@@ -89,7 +92,14 @@ final class OutputFollowers {
             } finally {
                 followers.remove(launch.command().id(), this);
             }
+            while (launch.command().job().isPolled() && isWanted() && !listener.wakeStep()) {
+                Thread.sleep(PAUSE.toMillis() / 4);
+            }
             return this;
+        }
+
+        private boolean isWanted() {
+            return System.nanoTime() - polledAt < PATIENCE.toNanos();
         }
 
         private Optional<Status> read() throws NotConnectedException, InterruptedException {
@@ -109,9 +119,9 @@ final class OutputFollowers {
 
         /** Returns whether to go on. Output that may hold a secret which this engine cannot mask is withheld. */
         private boolean report(Status status) {
-            return launch.command().secrets().maskable().containsAll(status.tags())
-                    && (!status.hasGrown() || listener.printed(output.out(), output.err()))
-                    && !status.hasEnded();
+            boolean isShown =
+                    status.hasGrown() && launch.command().secrets().maskable().containsAll(status.tags());
+            return (!isShown || listener.printed(output.out(), output.err())) && !status.hasEnded();
         }
     }
 }

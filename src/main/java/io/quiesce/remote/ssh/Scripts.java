@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * <p>Scripts, command lines and ids travel in the environment, never in the arguments of a lasting process. So {@code
  * pgrep -f} and {@code pkill -f} in a command line do not find the shells that run it.
  *
- * <p>A job appends its output to files on its host. To protect the disk, a second shell checks these files once a
+ * <p>A job's output is appended to files on its host. To protect the disk, a second shell checks these files once a
  * second. It truncates a file of more than 16 times the cap (16 MiB by default) to the cap. The job is not affected: no
  * pipe breaks, and no signal is sent.
  *
@@ -86,12 +86,14 @@ final class Scripts {
 
     // Truncates oversized output files, once a second and once more at the end. The job appends, so it is neither
     // blocked nor signalled. The number of dropped bytes is stored first, or a truncated file could look complete.
+    // A second after the command's end, it tells the leader not to wait for pipes that a daemon keeps open.
     private static final String WATCH = oneLine(
             """
-            x=; l=; trap 'x=1' TERM;
+            x=; l=; e=; trap 'x=1' TERM;
             while [ -z "$l" ]; do
             sleep 1 & s=$!; [ -z "$x" ] && wait $s || { x=1; kill $s; };
             kill -0 $$ || x=1; l=$x;
+            if [ -f "$d/code" ]; then [ -z "$e" ] || kill -URG $$; e=1; fi;
             for f in out err; do n=0; if [ -s "$d/$f" ]; then n=$(wc -c < "$d/$f"); fi;
             if [ $n -gt $((16 * cap)) ]; then tail -c END_BYTES "$d/$f" > "$d/$f.end";
             c=0; if [ -f "$d/$f.cut" ]; then read c < "$d/$f.cut"; fi;
@@ -108,20 +110,30 @@ final class Scripts {
             until closed; do sleep 5 || break; [ -d "$d" ] || { : > /dev/fd/3; : > /dev/fd/4; }; done & fi; }
             """);
 
+    // Runs the command with pipes as its outputs, because "> /dev/stderr" would truncate a file. If the disk is full,
+    // the copiers go on reading, so that the command gets no SIGPIPE.
+    private static final String PIPED = oneLine(
+            """
+            copy() { cat || cat > /dev/null; }; trap : URG;
+            { { { { QUIESCE_SH=$line sh -c RUN_AS_TOP; echo $? > "$d/code"; } 2>&1 >&5 5>&- | copy >&2 5>&-; } 5>&1
+            | copy; } <&6 6<&- & } 6<&0;
+            wait $!; rc=; [ ! -s "$d/code" ] || read rc < "$d/code";
+            """);
+
     // The job's top shell, which runs the command and stores its exit code. A shutdown may kill a LAST_ACT before it
     // exits, so HUP and TERM also remove its directory.
     private static final String LEADER = oneLine(
                     """
             set -- $QUIESCE_ARGS; line=$QUIESCE_LINE; unset QUIESCE_ARGS QUIESCE_LINE QUIESCE_LEADER;
-            d=$1; cap=$4; umask "$2"; echo $$ > "$d/pid"; over=; w=; k=;
-            if [ "$3" = LAST_ACT ]; then trap 'over=1' HUP TERM;
-            else { flock -n 3 && flock -n 4 && k=1; } 3>&1 4>&2 > "$d/watch" 2>&1; (WATCH) >> "$d/watch" 2>&1 & w=$!; fi;
-            QUIESCE_SH=$line sh -c RUN_AS_TOP; rc=$?;
-            if [ -n "$w" ]; then { kill $w; wait $w; } >> "$d/watch" 2>&1; fi;
+            d=$1; cap=$4; umask "$2"; echo $$ > "$d/pid"; over=; k=;
+            if [ "$3" = LAST_ACT ]; then trap 'over=1' HUP TERM; QUIESCE_SH=$line sh -c RUN_AS_TOP; rc=$?;
+            else { flock -n 3 && flock -n 4 && k=1; } 3>&1 4>&2 > "$d/watch" 2>&1; (WATCH) >> "$d/watch" 2>&1 & w=$!;
+            PIPED trap '' URG; { kill $w; wait $w; } >> "$d/watch" 2>&1; fi;
             if [ -n "$k" ] && [ -d "$d" ]; then DISCARD 3>> "$d/out" 4>> "$d/err"; fi;
             if [ "$3" = LAST_ACT ] && { [ $rc -eq 0 ] || [ -n "$over" ]; }; then trap '' HUP TERM; rm -rf "$d";
-            else echo $rc > "$d/rc" || rm -f "$d/rc"; fi
+            elif [ -n "$rc" ]; then echo $rc > "$d/rc" || rm -f "$d/rc"; fi
             """)
+            .replace("PIPED", PIPED)
             .replace("WATCH", WATCH)
             .replace("DISCARD", DISCARD);
 

@@ -279,6 +279,9 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         if (reply.interrupted()) {
             return JobLaunch.stillRunning(status, reply);
         }
+        if (status instanceof LaunchReply.JobLaunched && launch.command().job().isPolled()) {
+            followers.follow(reply.endpoint(), launch);
+        }
         // the script removes the batch before it prints any other status
         if (!(status instanceof LaunchReply.Silent || status instanceof LaunchReply.OtherMachine)) {
             Set<String> gone = new HashSet<>(batch.ids());

@@ -31,6 +31,7 @@ final class EngineStartup {
     private final HostLeftovers leftovers;
     private final WorkSettings settings;
     private final ApplicationEventPublisher events;
+    private final Downtimes downtimes;
 
     EngineStartup(
             ScheduledTasks scheduledTasks,
@@ -40,7 +41,8 @@ final class EngineStartup {
             WorkRows rows,
             HostLeftovers leftovers,
             WorkSettings settings,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            Downtimes downtimes) {
         this.scheduledTasks = scheduledTasks;
         this.workers = workers;
         this.poll = poll;
@@ -49,6 +51,7 @@ final class EngineStartup {
         this.leftovers = leftovers;
         this.settings = settings;
         this.events = events;
+        this.downtimes = downtimes;
     }
 
     @EventListener(ApplicationReadyEvent.class)
@@ -65,6 +68,7 @@ final class EngineStartup {
     private void beat() {
         if (presence.beat()) {
             rows.heartbeat();
+            downtimes.catchUp();
         } else {
             // the engine that has taken the name also owns all rows under that name
             workers.giveUp();

@@ -47,6 +47,8 @@ record FailureWords(String headline, String advice) {
                 "The timeout starts over. A command that is still running is not started a second time.";
             case "step.unexpected-reboot" ->
                 "You accept the reboot. Quiesce checks the state again, and continues with the plan.";
+            case "step.downtime" -> "The approval holds again. Quiesce checks the state, and continues with the plan.";
+            case "step.power-is-back" -> "The shutdown continues, and powers the hosts off.";
             case "openvstorage.new-clients" ->
                 "You accept the listed clients. Quiesce flushes again and powers off, even if they are still connected.";
             case "openvstorage.second-copy-at-boot" ->
@@ -79,6 +81,14 @@ record FailureWords(String headline, String advice) {
                 new FailureWords(
                         "the power has failed, so " + who + " is not taken down",
                         "Choose Abandon, so that the shutdown can begin. Choose Retry only when the power is back.");
+            case "step.downtime" ->
+                new FailureWords(
+                        "this run was interrupted, and may be out of date",
+                        "Choose Retry if this maintenance is still wanted now. Otherwise choose Abandon.");
+            case "step.power-is-back" ->
+                new FailureWords(
+                        "the power is back, and no host is off yet",
+                        "Choose Abandon, and then restart what was stopped. Choose Retry to power off all the same.");
             case "step.not-sent" ->
                 new FailureWords(
                         "Quiesce cannot reach " + who + " for " + step,

@@ -75,10 +75,12 @@ public final class HeldJobs {
      * the node must pass its checks again. Once the copy has ended, each call of this work item returns the same
      * result.
      *
+     * @param change what this try would send; the copy is awaited in the same way
      * @return the copy's result, which is never {@link NotStarted}; empty if there is no such copy
      */
-    public Optional<CommandResult> awaitEarlier(StepContext context, Target target, String job, Duration deadline) {
-        return earlierCopy(context, target, job, deadline)
+    public Optional<CommandResult> awaitEarlier(StepContext context, Target target, String job, Command change) {
+        return earlierCopy(context, target, job, change.deadline())
+                .map(copy -> copy.withJob(change.job()))
                 .flatMap(copy -> follow(context, target, job, copy))
                 .map(result -> result instanceof NotStarted silent
                         ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)

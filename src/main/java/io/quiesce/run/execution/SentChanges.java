@@ -86,7 +86,7 @@ public final class SentChanges {
             return Optional.of(new SentChange(result, true, since(own.get(0).sentAt())));
         }
         Instant firstPoll = recorded.stream().map(Recorded::sentAt).findFirst().orElse(Instant.now(clock));
-        return held.awaitEarlier(context, target, change.id(), change.deadline())
+        return held.awaitEarlier(context, target, change.id(), change)
                 .map(result -> new SentChange(result, false, since(firstPoll)));
     }
 

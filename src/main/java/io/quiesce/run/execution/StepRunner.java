@@ -8,7 +8,6 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightListener;
 import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.run.step.StepServices;
 import java.time.Duration;
@@ -85,13 +84,13 @@ final class StepRunner {
             if (item.movesToken() && !step.handlesOrphanedJobs()) {
                 leftovers.stopOrphanedJobs(item, runner);
             }
-            StepContext recorded = item.context(runner, services);
-            StepContext context = recorded.with(chain.gated(recorded, step));
-            Outcome outcome = step.run(context);
-            if (step instanceof PreflightStep preflight && outcome instanceof Outcome.Done) {
-                beans.getBean(PreflightListener.class).afterPreflight(context, preflight);
-            }
-            return outcome;
+            return chain.runGated(item.context(runner, services), step, context -> {
+                Outcome outcome = step.run(context);
+                if (step instanceof PreflightStep preflight && outcome instanceof Outcome.Done) {
+                    beans.getBean(PreflightListener.class).afterPreflight(context, preflight);
+                }
+                return outcome;
+            });
         });
     }
 }

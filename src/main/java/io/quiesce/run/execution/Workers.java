@@ -2,6 +2,7 @@ package io.quiesce.run.execution;
 
 import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.database.DatabaseTrouble;
+import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.run.execution.ScheduledTasks.Chore;
 import io.quiesce.run.execution.engines.WorkSettings;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /** The threads that run steps, and the poll that finds work for them. Thread-safe. */
@@ -129,6 +131,11 @@ final class Workers implements SmartLifecycle {
         } catch (RejectedExecutionException closing) {
             log.debug("this engine is stopping");
         }
+    }
+
+    @EventListener
+    void wake(ChangeEntries.ResultIsDue due) {
+        rows.makeDue(due.runId()).forEach(this::submit);
     }
 
     void cancel(String id) {

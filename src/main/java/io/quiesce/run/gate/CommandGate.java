@@ -8,12 +8,14 @@ import io.quiesce.remote.power.Power;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.Plans;
+import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -22,6 +24,8 @@ import org.springframework.stereotype.Component;
  * checks, in this order:
  *
  * <ol>
+ *   <li><b>Term.</b> The approval has not ended with its window, its power failure or a downtime; see {@link
+ *       ApprovalTerm}.
  *   <li><b>Read-only run.</b> A plan-only run or a status run sends no change.
  *   <li><b>Approval.</b> In a runbook that has an approval, no change passes before it. A runbook without one needs no
  *       approval, unless the next check refuses it. A run with {@code notBefore} also waits for its time, its lock and
@@ -33,7 +37,7 @@ import org.springframework.stereotype.Component;
  *       rebooted unexpectedly.
  * </ol>
  *
- * <p>A read-only command skips the first two checks. The clean-up skips the checks 2 to 4: it removes only what its run
+ * <p>A read-only command skips the first three checks. The clean-up skips the checks 1 and 3 to 5: it removes only what its run
  * has made, and must work whatever has become of the plan. The runner's {@code stop} and {@code forget} are not
  * checked. They only end the run's own processes and remove their job directories. Thread-safe.
  */
@@ -52,6 +56,7 @@ public final class CommandGate {
     private final MachineCheck patchGuard;
     private final MachineCheck sameMachines;
     private final WaitingRuns waitingRuns;
+    private final ApprovalTerm term;
 
     CommandGate(
             ReadOnlyRuns readOnlyRuns,
@@ -62,7 +67,8 @@ public final class CommandGate {
             PlanCheck planCheck,
             @Qualifier("patchGuard") MachineCheck patchGuard,
             @Qualifier("sameMachines") MachineCheck sameMachines,
-            WaitingRuns waitingRuns) {
+            WaitingRuns waitingRuns,
+            ApprovalTerm term) {
         this.readOnlyRuns = readOnlyRuns;
         this.readOnlyStop = readOnlyStop;
         this.plans = plans;
@@ -72,12 +78,18 @@ public final class CommandGate {
         this.patchGuard = patchGuard;
         this.sameMachines = sameMachines;
         this.waitingRuns = waitingRuns;
+        this.term = term;
     }
 
-    /**
-     * Wraps the context's runner in the gate, for one round of a step. The result throws {@link StepRefusedException} instead of
-     * sending a command that fails one of the first four checks.
-     */
+    /** Runs one round of a step, with the gate around the runner of its context. */
+    public Outcome run(StepContext context, Step step, Function<StepContext, Outcome> round) {
+        StepContext gated = context.with(guard(context, step));
+        return CLEAN_UP.contains(Step.beanOf(step.getClass()))
+                ? round.apply(gated)
+                : term.runWithin(gated, step, round);
+    }
+
+    /** The result throws {@link StepRefusedException} instead of sending a command that fails the checks 2 to 5. */
     public CommandRunner guard(StepContext context, Step step) {
         CommandRunner machineChecks = patchGuard.guarded(context.with(sameMachines.guarded(context, step)), step);
         Round round = new Round(context, Step.beanOf(step.getClass()));
@@ -98,7 +110,7 @@ public final class CommandGate {
         });
     }
 
-    static boolean isChange(Command command) {
+    public static boolean isChange(Command command) {
         return command.kind().isChange() || Power.isChange(command);
     }
 

@@ -10,7 +10,7 @@
  *       approved it in advance, as part of a series or for a power failure;
  *   <li>the kind of a command. A step in Java could call a change a read-only command, and so could the author of a
  *       diagram, whose line the plan then shows as read-only;
- *   <li>the implementations of the four interfaces of this package, which need the deployed diagrams or the hosts.
+ *   <li>the implementations of the five interfaces of this package, which need the deployed diagrams or the hosts.
  * </ul>
  *
  * <p>It does not trust process variables, the selection of nodes, or the code that fills in placeholders. A row that

@@ -30,9 +30,15 @@ public interface Battery {
 
     /**
      * Whether this shutdown may no longer be needed, because the power failure of its cluster or site is in doubt. For
-     * a shutdown that was started under an approval in advance, also true once the failure is over.
+     * a shutdown that was started under an approval in advance, also true once the failure is over and the UPS keeps its load.
      */
     boolean mayBeUnnecessary(String runId);
+
+    /**
+     * Returns when the power failure ended for which Quiesce has started this shutdown or its site. Empty while this
+     * cluster is on battery, and while its UPS may still cut the load.
+     */
+    Optional<Instant> findEndOfFailure(String runId, String cluster);
 
     /** Marks this run's power failure as in doubt if all these hosts have booted since it was last reported. */
     void checkBoots(String runId, List<Target> hosts, CommandRunner runner);

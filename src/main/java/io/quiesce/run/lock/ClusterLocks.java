@@ -5,6 +5,7 @@ import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.database.RecordMapper;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.transcript.Transcript;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -112,6 +113,27 @@ public final class ClusterLocks {
                         "update %s set settings = ? where root_id = ?".formatted(table),
                         Json.write(settings),
                         lock.runId())));
+    }
+
+    public void saveLatestStart(String runId, Instant time) {
+        database.update("update lease set latest_start = ? where root_id = ?", time, runId);
+    }
+
+    /** Returns empty unless the run was scheduled, and has passed the checks at its time. */
+    public Optional<Instant> findLatestStart(String runId) {
+        return database.sql("select latest_start from lease where root_id = ? and latest_start is not null", runId)
+                .optional(Instant.class);
+    }
+
+    public void markApprovedByPerson(String runId) {
+        database.update("update lease set approved_by_person = true where root_id = ?", runId);
+    }
+
+    /** Whether a person has approved the plan of this run or of its series, as opposed to approving in advance. */
+    public boolean isApprovedByPerson(String runId) {
+        String sql =
+                "select count(*) from lease where approved_by_person and root_id in (?, (select lender from lease where root_id = ?))";
+        return database.sql(sql, runId, runId).single(Long.class) > 0;
     }
 
     /** Lets no further child borrow from the run. */

@@ -5,6 +5,7 @@ import io.quiesce.record.transcript.Transcript;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -57,13 +58,29 @@ public final class NodeMachines {
         }
     }
 
+    /** Adds their boots to the machines that {@link #save} has just stored. */
+    public void saveBoots(String runId, Collection<SeenMachine> seen) {
+        String sql = "update machine set boot_id = nullif(?, '') where root_id = ? and node = ?";
+        transcript.write(() -> seen.forEach(each -> database.update(sql, each.bootId(), runId, each.node())));
+    }
+
+    /** Returns the nodes that a run saw in another boot than the approved plan of this or another run has. */
+    public List<String> findRebooted(String approvedId, String runId) {
+        String sql =
+                """
+                select m.node from machine m join machine a on a.node = m.node
+                where a.root_id = ? and m.root_id = ? and m.boot_id <> coalesce(a.approved_boot, a.boot_id)
+                order by m.node""";
+        return database.sql(sql, approvedId, runId).list(String.class);
+    }
+
     /** Marks the machines that the run saw last as approved. */
     public void approve(String runId) {
         transcript.write(() -> database.update(
                 """
                 update machine set
                     machine_id = coalesce(seen_id, machine_id), own_name = coalesce(seen_name, own_name),
-                    approved_at = ?
+                    approved_boot = boot_id, approved_at = ?
                 where root_id = ?""",
                 Instant.now(clock),
                 runId));

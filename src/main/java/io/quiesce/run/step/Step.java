@@ -1,5 +1,6 @@
 package io.quiesce.run.step;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
@@ -42,5 +43,10 @@ public interface Step {
      */
     default boolean handlesOrphanedJobs() {
         return false;
+    }
+
+    /** Whether a failure of the step so described reaches a person. Those of the clean-up and the health check do not. */
+    static boolean canAsk(@Nullable Described described) {
+        return described != null && described.raisesStepFailed() && !described.refusesOnly();
     }
 }

@@ -22,6 +22,7 @@ import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.run.catalogue.StepCatalogue;
 import io.quiesce.run.catalogue.StepVariables;
 import io.quiesce.run.execution.CallActivityInputs;
+import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
@@ -63,6 +64,7 @@ public final class DecisionCheck {
     private final SecondApprover secondApprover;
     private final SamePerson same;
     private final ChildRuns children;
+    private final Downtimes downtimes;
 
     DecisionCheck(
             Transcript transcript,
@@ -78,7 +80,8 @@ public final class DecisionCheck {
             StepCatalogue steps,
             SecondApprover secondApprover,
             SamePerson same,
-            ChildRuns children) {
+            ChildRuns children,
+            Downtimes downtimes) {
         this.transcript = transcript;
         this.decisions = decisions;
         this.scopes = scopes;
@@ -93,6 +96,7 @@ public final class DecisionCheck {
         this.secondApprover = secondApprover;
         this.same = same;
         this.children = children;
+        this.downtimes = downtimes;
     }
 
     public void answered(TaskEntity task, Choices choices) {
@@ -143,6 +147,12 @@ public final class DecisionCheck {
         AnsweredTask answered = new AnsweredTask(
                 runId, task.getProcessInstanceId(), task.getId(), task.getTaskDefinitionKey(), question);
         decisions.record(new Answer(answered, person.name(), choice, label, comment, shown, scope, request));
+        if (!person.isQuiesce()) {
+            downtimes.release(runId);
+            if (choice.equals(DrawnQuestion.APPROVE)) {
+                locks.markApprovedByPerson(runId);
+            }
+        }
     }
 
     private void checkSecondPerson(String runId, TaskEntity task, String choice, Respondent person) {

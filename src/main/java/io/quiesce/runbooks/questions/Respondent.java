@@ -1,7 +1,9 @@
 package io.quiesce.runbooks.questions;
 
 import io.quiesce.core.basics.SamePerson;
+import io.quiesce.core.basics.Starter;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,6 +38,11 @@ public record Respondent(String name, Collection<String> groups) {
                     .forEach(key -> groups.add(key.substring(SamePerson.GROUP_IN_DOUBT.length())));
             return new Respondent(person, groups);
         });
+    }
+
+    /** Whether Quiesce acts by itself, possibly under the name of a person who has decided earlier. */
+    boolean isQuiesce() {
+        return !Collections.disjoint(groups, List.of(Starter.QUIESCE, Starter.POWER_FAILURE, Starter.IN_ADVANCE));
     }
 
     /** Calls the engine as this person, or without any authentication if the name is empty. */

@@ -52,7 +52,7 @@ final class FailedTurns {
     }
 
     /**
-     * Repeats the turn if Quiesce has rejected its plan in order to make a new one. Follows the choice of whoever skipped
+     * Takes the turn back if it was not allowed to begin, or if Quiesce has rejected its plan to make a new one. Follows the choice of whoever skipped
      * its patch, if nothing else is wrong with the node. Otherwise a person is asked.
      *
      * @return empty if the series is to end
@@ -65,7 +65,8 @@ final class FailedTurns {
         if (child == null) {
             return Optional.of(Outcome.failed(SeriesSentences.failure(step, failed, "", open)));
         }
-        if (!series.coversSite() && RetryOncePassed.hasRejected(decisions.findByRun(child.id()))) {
+        if (!series.coversSite()
+                && (wasMissed(child) || RetryOncePassed.hasRejected(decisions.findByRun(child.id())))) {
             transcript.write(() -> control.repeat(child));
             return Optional.of(Outcome.again(Duration.ZERO));
         }
@@ -79,6 +80,11 @@ final class FailedTurns {
         }
         transcript.write(() -> control.skipFailed(series.runId(), chosen.get().person()));
         return Optional.of(Outcome.again(Duration.ZERO));
+    }
+
+    private boolean wasMissed(ChildRun child) {
+        return rows.findByIds(List.of(child.id())).values().stream()
+                .anyMatch(run -> RunRow.MISSED.equals(run.outcome()));
     }
 
     private Outcome ask(String step, TurnProgress failed, ChildRun child, List<OpenChange> open) {

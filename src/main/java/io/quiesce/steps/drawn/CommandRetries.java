@@ -35,11 +35,6 @@ final class CommandRetries {
     /** The choice that waits for the jobs that are still running, and sends nothing again. */
     private static final String WAIT = "wait";
 
-    /**
-     * How long one round waits for the job of an earlier attempt. Short, so that it does not hold up the other nodes.
-     */
-    private static final Duration POLL = Duration.ofSeconds(3);
-
     private final RunValues values;
     private final HeldJobs held;
     private final Decisions decisions;
@@ -93,7 +88,8 @@ final class CommandRetries {
     /** Returns the result that an earlier try supplies for the node; empty if the command is to be sent there. */
     Optional<CommandResult> earlierResult(
             StepContext context, ParsedCommand order, CommandProgress progress, Target target) {
-        Optional<CommandResult> earlier = held.awaitEarlier(context, target, order.line(), POLL);
+        Optional<CommandResult> earlier =
+                held.awaitEarlier(context, target, order.line(), order.command(target, Duration.ZERO));
         if (earlier.filter(result -> !HeldJobs.hasEnded(result)).isPresent()) {
             return earlier;
         }

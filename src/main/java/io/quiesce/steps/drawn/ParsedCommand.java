@@ -60,7 +60,7 @@ public record ParsedCommand(
         CommandPace pace,
         ExpectedResult expected) {
 
-    /** How long one round waits for a running change, so that no thread is held for hours. */
+    /** How long a node may take to answer the launch or a poll of a change. */
     private static final Duration SLICE = Duration.ofMinutes(1);
 
     /** The minimum timeout. Lets the step fetch a result after the time limit, for example after a crash. */
@@ -150,7 +150,8 @@ public record ParsedCommand(
         if (!isChange) {
             return Command.readOnly(ID, filled(line, target), deadline);
         }
-        Command change = Command.change(ID, filled(line, target), Collections.min(List.of(deadline, SLICE)));
+        Command change = Command.change(ID, filled(line, target), Collections.min(List.of(deadline, SLICE)))
+                .polled();
         boolean isParsed =
                 expected.keepAs().isPresent() && !expected.answer().how().equals(AnswerFormat.CODE);
         return isParsed ? change : change.inHostLocale();

@@ -1,7 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.database.TransientErrors;
-import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
@@ -43,7 +42,7 @@ final class EndMissedRun implements Step {
     }
 
     private String why(WaitingRun run) {
-        String late = "It had not begun by %s.".formatted(TimeFormat.text(run.missedAt()));
+        String late = StartWindow.tooLate(run.missedAt());
         if (plans.find(run.lock().runId()).map(StoredPlan::approvedBy).isEmpty()) {
             return late
                     + (run.hasLock()

@@ -4,6 +4,7 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
@@ -12,6 +13,7 @@ import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.steps.planning.RebootsSinceApproval;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,6 +39,8 @@ final class EventsWhileWaiting {
     private final DeployedDiagram diagrams;
     private final ChildRuns children;
     private final ReadOnlyRuns readOnlyRuns;
+    private final Downtimes downtimes;
+    private final RebootsSinceApproval reboots;
 
     EventsWhileWaiting(
             SiteClusters siteClusters,
@@ -45,7 +49,9 @@ final class EventsWhileWaiting {
             OpenChanges changes,
             DeployedDiagram diagrams,
             ChildRuns children,
-            ReadOnlyRuns readOnlyRuns) {
+            ReadOnlyRuns readOnlyRuns,
+            Downtimes downtimes,
+            RebootsSinceApproval reboots) {
         this.siteClusters = siteClusters;
         this.inventory = inventory;
         this.battery = battery;
@@ -53,12 +59,17 @@ final class EventsWhileWaiting {
         this.diagrams = diagrams;
         this.children = children;
         this.readOnlyRuns = readOnlyRuns;
+        this.downtimes = downtimes;
+        this.reboots = reboots;
     }
 
     /** Call it once the plan has been made again. */
     List<PlanChange> find(WaitingRun run) {
         ClusterLock lock = run.lock();
-        List<PlanChange> events = new ArrayList<>();
+        List<PlanChange> events = new ArrayList<>(reboots.find(lock.runId(), lock.runId()));
+        downtimes
+                .findHolding(lock.runId())
+                .ifPresent(downtime -> events.add(new PlanChange("downtime", lock.cluster(), downtime.sentence())));
         if (diagrams.isSuperseded(lock.runId())) {
             events.add(new PlanChange("new version", lock.runbook(), SUPERSEDED));
         }

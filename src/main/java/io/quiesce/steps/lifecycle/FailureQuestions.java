@@ -3,6 +3,7 @@ package io.quiesce.steps.lifecycle;
 import static io.quiesce.record.transcript.decisions.Decision.RETRY;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.core.basics.Starter;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.SupersededException;
@@ -95,7 +96,7 @@ final class FailureQuestions {
     }
 
     void answer(String task, String answer, String comment) {
-        identity.setAuthentication(ITSELF, List.of(OPERATOR));
+        identity.setAuthentication(ITSELF, List.of(OPERATOR, Starter.QUIESCE));
         try {
             forms.submitTaskForm(task, Map.of("decision", answer, "comment", comment));
         } finally {

@@ -10,6 +10,7 @@ import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.plan.PlanChanges;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.series.Pace;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
@@ -45,7 +46,7 @@ public final class RetryOncePassed implements Step {
 
     private static final String REJECT = "reject";
 
-    /** The time limit, unless the series has a latest start. */
+    /** The time limit, unless the run or its series has a latest start. */
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     private final FailureQuestions questions;
@@ -58,6 +59,7 @@ public final class RetryOncePassed implements Step {
     private final RunValues values;
     private final Transcript transcript;
     private final DrainSettings settings;
+    private final StartWindow window;
 
     RetryOncePassed(
             FailureQuestions questions,
@@ -69,7 +71,8 @@ public final class RetryOncePassed implements Step {
             Battery battery,
             RunValues values,
             Transcript transcript,
-            DrainSettings settings) {
+            DrainSettings settings,
+            StartWindow window) {
         this.questions = questions;
         this.mayStop = mayStop;
         this.passingWait = passingWait;
@@ -80,6 +83,7 @@ public final class RetryOncePassed implements Step {
         this.values = values;
         this.transcript = transcript;
         this.settings = settings;
+        this.window = window;
     }
 
     /** @param approved the plan whose accepted warnings do not count */
@@ -157,10 +161,9 @@ public final class RetryOncePassed implements Step {
                         nodes, approved, REJECT, "The cause has passed. The series makes a new plan for this turn."));
     }
 
-    private static boolean isTooLate(StepContext context, Optional<Series> series) {
-        return series.map(Series::pace)
-                .filter(pace -> pace.notAfter() != null)
-                .map(pace -> pace.isTooLate(context.now()))
+    private boolean isTooLate(StepContext context, Optional<Series> series) {
+        return (series.isPresent() ? series.map(Series::pace).map(Pace::notAfter) : window.findEnd(context.runId()))
+                .map(context.now()::isAfter)
                 .orElseGet(() -> context.waited().compareTo(MAX_WAIT) > 0);
     }
 

@@ -1,6 +1,7 @@
 package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.basics.Starter;
+import io.quiesce.core.database.TransientErrors;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.core.refusal.RequestRefused;
@@ -8,8 +9,10 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.RecordedAbort;
 import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.PlanChange;
@@ -25,7 +28,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.camunda.bpm.engine.ProcessEngineException;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -47,6 +52,8 @@ final class TimedStart implements LateStart {
     private final ObjectProvider<Work> work;
     private final ObjectProvider<UndrawnAbort> aborts;
     private final TransactionTemplate transaction;
+    private final ClusterLocks locks;
+    private final Downtimes downtimes;
 
     TimedStart(
             WaitingRuns waiting,
@@ -59,7 +66,9 @@ final class TimedStart implements LateStart {
             Messenger messenger,
             ObjectProvider<Work> work,
             ObjectProvider<UndrawnAbort> aborts,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction,
+            ClusterLocks locks,
+            Downtimes downtimes) {
         this.waiting = waiting;
         this.locker = locker;
         this.events = events;
@@ -71,6 +80,8 @@ final class TimedStart implements LateStart {
         this.work = work;
         this.aborts = aborts;
         this.transaction = transaction;
+        this.locks = locks;
+        this.downtimes = downtimes;
     }
 
     /** Call it in the transaction that starts the run. */
@@ -82,6 +93,12 @@ final class TimedStart implements LateStart {
     @Override
     public Optional<WaitingRun> findWaiting(String runId) {
         return waiting.find(runId);
+    }
+
+    @Override
+    public boolean asksAgainNow(StepContext context, WaitingRun run) {
+        return !run.isMissed(context.now())
+                && downtimes.findHolding(context.runId()).isPresent();
     }
 
     @Override
@@ -145,21 +162,41 @@ final class TimedStart implements LateStart {
     }
 
     @Override
-    public void begin(String runId) {
-        transcript.write(() -> waiting.remove(runId));
+    public void begin(WaitingRun run) {
+        transcript.write(() -> {
+            locks.saveLatestStart(run.lock().runId(), run.missedAt());
+            waiting.remove(run.lock().runId());
+        });
     }
 
     /** Ends the run and tells people, unless it has begun or ended meanwhile. */
     void endAsMissed(String runId, Function<WaitingRun, String> why) {
-        transaction.executeWithoutResult(status -> waiting.findForUpdate(runId).ifPresent(run -> {
-            ClusterLock lock = run.lock();
-            String reason = Finding.abridged(why.apply(run));
-            transcript.note(runId, "The run has missed its start window, and has changed nothing. " + reason);
-            String text = "The run for %s was missed\n%s Nothing was changed."
-                    .formatted(TimeFormat.text(run.notBefore()), reason);
+        transaction.executeWithoutResult(
+                status -> waiting.findForUpdate(runId).ifPresent(run -> end(run.lock(), why.apply(run), true)));
+    }
+
+    /** Ends a run that holds its lock. Does nothing if the run has ended, or if it moves at this very moment. */
+    void endAsMissed(String runId, String why, boolean notifies) {
+        try {
+            transaction.executeWithoutResult(status -> locks.findHeldByRun(runId)
+                    .filter(any -> locks.runExists(runId))
+                    .ifPresent(lock -> end(lock, why, notifies)));
+        } catch (ProcessEngineException | DuplicateKeyException e) {
+            if (locks.runExists(runId) && !TransientErrors.isRace(e)) {
+                throw e;
+            }
+        }
+    }
+
+    private void end(ClusterLock lock, String why, boolean notifies) {
+        String runId = lock.runId();
+        String reason = Finding.abridged(why);
+        transcript.note(runId, "The run has missed its start window, and has changed nothing. " + reason);
+        if (notifies) {
+            String text = "The scheduled run was missed\n%s Nothing was changed.".formatted(reason);
             messenger.enqueue(new RunbookMessage(
                     "missed-" + runId, runId, lock.cluster(), lock.person(), lock.reason(), NOTIFIED, text));
-            aborts.getObject().abort(runId, new RecordedAbort(Starter.SCHEDULE, reason));
-        }));
+        }
+        aborts.getObject().abort(runId, new RecordedAbort(Starter.SCHEDULE, reason));
     }
 }

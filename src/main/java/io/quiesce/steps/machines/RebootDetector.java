@@ -102,6 +102,13 @@ public final class RebootDetector {
                 .toList();
     }
 
+    /** Probes the nodes of the run. A retry with the failure's objects accepts the reboots. */
+    public Optional<Failure> findUnexpected(StepContext context) {
+        return Optional.of(unexpected(context.runId(), context.lock().cluster(), context.runner(), false))
+                .filter(rebooted -> !rebooted.isEmpty())
+                .map(RebootDetector::failure);
+    }
+
     /** Whether one of these nodes has rebooted without the run's request, even if a person has accepted that. */
     public boolean hasRebootedUnexpectedly(StepContext context, List<String> nodes) {
         Stream<String> now = unexpected(context.runId(), context.lock().cluster(), context.runner(), false).stream()

@@ -44,6 +44,7 @@ final class RunMachines {
         List<NodeMachine> identities =
                 remaining.stream().map(SeenMachine::machine).toList();
         machines.save(runId, cluster, identities);
+        machines.saveBoots(runId, remaining);
         List<Finding> findings =
                 new ArrayList<>(MachineFindings.check(identities, allNodeNames(), machines.findLastApproved(cluster)));
         Map<String, String> holders = locks.take(runId, seen);

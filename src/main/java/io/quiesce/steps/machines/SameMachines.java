@@ -39,7 +39,7 @@ import org.springframework.stereotype.Component;
 /**
  * Proves before each change that the node is the approved machine, that no other run holds that machine, and that it
  * has not rebooted unexpectedly. The node compares itself with that machine as a part of the launch. A probe
- * comes first only if there is a doubt, and before a command that takes the node down.
+ * comes first only if there is a doubt, and before a command that takes the node down or carries a secret.
  *
  * <p>Before the first change of a step, the other nodes of the run are checked for reboots. Reboots are checked only
  * once a plan is approved, and only in steps whose failure reaches a person.
@@ -81,14 +81,6 @@ final class SameMachines implements MachineCheck {
                 .sendingThrough(new Guarded(context, step.getClass().getAnnotation(Described.class))::run);
     }
 
-    /**
-     * Whether a failure of this step reaches a person. Those of the clean-up and the health check do not, so a reboot
-     * is reported by the next step instead.
-     */
-    private static boolean canAsk(@Nullable Described described) {
-        return described != null && described.raisesStepFailed() && !described.refusesOnly();
-    }
-
     /** The runner of one round of a step, shared by the threads of its nodes. */
     private final class Guarded {
 
@@ -112,13 +104,13 @@ final class SameMachines implements MachineCheck {
             this.context = context;
             this.runId = context.runId();
             this.runner = context.runner();
-            this.canAsk = canAsk(described);
+            this.canAsk = Step.canAsk(described);
             this.polls = described != null && described.polls();
         }
 
         CommandResult run(Target target, Command command) {
             if (!command.kind().isChange()) {
-                return runner.run(target, command);
+                return command.secretNames().isEmpty() ? runner.run(target, command) : readWithSecrets(target, command);
             }
             // a request to go down is recorded with the boot that gets it, and its answer is settled against that boot
             boolean takesNodeDown = RebootCommands.takesNodeDown(command);
@@ -127,9 +119,16 @@ final class SameMachines implements MachineCheck {
             }
             begin(target);
             return expectedAt(target)
-                    .filter(any -> !takesNodeDown)
+                    .filter(any -> !takesNodeDown && command.secretNames().isEmpty())
                     .flatMap(expected -> launch(target, command, expected))
                     .orElseGet(() -> afterProbe(target, command, seen -> send(target, command, seen)));
+        }
+
+        /** Before the approval there is no machine to compare with, and the host key is the only proof. */
+        private CommandResult readWithSecrets(Target target, Command command) {
+            return machines.findApproved(runId).containsKey(target.node())
+                    ? afterProof(target, seen -> runner.run(target, command))
+                    : runner.run(target, command);
         }
 
         /** Empty for a silent node too, so that the record gets no change that has no chance to start. */
@@ -187,6 +186,13 @@ final class SameMachines implements MachineCheck {
         }
 
         private CommandResult afterProbe(Target target, Command command, Function<SeenMachine, CommandResult> then) {
+            return afterProof(target, seen -> heldByAnotherRun(seen)
+                    .or(() -> unexpectedReboot(target, seen, command.kind() == Command.Kind.LAST_ACT))
+                    .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
+                    .orElseGet(() -> then.apply(seen)));
+        }
+
+        private CommandResult afterProof(Target target, Function<SeenMachine, CommandResult> then) {
             Reading<SeenMachine> reading = MachineProbe.read(target, runner);
             if (reading instanceof Reading.NotRead<SeenMachine> silent) {
                 return silent.result() instanceof NotStarted
@@ -195,8 +201,6 @@ final class SameMachines implements MachineCheck {
             }
             SeenMachine seen = reading.orElseThrow();
             return otherMachine(seen.machine())
-                    .or(() -> heldByAnotherRun(seen))
-                    .or(() -> unexpectedReboot(target, seen, command.kind() == Command.Kind.LAST_ACT))
                     .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
                     .orElseGet(() -> then.apply(seen));
         }

@@ -15,6 +15,9 @@ public interface LateStart {
 
     Optional<WaitingRun> findWaiting(String runId);
 
+    /** Whether a downtime has ended the approval, so that the run asks for a new one without waiting for its time. */
+    boolean asksAgainNow(StepContext context, WaitingRun run);
+
     /** Takes the cluster lock if it is time. Returns empty once the run holds it, and otherwise the next round. */
     Optional<Outcome> awaitLock(StepContext context, WaitingRun run);
 
@@ -22,5 +25,5 @@ public interface LateStart {
     List<PlanChange> eventsSinceStart(WaitingRun run);
 
     /** Ends the waiting state, so that the run may send changes. */
-    void begin(String runId);
+    void begin(WaitingRun run);
 }

@@ -37,6 +37,7 @@ public final class ParentApproval implements StandingApproval {
     private final Transcript transcript;
     private final DeployedDiagram diagrams;
     private final Battery battery;
+    private final RebootsSinceApproval reboots;
 
     ParentApproval(
             ChildRuns children,
@@ -45,7 +46,8 @@ public final class ParentApproval implements StandingApproval {
             PlanTypes planTypes,
             Transcript transcript,
             DeployedDiagram diagrams,
-            Battery battery) {
+            Battery battery,
+            RebootsSinceApproval reboots) {
         this.children = children;
         this.plans = plans;
         this.machines = machines;
@@ -53,6 +55,7 @@ public final class ParentApproval implements StandingApproval {
         this.transcript = transcript;
         this.diagrams = diagrams;
         this.battery = battery;
+        this.reboots = reboots;
     }
 
     @Override
@@ -97,6 +100,7 @@ public final class ParentApproval implements StandingApproval {
         }
         Class<? extends PreflightResult> type = preflight.planType();
         List<PlanChange> changes = new ArrayList<>(otherMachines(planned.runId(), child.id()));
+        changes.addAll(reboots.find(planned.runId(), child.id()));
         changes.addAll(PlanChanges.betweenChecks(
                 agreed.document().checks(), now.document().checks()));
         changes.addAll(

@@ -87,13 +87,16 @@ final class RenewOldPlan implements Step {
         if (waiting.isEmpty()) {
             return check(context, storedPlan(context.runId()), Optional.empty());
         }
+        if (lateStart.asksAgainNow(context, waiting.get())) {
+            return check(context, storedPlan(context.runId()), waiting);
+        }
         return lateStart.awaitLock(context, waiting.get()).orElseGet(() -> {
             StoredPlan plan = storedPlan(context.runId());
             boolean isSeenSinceLock = plan.approvedBy() != null
                     && !plan.madeAt().isBefore(context.lock().takenAt());
             Outcome outcome = check(context, plan, waiting.filter(any -> !isSeenSinceLock));
             if (outcome instanceof Outcome.Done) {
-                lateStart.begin(context.runId());
+                lateStart.begin(waiting.get());
             }
             return outcome;
         });

@@ -24,6 +24,7 @@ import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.StackPackages;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
@@ -48,7 +49,6 @@ import org.springframework.stereotype.Component;
 final class DownloadPatches implements Step {
     private static final String SKIPPING =
             "The run drains these nodes anyway. The patch then downloads what it needs, and may fail for the same reason.";
-    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final PlanCheck plans;
     private final ChosenNodes nodes;
@@ -142,7 +142,7 @@ final class DownloadPatches implements Step {
         });
         waits.showNodes(context, "downloads", pending);
         return !pending.isEmpty()
-                ? Outcome.again(PAUSE)
+                ? Outcome.again(Pauses.forPolledChange(context.waited()))
                 : problems.outcome(
                                 name(),
                                 SKIPPING,

@@ -37,6 +37,7 @@ import io.quiesce.steps.machines.StackPackages;
 import io.quiesce.steps.openchanges.PatchResults;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
@@ -64,7 +65,6 @@ final class PatchHosts implements Step {
     private static final String ACCEPTING =
             "These nodes keep the new versions, and the run continues to their reboot. Other nodes may have the old ones.";
     private static final int MAX_NAMED = 20;
-    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final PlanCheck plans;
     private final RebootNodes nodes;
@@ -252,7 +252,7 @@ final class PatchHosts implements Step {
         }
         waits.showNodes(context, "patches", pending);
         return !pending.isEmpty()
-                ? Optional.of(Outcome.again(PAUSE))
+                ? Optional.of(Outcome.again(Pauses.forPolledChange(context.waited())))
                 : problems.outcome(
                         name(),
                         SKIPPING,

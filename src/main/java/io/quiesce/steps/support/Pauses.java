@@ -15,4 +15,9 @@ public final class Pauses {
         }
         return tenth.compareTo(longest) > 0 ? longest : tenth;
     }
+
+    /** The end of such a change wakes its step, so these pauses only delay a timeout. */
+    public static Duration forPolledChange(Duration waited) {
+        return after(waited.multipliedBy(5), Duration.ofSeconds(1), Duration.ofSeconds(30));
+    }
 }

@@ -10,6 +10,12 @@ public enum StepFailureReason implements FailureReason {
     NOT_CONFIRMED,
     /** A node has rebooted since the plan was made. */
     UNEXPECTED_REBOOT,
+    /** Quiesce was away for long, or its database was restored, and nobody has answered since. */
+    DOWNTIME,
+
+    /** The power failure for which the shutdown was approved in advance is over. */
+    POWER_IS_BACK,
+
     /** The step's inputs select no node. */
     NO_NODE_SELECTED,
     /** An input is invalid, or a placeholder cannot be filled in. */

@@ -49,6 +49,7 @@ final class OldRuns {
     /** The tables that hold a run's evidence by root id. Tables that others refer to come last. */
     static final List<String> EVIDENCE = List.of(
             "run_word",
+            "held_run",
             "sample",
             "decision",
             "path",

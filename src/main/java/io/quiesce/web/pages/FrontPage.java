@@ -10,6 +10,7 @@ import io.quiesce.runbooks.deploy.FolderRefusals;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runbooks.release.StoredRunbooks;
 import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.control.ReportObstacles;
 import io.quiesce.web.overview.Overview;
 import io.quiesce.web.visitor.Visitor;
 import org.springframework.stereotype.Controller;
@@ -32,6 +33,7 @@ final class FrontPage {
     private final Holds holds;
     private final Outlooks outlooks;
     private final StoredRunbooks stored;
+    private final ReportObstacles obstacles;
 
     FrontPage(
             Overview overview,
@@ -44,7 +46,8 @@ final class FrontPage {
             ClusterPrivileges privileges,
             Holds holds,
             Outlooks outlooks,
-            StoredRunbooks stored) {
+            StoredRunbooks stored,
+            ReportObstacles obstacles) {
         this.stored = stored;
         this.overview = overview;
         this.folderRefusals = folderRefusals;
@@ -56,6 +59,7 @@ final class FrontPage {
         this.privileges = privileges;
         this.holds = holds;
         this.outlooks = outlooks;
+        this.obstacles = obstacles;
     }
 
     /**
@@ -77,6 +81,7 @@ final class FrontPage {
             model.addAttribute("canFail", !failures.clusters().isEmpty());
             model.addAttribute("failures", failures);
             model.addAttribute("outlooks", outlooks);
+            model.addAttribute("obstacles", obstacles);
             model.addAttribute("inAdvance", approvals.findOpen());
         }
         return "home";

@@ -10,6 +10,7 @@ import io.quiesce.automation.powerfailure.PowerReportOutcome;
 import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.web.control.ClusterPrivileges;
+import io.quiesce.web.control.ReportObstacles;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.RunSentences;
 import io.quiesce.web.visitor.Visitor;
@@ -41,6 +42,7 @@ final class PowerFailureApi {
     private final Clock clock;
     private final ClusterPrivileges privileges;
     private final Outlooks outlooks;
+    private final ReportObstacles obstacles;
 
     PowerFailureApi(
             PowerFailures failures,
@@ -48,21 +50,24 @@ final class PowerFailureApi {
             IdentityService identity,
             Clock clock,
             ClusterPrivileges privileges,
-            Outlooks outlooks) {
+            Outlooks outlooks,
+            ReportObstacles obstacles) {
         this.failures = failures;
         this.approvals = approvals;
         this.identity = identity;
         this.clock = clock;
         this.privileges = privileges;
         this.outlooks = outlooks;
+        this.obstacles = obstacles;
     }
 
     /**
      * Says whether a cluster's shutdown is approved, should its power fail now.
      *
      * @param outlook null unless it is approved and has been checked
+     * @param warnings what may keep a report from arriving
      */
-    record Ready(String cluster, boolean approved, String text, @Nullable Outlook outlook) {}
+    record Ready(String cluster, boolean approved, String text, @Nullable Outlook outlook, List<String> warnings) {}
 
     /** Lets a person who sets up a daemon test its access. Changes nothing. */
     @GetMapping("/power-failure")
@@ -75,7 +80,7 @@ final class PowerFailureApi {
 
     private Ready ready(String cluster, List<String> known) {
         if (!known.contains(cluster)) {
-            return new Ready(cluster, false, RunSentences.cannotShutDown(known), null);
+            return new Ready(cluster, false, RunSentences.cannotShutDown(known), null, List.of());
         }
         String obstacle = RunSentences.NOT_APPROVED;
         for (Approval approval : approvals.findOpen()) {
@@ -86,12 +91,13 @@ final class PowerFailureApi {
                             cluster,
                             true,
                             "Its shutdown is approved until %s.".formatted(approval.until()),
-                            outlooks.find(cluster).orElse(null));
+                            outlooks.find(cluster).orElse(null),
+                            obstacles.sentences(approval));
                 }
                 obstacle = lack.get();
             }
         }
-        return new Ready(cluster, false, obstacle, null);
+        return new Ready(cluster, false, obstacle, null, List.of());
     }
 
     /** @param clusters the clusters that are losing power; an empty list never means all */
@@ -117,10 +123,13 @@ final class PowerFailureApi {
         return states.contains(ReportState.ignored) ? HttpStatus.OK : HttpStatus.ACCEPTED;
     }
 
+    /** @param keepsLoad whether the UPS will go on supplying the hosts, because it has not begun its own shutdown */
     @DeleteMapping("/power-failure")
     List<PowerReportOutcome> back(
-            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
-        return report(clusters, visitor, own -> failures.reportRestored(own, visitor.person()));
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
+            @RequestParam(defaultValue = "false") boolean keepsLoad,
+            Visitor visitor) {
+        return report(clusters, visitor, own -> failures.reportRestored(own, visitor.person(), keepsLoad));
     }
 
     /** Handles a report without the caller's rights in the engine, because a power supply's login sees no runs. */

@@ -37,7 +37,7 @@ class PowerFailureRowsTest {
         report(0, "lab");
         report(0, "other");
 
-        after(1).markPowerBack("lab", "ups");
+        after(1).markPowerBack("lab", "ups", true);
 
         assertThat(report(2, "lab").failedAt()).isEqualTo(FIRST.plusSeconds(2));
         assertThat(report(2, "other").failedAt()).isEqualTo(FIRST);
@@ -88,7 +88,7 @@ class PowerFailureRowsTest {
     @Test
     void noMoveIsMadeThatWasDecidedBeforeThePowerCameBack() {
         PowerFailure seen = report(0, "lab");
-        after(1).markPowerBack("lab", "ups");
+        after(1).markPowerBack("lab", "ups", true);
 
         assertThat(after(1).claim(seen, false)).isFalse();
     }

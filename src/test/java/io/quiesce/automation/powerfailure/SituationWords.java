@@ -7,6 +7,7 @@ import io.quiesce.automation.powerfailure.Situation.Host;
 import io.quiesce.automation.powerfailure.Situation.Question;
 import io.quiesce.automation.powerfailure.Situation.Shutdown;
 import io.quiesce.automation.powerfailure.Situation.Stage;
+import io.quiesce.automation.powerfailure.Situation.Topic;
 import io.quiesce.automation.powerfailure.Situation.WaitingPlan;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
@@ -104,6 +105,7 @@ final class SituationWords {
                 ago("reported", reported),
                 null,
                 has("back") ? NOW : null,
+                false,
                 has("doubted"),
                 false,
                 1);
@@ -116,9 +118,9 @@ final class SituationWords {
                 failure,
                 has("nobody") ? Optional.empty() : oneOf(List.of(IfNotReady.values())),
                 oneOf(List.of(Stage.UNAPPROVED, Stage.APPROVED))
-                        .map(stage -> new Shutdown("run", stage, has("site"), ago("run", 90), link)),
+                        .map(stage -> new Shutdown("run", stage, has("site"), has("held"), ago("run", 90), link)),
                 oneOf(List.of(Stage.FINISHED, Stage.STOPPED))
-                        .map(stage -> new Shutdown("last", stage, false, NOW.minusSeconds(50), link)),
+                        .map(stage -> new Shutdown("last", stage, false, false, NOW.minusSeconds(50), link)),
                 has("locked") ? List.of(new Holder("other", has("yields"), !has("part"))) : List.of(),
                 has("since") ? List.of(RunbookPurpose.valueOf(values.get("since"))) : List.of(),
                 questions(),
@@ -144,7 +146,8 @@ final class SituationWords {
                         has("blocked"),
                         has("changed"),
                         has("bmc") ? List.of(new Target("lab", "n0")) : List.of()));
-        return List.of(new Question(task, "lab", "Why.", plan, has("explained")));
+        Topic topic = has("explained") ? Topic.LEFT_OUT : has("mains") ? Topic.POWER_IS_BACK : Topic.OTHER;
+        return List.of(new Question(task, has("neighbour") ? "other" : "lab", "Why.", plan, topic));
     }
 
     private Host host(String name) {

@@ -14,6 +14,7 @@ import io.quiesce.run.step.StepContext;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
@@ -69,8 +70,8 @@ public class CrashHook {
             }
 
             @Override
-            public CommandRunner gated(StepContext recorded, Step step) {
-                return chain.gated(recorded, unwrapped(step));
+            public Outcome runGated(StepContext recorded, Step step, Function<StepContext, Outcome> round) {
+                return chain.runGated(recorded, unwrapped(step), round);
             }
         });
     }

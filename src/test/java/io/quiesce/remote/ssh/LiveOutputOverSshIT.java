@@ -40,7 +40,7 @@ final class LiveOutputOverSshIT extends OneSshNode {
 
     private Command change(String line) {
         return Command.change("job", line, POLL)
-                .withJob(new Command.Job(false, Optional.of(listener), ExpectedMachine.ANY));
+                .withJob(new Command.Job(false, Optional.of(listener), ExpectedMachine.ANY, false));
     }
 
     private Printed pollUntilPrinted(Command change, long outBytes) {
@@ -103,7 +103,8 @@ final class LiveOutputOverSshIT extends OneSshNode {
 
     @Test
     void aPollNeverStartsAJobWhoseDirectoryIsGone() {
-        Command poll = change("touch started").withJob(new Command.Job(true, Optional.empty(), ExpectedMachine.ANY));
+        Command poll =
+                change("touch started").withJob(new Command.Job(true, Optional.empty(), ExpectedMachine.ANY, false));
 
         CommandResult result = runner.run(NODE, poll.withDeadline(PATIENCE));
 

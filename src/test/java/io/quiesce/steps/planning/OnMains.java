@@ -63,4 +63,9 @@ final class OnMains implements Battery {
     public Optional<Set<String>> findToleratedInAdvance(String runId, String cluster) {
         return Optional.empty();
     }
+
+    @Override
+    public Optional<Instant> findEndOfFailure(String runId, String cluster) {
+        return Optional.empty();
+    }
 }

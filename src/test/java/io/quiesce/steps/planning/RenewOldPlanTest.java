@@ -112,7 +112,12 @@ class RenewOldPlanTest {
         }
 
         @Override
-        public void begin(String runId) {
+        public boolean asksAgainNow(StepContext context, WaitingRun run) {
+            throw new AssertionError("no run waits");
+        }
+
+        @Override
+        public void begin(WaitingRun run) {
             throw new AssertionError("no run waits");
         }
     }

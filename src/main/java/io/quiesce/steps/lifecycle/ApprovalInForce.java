@@ -1,0 +1,195 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.NodeScope;
+import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.record.transcript.ChangeEntries;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.remote.hosts.RebootCommands;
+import io.quiesce.run.execution.Downtimes;
+import io.quiesce.run.gate.ApprovalTerm;
+import io.quiesce.run.gate.CommandGate;
+import io.quiesce.run.lock.Battery;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.machines.RebootDetector;
+import io.quiesce.steps.support.PresenceProbe;
+import io.quiesce.steps.support.StepFailureReason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The one place that decides whether an approval still holds. It ends with a {@link Downtime}, with the power failure
+ * for which it was given in advance, and with the run's {@link StartWindow}. Thread-safe.
+ *
+ * <p>A change that is held back counts as not sent, so that the step still collects its running changes and stores its
+ * progress. The question then replaces whatever the step has made of that.
+ */
+@Component
+final class ApprovalInForce implements ApprovalTerm {
+
+    /** Begins the object of either question. A decision covers only the end of an approval that it was shown. */
+    static final String OBJECT_PREFIX = "approval-ended:";
+
+    private static final int MAX_NAMED = 10;
+
+    private final Downtimes downtimes;
+    private final StartWindow window;
+    private final Battery battery;
+    private final ClusterLocks locks;
+    private final Transcript transcript;
+    private final ChangeEntries entries;
+    private final Decisions decisions;
+    private final PresenceProbe presence;
+    private final RebootDetector reboots;
+
+    ApprovalInForce(
+            Downtimes downtimes,
+            StartWindow window,
+            Battery battery,
+            ClusterLocks locks,
+            Transcript transcript,
+            ChangeEntries entries,
+            Decisions decisions,
+            PresenceProbe presence,
+            RebootDetector reboots) {
+        this.downtimes = downtimes;
+        this.window = window;
+        this.battery = battery;
+        this.locks = locks;
+        this.transcript = transcript;
+        this.entries = entries;
+        this.decisions = decisions;
+        this.presence = presence;
+        this.reboots = reboots;
+    }
+
+    private record Ended(StepFailureReason reason, Instant at, String sentence) {
+
+        String object() {
+            return OBJECT_PREFIX + at;
+        }
+    }
+
+    @Override
+    public Outcome runWithin(StepContext context, Step step, Function<StepContext, Outcome> round) {
+        Described described = step.getClass().getAnnotation(Described.class);
+        // before the round, because a step records a change as in effect before it sends it
+        if (described != null
+                && (described.changes() != NodeScope.NONE || context.round() > 0)
+                && window.endIfMissed(context)) {
+            return Outcome.again(Duration.ofSeconds(1));
+        }
+        AtomicReference<@Nullable Ended> refusal = new AtomicReference<>();
+        Supplier<Optional<Ended>> beforePowerOff = SingletonSupplier.of(() -> findEndOfPowerFailure(context));
+        Outcome outcome = round.apply(context.with(context.runner().sendingThrough((target, command) -> {
+            Optional<Ended> ended = findEnd(context, target, command, beforePowerOff);
+            if (ended.isEmpty()) {
+                return context.runner().run(target, command);
+            }
+            refusal.set(ended.get());
+            return new NotStarted(Reason.BUSY, ended.get().sentence() + " A person must answer first");
+        })));
+        Ended ended = refusal.get();
+        // a step that cannot ask reports the change as not sent, and its diagram asks about that
+        if (ended == null || !Step.canAsk(described) || isCollecting(context, outcome)) {
+            return outcome;
+        }
+        return Outcome.failed(question(context, ended));
+    }
+
+    private Optional<Ended> findEnd(
+            StepContext context, Target target, Command command, Supplier<Optional<Ended>> beforePowerOff) {
+        if (!CommandGate.isChange(command)) {
+            return Optional.empty();
+        }
+        return downtimes
+                .findHolding(context.runId())
+                .map(downtime -> new Ended(StepFailureReason.DOWNTIME, downtime.until(), downtime.sentence()))
+                .or(() -> RebootCommands.takesNodeDown(command) ? beforePowerOff.get() : Optional.empty())
+                .filter(any -> !isPoll(context, target, command));
+    }
+
+    /** A cluster that is partly off finishes. */
+    private Optional<Ended> findEndOfPowerFailure(StepContext context) {
+        String runId = context.runId();
+        return battery.findEndOfFailure(runId, context.lock().cluster())
+                .map(end -> new Ended(
+                        StepFailureReason.POWER_IS_BACK,
+                        end,
+                        "This shutdown was approved in advance for a power failure, which ended at %s."
+                                .formatted(TimeFormat.text(end))))
+                .filter(any -> !locks.isApprovedByPerson(runId)
+                        && transcript.powerOffRequests(runId).isEmpty())
+                .filter(ended -> !decisions
+                        .objects(runId, decision -> decision.is(Decision.RETRY))
+                        .contains(ended.object()));
+    }
+
+    /** The engine may have stopped before the node confirmed a launch. Then only the node knows. */
+    private boolean isPoll(StepContext context, Target target, Command change) {
+        String id = context.jobId(target, change);
+        return ChangeEntries.isFollowed(change)
+                && (entries.isLaunched(id)
+                        || (transcript.hasSent(context.runId(), target, change.withId(id))
+                                && context.runner()
+                                                .run(target, change.withId(id).arrivalProbe())
+                                        instanceof Exited found
+                                && found.ok()));
+    }
+
+    private boolean isCollecting(StepContext context, Outcome outcome) {
+        return outcome instanceof Outcome.Again && entries.hasRunning(context.workId());
+    }
+
+    private Failure question(StepContext context, Ended ended) {
+        Optional<Failure> rebooted = reboots.findUnexpected(context);
+        List<String> objects = new ArrayList<>(List.of(ended.object()));
+        rebooted.ifPresent(failure -> objects.addAll(failure.objects()));
+        String text = "%s %s%s"
+                .formatted(
+                        ended.sentence(),
+                        describeHosts(context),
+                        rebooted.map(failure -> " Rebooted since the plan was made: %s.".formatted(failure.node()))
+                                .orElse(""));
+        return Failure.of(ended.reason(), "Check the approval", text)
+                .withObjects(objects)
+                .withSkipMeaning("Nothing can be skipped here.");
+    }
+
+    private String describeHosts(StepContext context) {
+        List<Target> hosts =
+                Target.listOf(context.lock().cluster(), context.cluster().nodeNames());
+        Map<String, List<String>> byState = new TreeMap<>();
+        presence.ask(hosts, context.runner()).forEach((host, seen) -> byState.computeIfAbsent(
+                        seen.answers() ? "Answering now" : seen.isProvedOff() ? "Off" : "Silent",
+                        any -> new ArrayList<>())
+                .add(host.node()));
+        return byState.entrySet().stream()
+                .map(state -> "%s: %s.".formatted(state.getKey(), Naming.firstFew(state.getValue(), MAX_NAMED)))
+                .collect(Collectors.joining(" "));
+    }
+}
