@@ -66,7 +66,7 @@ public final class H2Space {
         }
     }
 
-    static void rewriteSparseChunks(Connection connection) throws SQLException {
+    public static void rewriteSparseChunks(Connection connection) throws SQLException {
         storeOf(connection).compact(ALL_PERCENT, BYTES_PER_ROUND);
     }
 

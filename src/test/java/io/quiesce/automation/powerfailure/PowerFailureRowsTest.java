@@ -110,7 +110,7 @@ class PowerFailureRowsTest {
                         insert into yielding_run values ('patching', 'yielding', 'ups', now())""")
                 .update();
 
-        TestRows.migrate(database, "69");
+        TestRows.migrate(database, "81");
 
         assertThat(new PowerFailureRows(old, Clock.systemUTC()).findUnsettled())
                 .allMatch(failure -> failure.reportedBy().equals("ups"))

@@ -100,7 +100,7 @@ class UpsScriptTest {
         "quiesce-power-failure back, DELETE east",
         "onbattery myups 1 1, POST east",
         "onbattery back 1 1, POST east",
-        "offbattery myups 1 1, DELETE east"
+        "offbattery myups 1 1, DELETE east&keepsLoad=true"
     })
     void reportsTheDocumentedEvents(String line, String request) throws Exception {
         call(line);
@@ -128,6 +128,33 @@ class UpsScriptTest {
         call(NAME + " " + word);
 
         assertThat(requests).hasSize(sent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OL, DELETE east&keepsLoad=true",
+        "OL CHRG LB, DELETE east&keepsLoad=true",
+        "FSD OL, DELETE east",
+        "'', DELETE east"
+    })
+    void promisesTheLoadOnlyIfNutShowsNoForcedShutdown(String status, String request) throws Exception {
+        program("upsc", "echo " + status);
+        environment.putAll(Map.of("QUIESCE_UPS", "myups", "NOTIFYTYPE", "ONLINE", "UPSNAME", "myups"));
+
+        call(NAME + " back");
+
+        assertThat(requests).containsExactly(request);
+    }
+
+    @Test
+    void doesNotPromiseTheLoadOnceApcupsdHasBegunItsShutdown() throws Exception {
+        environment.put(
+                "QUIESCE_POWERFAIL",
+                Files.createFile(folder.resolve("powerfail")).toString());
+
+        call("offbattery myups 1 1");
+
+        assertThat(requests).containsExactly("DELETE east");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretMaskTest {
@@ -129,5 +130,35 @@ class SecretMaskTest {
         String filler = "%20x".repeat(65_535);
 
         assertThat(mask.hide((filler + "%c3%A9%2B50%2541+off!").repeat(3))).isEqualTo((filler + "[masked]").repeat(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            Curl error (7) for https://deploy:s3cr3t@mirror/x | Curl error (7) for https://deploy:[masked]@mirror/x
+            key = AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==    | key = AQ[masked]
+            token ghp_0123456789abcdefghij expired            | token ghp_[masked] expired
+            """)
+    void hidesWhatLooksLikeASecretWithoutKnowingIt(String text, String shown) {
+        assertThat(mask.hide(text)).isEqualTo(shown);
+    }
+
+    @Test
+    void hidesAPrivateKeyOfWhichOnlyAPartWasKept() {
+        String begin = "-----BEGIN OPENSSH PRIVATE KEY-----\n";
+        String end = "-----END OPENSSH PRIVATE KEY-----\n";
+
+        assertThat(mask.hide(begin + "b3BlbnNz\naC1rZXkt\n" + end)).isEqualTo(begin + "[masked]\n[masked]\n" + end);
+        assertThat(mask.hide(begin + "b3BlbnNz\naC1r")).isEqualTo(begin + "[masked]\n[masked]");
+        assertThat(mask.hideAtStart("bnNz\naC1rZXkt\n" + end)).isEqualTo("[masked]\n[masked]\n" + end);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"https://mirror:8443/debian", "ssh://git@host/repo", "PasswordAuthentication no", "token: 3000"})
+    void keepsTextThatOnlyResemblesASecret(String text) {
+        assertThat(mask.hide(text)).isEqualTo(text);
     }
 }

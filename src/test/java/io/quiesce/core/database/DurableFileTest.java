@@ -127,6 +127,9 @@ class DurableFileTest {
             jdbc.sql("set retention_time " + (random.nextInt(4) == 0 ? 600_000 : 0))
                     .update();
             for (int i = 0; i < COMMITS; i++) {
+                if (random.nextBoolean()) {
+                    H2Space.rewriteSparseChunks(connection);
+                }
                 commit(jdbc, random.nextInt(ROWS));
                 cuts.add(new Cut(disk.cut(random), committed));
             }

@@ -10,6 +10,7 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.CommandSecrets;
+import io.quiesce.core.command.ExpectedMachine;
 import io.quiesce.core.command.FilledLine;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Script;
@@ -158,6 +159,45 @@ class SecretRunnerTest {
 
         assertThat(runner().run(NODE, Command.readOnly("a", "vxprint", LIMIT)))
                 .isEqualTo(new Exited(0, Output.of("zq-database"), Output.of("[masked]")));
+    }
+
+    private String shownBy(SecretRunner runner, String id, String printed) {
+        answer = new Exited(0, Output.of(printed), Output.EMPTY);
+        Command command = Command.readOnly("a", "cat db.conf", LIMIT).fromUser().withId(id);
+        return ((Exited) runner.run(NODE, command)).out().text();
+    }
+
+    @Test
+    void theNextRunMasksARotatedSecretThatItDoesNotName() throws Exception {
+        SecretRunner runner = runner();
+        Files.writeString(folder.resolve("file"), "zq-january");
+        shownBy(runner, "first.a", "");
+
+        Files.writeString(folder.resolve("file"), "zq-february");
+
+        assertThat(shownBy(runner, "second.a", "zq-february")).isEqualTo("[masked]");
+    }
+
+    @Test
+    void aSecretThatCouldNotBeFetchedIsTriedAgainInTheSameRun() throws Exception {
+        SecretRunner runner = runner();
+        shownBy(runner, "run.a", "");
+
+        Files.writeString(folder.resolve("file"), "zq-store-is-back");
+
+        assertThat(shownBy(runner, "run.b", "zq-store-is-back")).isEqualTo("[masked]");
+    }
+
+    @Test
+    void aPollCarriesNoSecret() {
+        Command poll = Command.change("a", "echo $QUIESCE_SECRET_DB", LIMIT)
+                .fromUser()
+                .withJob(new Command.Job(true, Optional.empty(), ExpectedMachine.ANY, true));
+
+        runner().run(NODE, poll);
+
+        assertThat(lastGiven().values()).isEmpty();
+        assertThat(lastGiven().maskable()).isNotEmpty();
     }
 
     private final class Shells implements CommandRunner {

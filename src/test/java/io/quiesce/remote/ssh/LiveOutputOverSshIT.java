@@ -2,6 +2,7 @@ package io.quiesce.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,5 +113,54 @@ final class LiveOutputOverSshIT extends OneSshNode {
         assertThat(result).isInstanceOfSatisfying(ConnectionLost.class, lost -> assertThat(lost.hasEnded())
                 .isTrue());
         assertThat(server.home.resolve("started")).doesNotExist();
+    }
+
+    @Test
+    void aCommandCannotEraseItsEarlierOutput() {
+        String line = "echo early; echo early >&2; echo late > /dev/stderr; echo late | tee /dev/stdout; exit 3";
+
+        assertThat(runner.run(NODE, change(line).withDeadline(PATIENCE)))
+                .isEqualTo(new Exited(3, Output.of("early\nlate\nlate\n"), Output.of("early\nlate\n")));
+    }
+
+    @Test
+    void aDaemonThatKeepsTheOutputOpenNeitherDelaysTheResultNorDiesOfIt() throws IOException {
+        String line = "(true" + WAIT + "echo still here; touch survived) & echo started";
+
+        assertThat(runner.run(NODE, change(line).withDeadline(PATIENCE)))
+                .isEqualTo(new Exited(0, Output.of("started\n"), Output.EMPTY));
+
+        go();
+        await().atMost(PATIENCE).until(() -> Files.exists(server.home.resolve("survived")));
+    }
+
+    @Test
+    void aPollReturnsWhileTheJobRunsAndItsEndWakesTheStep() throws IOException {
+        AtomicBoolean isWoken = new AtomicBoolean();
+        Optional<OutputListener> step = Optional.of(new OutputListener() {
+            @Override
+            public boolean printed(Output out, Output err) {
+                return true;
+            }
+
+            @Override
+            public boolean wakeStep() {
+                isWoken.set(true);
+                return true;
+            }
+        });
+        Command launch =
+                change("true" + WAIT + "exit 3").withJob(new Command.Job(false, step, ExpectedMachine.ANY, true));
+        Command poll = launch.withDeadline(Duration.ofHours(1))
+                .withJob(new Command.Job(true, step, ExpectedMachine.ANY, true));
+        assertThat(runner.run(NODE, launch)).isInstanceOf(TimedOut.class);
+
+        assertThat(assertTimeoutPreemptively(PATIENCE, () -> runner.run(NODE, poll)))
+                .isInstanceOf(TimedOut.class);
+        assertThat(isWoken).isFalse();
+        go();
+
+        await().atMost(PATIENCE).untilTrue(isWoken);
+        assertThat(runner.run(NODE, poll)).isEqualTo(new Exited(3, Output.EMPTY, Output.EMPTY));
     }
 }

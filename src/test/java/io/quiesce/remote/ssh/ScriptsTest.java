@@ -101,9 +101,10 @@ class ScriptsTest {
 
     @Test
     void theOutputOfADaemonIsDiscardedOnceItsFileIsDeleted() throws Exception {
-        String daemon = "(echo chatter; until [ -e end ]; do sleep 0.1; done) & echo $! > daemon.pid";
+        String daemon = "(echo chatter; until [ -e end ]; do sleep 0.1; done) &";
         assertThat(output(start(launch(daemon, Duration.ofMinutes(1))))).contains("quiesce exited 0");
-        Path out = Path.of("/proc", Files.readString(home.resolve("daemon.pid")).strip(), "fd/1");
+        // a second name keeps the file in view after its deletion
+        Path out = Files.createLink(home.resolve("out"), home.resolve(".quiesce/one/out"));
         try {
             await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(out) > 0);
 
@@ -112,7 +113,9 @@ class ScriptsTest {
             await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(out) == 0);
         } finally {
             Files.createFile(home.resolve("end"));
-            await().atMost(Duration.ofMinutes(1)).until(() -> !Files.exists(out));
+            assertThat(start("flock out true").waitFor())
+                    .as("the end of all that had the file open")
+                    .isZero();
         }
     }
 

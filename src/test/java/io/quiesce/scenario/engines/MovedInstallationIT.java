@@ -60,7 +60,10 @@ class MovedInstallationIT {
         Forked copy = quiesce("database", "copy", "--to", url);
 
         assertThat(copy.awaitEnd()).as(copy::output).isZero();
-        assertThat(copy.output()).contains("intact up to seal", "resume the same runs");
+        assertThat(copy.output()).contains("intact up to seal", "The server now refuses");
+        Forked onOldFile = quiesce("--server.port=0");
+        assertThat(onOldFile.awaitEnd()).isNotZero();
+        assertThat(onOldFile.output()).contains("was copied to PostgreSQL").doesNotContain("\tat ");
         try (Forked server = quiesce("--server.port=0", "--spring.datasource.url=" + url, "--quiesce.lab-pace=0.05")) {
             int port = server.awaitPort();
             Desk.Answer report = new Desk(port, "powersupply", token).post("/power-failure?cluster=" + CLUSTER, null);

@@ -59,6 +59,9 @@ final class Upgrade implements AutoCloseable {
             // these copies name the ports and keys of the lab that made the archive
             database.sql("delete from run_inventory").update();
         }
+        // as if the earlier release had stopped a moment ago
+        database.sql("insert into engine values ('earlier', 'earlier', 'here', current_timestamp, current_timestamp)")
+                .update();
         meanwhile.accept(database);
         String url = store == Store.H2 ? Forked.database(directory) : copyToPostgres(directory);
         lab = Forked.lab(directory, PACE);

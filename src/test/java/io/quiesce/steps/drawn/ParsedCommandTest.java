@@ -197,14 +197,16 @@ class ParsedCommandTest {
     }
 
     @Test
-    void anActIsDetachedAndAskedAfterOnceAMinuteUnderOneId() {
+    void aChangeIsDetachedAndPolledUnderOneId() {
         ParsedCommand order = order(Map.of("acts", "yes", "within", "PT90S"));
 
         assertThat(order.command(M1, NOTHING))
                 .isEqualTo(Command.change("run-command", "sync-state --brief", Duration.ofMinutes(1))
+                        .polled()
                         .inHostLocale());
         assertThat(order.command(M1, Duration.ofMinutes(1)))
                 .isEqualTo(Command.change("run-command", "sync-state --brief", Duration.ofSeconds(30))
+                        .polled()
                         .inHostLocale());
     }
 

@@ -62,7 +62,7 @@ class DowntimeStoriesIT extends SeriesStory<ScriptedHosts> {
 
         StoryRun.Question question = run.asks(FAILURE).because(StepFailureReason.DOWNTIME);
         assertThat(question.shows("failure").path("text").asText())
-                .contains("away for 3 d", "Answering now: db-1 and db-2.", "Rebooted since the plan was made: db-2.");
+                .contains("away for 72 h", "Answering now: db-1, db-2.", "Rebooted since the plan was made: db-2.");
         assertThat(hosts.off()).isEmpty();
         question.refuses("operator", "skip", "Nothing can be skipped").answer("retry");
         run.endsAt(OFF);
@@ -89,21 +89,6 @@ class DowntimeStoriesIT extends SeriesStory<ScriptedHosts> {
         question.answer("abandon");
         run.until("its end", () -> !run.isLocked());
         assertThat(hosts.off()).isEmpty();
-    }
-
-    @Test
-    void anAnswerByQuiesceItselfDoesNotCount() {
-        StoryRun run = start(SHUTDOWN).approve();
-        hosts.fault("db-1", Fault.UNREACHABLE);
-        run.asks(FAILURE);
-        List<String> before = hosts.changes();
-
-        time.beAway(Duration.ofMinutes(31));
-        hosts.fix("db-1", Fault.UNREACHABLE);
-
-        run.until("the automatic retry", () -> run.decisions().contains("Quiesce retry"));
-        run.asks(FAILURE).because(StepFailureReason.DOWNTIME);
-        assertThat(hosts.changes()).isEqualTo(before);
     }
 
     @Test

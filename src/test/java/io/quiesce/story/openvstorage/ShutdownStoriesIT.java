@@ -184,6 +184,24 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(run.decisions()).containsExactly("operator approve", "Quiesce retry");
     }
 
+    @Test
+    void thatAutomaticAnswerDoesNotRenewTheApprovalAfterAnAbsence() {
+        hosts.fault("ovs-e1", Fault.DEAF_GUESTS);
+        StoryRun run = start(SHUTDOWN).approve();
+        run.asks(LONG_VM_DRAIN);
+        hosts.fault("ovs-m3", Fault.UNREACHABLE);
+        run.failsAt("Task_SampleVirtualMachines", "ovs-m3");
+        hosts.stopWorkload("web01");
+        List<String> before = hosts.changes();
+
+        time.beAway(Duration.ofMinutes(31));
+        hosts.fix("ovs-m3", Fault.UNREACHABLE);
+
+        run.until("the automatic retry", () -> run.decisions().contains("Quiesce retry"));
+        run.asks("Task_ResolveFailure").because(StepFailureReason.DOWNTIME);
+        assertThat(hosts.changes()).isEqualTo(before);
+    }
+
     // The flush
 
     /** Returns a run that asks what to do about the flush of ovs-m2. */

@@ -11,6 +11,7 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.database.H2Space;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.story.Story;
@@ -21,6 +22,7 @@ import io.quiesce.support.Part;
 import io.quiesce.support.VolatileDisk;
 import io.quiesce.support.VolatileDisk.Image;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -161,9 +163,18 @@ class PowerCutStoriesIT extends Story<ScriptedOpenVStorage> {
         public synchronized CommandResult run(Target target, Command command) {
             CommandResult result = hosts.run(target, command);
             if (command.kind().isChange()) {
+                reclaimSpace();
                 cuts.add(new Cut(command.id(), hosts.changes("vm-shutdown"), DISK.cut(random)));
             }
             return result;
+        }
+
+        private void reclaimSpace() {
+            try (Connection connection = pool.getConnection()) {
+                H2Space.rewriteSparseChunks(connection);
+            } catch (SQLException e) {
+                throw new AssertionError(e);
+            }
         }
 
         @Override

@@ -4,18 +4,30 @@ import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.SecretMask;
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Output;
 import io.quiesce.steps.machines.HostCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.StoryWire;
+import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.support.Part;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** The stack's own steps send the inventory's lines for applications, and quote what hosts print. */
 @Tag(Part.STORIES)
@@ -65,6 +77,34 @@ class VxvmSecretStoriesIT extends Story<ScriptedVxvm> {
         start(LEAVE, NODE).approve().endsAt("End_NodeHasLeftCleanly");
 
         assertBlocked("vxvm-rejoin");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"batch status", "batch stop"})
+    void noCommandWithASecretIsSentToAnotherMachine(String line, @Autowired StoryWire wire, @TempDir Path folder)
+            throws IOException {
+        Path secret = Files.writeString(folder.resolve("secret"), "zq-for-one-machine");
+        saveInventory(inventory()
+                .replace(line, line + " $QUIESCE_SECRET_DB")
+                .replace(
+                        "      stack: vxvm\n",
+                        "      stack: vxvm\n      secrets: { db: { file: %s } }\n".formatted(secret)));
+        StoryRun run = start(LEAVE, NODE).approve();
+        List<Command> sent = new CopyOnWriteArrayList<>();
+        wire.connect(hosts.sendingThrough((target, command) -> {
+            sent.add(command);
+            CommandResult result = hosts.run(target, command);
+            return result instanceof Exited read && read.ok()
+                    ? new Exited(
+                            0,
+                            Output.of(read.out().text().replace(ScriptedCluster.machineId("vb-2"), "0a")),
+                            read.err())
+                    : result;
+        }));
+
+        run.asks("Task_ResolveFailure");
+
+        assertThat(sent).isNotEmpty().allMatch(command -> command.secretNames().isEmpty());
     }
 
     @Test

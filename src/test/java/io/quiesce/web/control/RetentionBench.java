@@ -1,34 +1,45 @@
 package io.quiesce.web.control;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.core.database.H2Space;
 import io.quiesce.scenario.MovableClock;
-import io.quiesce.story.Story;
+import io.quiesce.story.StatusStory;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /**
- * Whether retention keeps H2's file from growing. Shuts down and restarts Open vStorage again and again, first without
- * retention, and then with one that keeps as many runs as there are by then.
+ * Whether H2's file stops growing when the data does. Each round has 15 status runs, a shutdown of Open vStorage and its
+ * restart, and retention keeps eight rounds. {@code -Dreclaims=false} shows the file without {@link H2Space}.
  */
 @DirtiesContext
 @TestPropertySource(
         properties = "spring.datasource.url=jdbc:h2:file:./target/retention/${random.uuid};DB_CLOSE_ON_EXIT=FALSE")
-class RetentionBench extends Story<ScriptedOpenVStorage> {
+class RetentionBench extends StatusStory<ScriptedOpenVStorage> {
 
+    private static final int ROUNDS = Integer.getInteger("rounds", 200);
     private static final int KEPT = 8;
-    private static final int PERIODS = Integer.getInteger("periods", 4);
-
-    private final List<Instant> beginnings = new ArrayList<>();
+    private static final int STATUS_RUNS = 15;
 
     @Autowired
     private OldRuns oldRuns;
+
+    @Autowired
+    private H2Space space;
+
+    @Autowired
+    private DataSource pool;
 
     @Autowired
     private MovableClock clock;
@@ -38,45 +49,39 @@ class RetentionBench extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
-    void comparesTheGrowthWithAndWithoutRetention() {
-        // H2 waits 45 seconds before it reuses space, which is nothing between real runs
-        jdbc.sql("set retention_time 0").update();
-        double withoutRetention = growthInPeriod();
-        for (int period = 1; period <= PERIODS; period++) {
-            System.out.printf(Locale.ROOT, "ratio: %.2f%n", growthInPeriod() / withoutRetention);
-        }
-    }
-
-    /** Returns by how many MiB the file has grown. */
-    private double growthInPeriod() {
-        double before = fileMiB();
-        int removed = 0;
-        for (int round = 0; round < KEPT; round++) {
+    void theFileStaysWithinThreeTimesItsDataAndSomeSlack() throws SQLException {
+        ReflectionTestUtils.setField(space, "isDurableFile", Boolean.valueOf(System.getProperty("reclaims", "true")));
+        // H2 waits 45 seconds before it reuses space. Real status runs are minutes apart, and these about 0.1 seconds.
+        jdbc.sql("set retention_time 100").update();
+        List<Instant> beginnings = new ArrayList<>();
+        for (int round = 1; round <= ROUNDS; round++) {
             beginnings.add(clock.instant());
-            start("open-vstorage-shutdown").approve().endsAt("End_EnvironmentIsOff");
-            start("open-vstorage-restart").approve().endsAt("End_EnvironmentIsBack");
-            clock.putForward(Duration.ofDays(2));
-            removed += oldRuns.remove(beginnings.get(Math.max(0, beginnings.size() - KEPT)));
+            play();
+            oldRuns.remove(beginnings.get(Math.max(0, round - KEPT)));
+            if (round % Math.max(1, ROUNDS / 10) == 0) {
+                System.out.printf(
+                        "after %d status runs and %d shutdowns: %d MiB, of which %d MiB are data%n",
+                        round * STATUS_RUNS, round, usage().fileBytes() >> 20, usage().dataBytes() >> 20);
+            }
         }
-        System.out.printf(
-                Locale.ROOT,
-                "%d runs added, %d removed: %.0f to %.0f MiB, of which H2 says that %s %% are in use%n",
-                2 * KEPT,
-                removed,
-                before,
-                fileMiB(),
-                info("CHUNKS_FILL_RATE"));
-        return fileMiB() - before;
+        assertThat(usage().fileBytes()).isLessThan(3 * usage().dataBytes() + (100L << 20));
     }
 
-    private double fileMiB() {
-        return Long.parseLong(info("FILE_SIZE")) / 1024.0 / 1024;
+    private void play() {
+        for (int run = 0; run < STATUS_RUNS; run++) {
+            checkNow();
+            oldRuns.removeSurplus();
+            space.reclaim();
+        }
+        start("open-vstorage-shutdown").approve().endsAt("End_EnvironmentIsOff");
+        space.reclaim();
+        start("open-vstorage-restart").approve().endsAt("End_EnvironmentIsBack");
+        clock.putForward(Duration.ofDays(2));
     }
 
-    private String info(String name) {
-        return jdbc.sql("select setting_value from information_schema.settings where setting_name = ?")
-                .param("info." + name)
-                .query(String.class)
-                .single();
+    private H2Space.Usage usage() throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            return H2Space.usageOf(connection);
+        }
     }
 }

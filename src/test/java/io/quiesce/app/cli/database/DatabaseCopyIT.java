@@ -70,6 +70,7 @@ class DatabaseCopyIT {
     private void assertRefused(Session copy, String why) {
         assertThat(copy.err()).contains(why).doesNotContain("\tat ", "hunter2");
         assertThat(copy.exitCode()).isNotZero();
+        assertThat(Path.of(file + ".copied")).doesNotExist();
         assertThat(TestRows.texts(target.client(), "select tablename from pg_tables where schemaname = 'public'"))
                 .isEmpty();
     }
