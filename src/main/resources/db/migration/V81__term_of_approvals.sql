@@ -34,3 +34,6 @@ alter table machine add column approved_boot varchar(255);
 
 -- Whether the report of the power's return said that the UPS will not cut its load.
 alter table power_failure add column keeps_load boolean default false not null;
+
+-- The incarnation of the engine that has launched the change, or last attached to it again.
+alter table followed_job add column followed_by varchar(64);

@@ -94,6 +94,7 @@ public final class ChangeEntries {
                 insert into followed_job (command_id, command_no, root_id, work_id, state, contact)
                 values (?, ?, ?, ?, 'SENT', 'PENDING')""";
         database.update(sql, commandId, number, origin.runId(), origin.workId());
+        follow(origin, commandId);
         if (continuesEarlierRelease) {
             note(number, origin.workId(), Cause.upgrade);
         }
@@ -105,8 +106,11 @@ public final class ChangeEntries {
         return lock(commandId).map(job -> {
             if (!job.workId().equals(origin.workId())) {
                 note(job.no(), origin.workId(), Cause.retry);
-            } else if (job.contact() == Contact.PENDING && job.state() != State.ENDED) {
+                follow(origin, commandId);
+            } else if (job.state() != State.ENDED
+                    && (job.contact() == Contact.PENDING || hasLostItsEngine(commandId))) {
                 note(job.no(), origin.workId(), Cause.engine);
+                follow(origin, commandId);
             }
             if (!job.isOpen() && job.state() != State.ENDED) {
                 database.update("update command set outcome = null, ended_at = null where no = ?", job.no());
@@ -116,6 +120,24 @@ public final class ChangeEntries {
             database.update(sql, origin.workId(), commandId);
             return new Call(job.no(), Optional.of(job));
         });
+    }
+
+    private void follow(Origin origin, String commandId) {
+        String engine = "select e.incarnation from work w join engine e on e.name = w.owner where w.id = ?";
+        database.update(
+                "update followed_job set followed_by = (%s) where command_id = ?".formatted(engine),
+                origin.workId(),
+                commandId);
+    }
+
+    /** Between two polls, no engine owns the step, so no takeover shows that one has stopped or died. */
+    private boolean hasLostItsEngine(String commandId) {
+        String sql =
+                """
+                select count(*) from followed_job where command_id = ? and followed_by is not null and not exists (
+                    select 1 from engine where incarnation = followed_by
+                    and heartbeat > (select max(heartbeat) from engine) - interval '20' second)""";
+        return database.sql(sql, commandId).single(Long.class) > 0;
     }
 
     Command.Job jobOf(Call call, Command change) {

@@ -10,6 +10,7 @@ import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.openchanges.OpenChangeCode;
 import io.quiesce.steps.support.BatteryCode;
 import io.quiesce.steps.support.LeaveOutCode;
+import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
@@ -248,6 +249,10 @@ class NotReadyStoriesIT extends BatteryStory {
 
         ups.reportBack("campus");
         failure.answer("retry");
+        runOf(site, "hosts")
+                .asks("Task_ResolveFailure")
+                .because(StepFailureReason.POWER_IS_BACK)
+                .answer("retry");
 
         assertThat(runOf(site, "ovs").asks(PLAN).shows("planView").toString()).contains("web01 is transient");
     }

@@ -89,6 +89,7 @@ class VxvmSecretStoriesIT extends Story<ScriptedVxvm> {
                 .replace(
                         "      stack: vxvm\n",
                         "      stack: vxvm\n      secrets: { db: { file: %s } }\n".formatted(secret)));
+        hosts.on("batch status .*", (node, any) -> new Exited(0, Output.EMPTY, Output.EMPTY));
         StoryRun run = start(LEAVE, NODE).approve();
         List<Command> sent = new CopyOnWriteArrayList<>();
         wire.connect(hosts.sendingThrough((target, command) -> {
