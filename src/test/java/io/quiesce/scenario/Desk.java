@@ -97,7 +97,7 @@ public final class Desk {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
                     .timeout(Duration.ofSeconds(90))
                     .header("Content-Type", "application/json")
-                    .header("Accept", "application/json")
+                    .header("Accept", path.endsWith("/events") ? "text/event-stream" : "application/json")
                     .method(
                             method,
                             body == null

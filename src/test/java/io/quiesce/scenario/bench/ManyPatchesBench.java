@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What 40 long patches, each printing a line a second, cost a shutdown on battery and the front page. */
+/** What 40 long patches, each printing a line a second, cost a shutdown on battery and the front page. {@code -Dwarnings=N} makes each print N more. */
 class ManyPatchesBench {
 
     private static final int PATCHES = 40;
@@ -39,7 +39,7 @@ class ManyPatchesBench {
 
     private static final String CLUSTER =
             """
-            {"name": "%1$s", "stack": "hosts", "reboot": {"patch": "auto"},
+            {"name": "%1$s", "stack": "hosts", "reboot": {"patch": "auto"}, "applications": [],
              "nodes": [{"name": "%1$s-1", "role": "primary", "roles": ["primary"], "machineId": "%2$012d", "init": "systemd", "services": []}]}""";
 
     @TempDir
@@ -113,7 +113,11 @@ class ManyPatchesBench {
     private List<Run> startPatches() {
         List<Run> runs = new ArrayList<>();
         for (String cluster : patched) {
-            new LabHosts(port, cluster).fault(cluster + "-1", "long-patch", Map.of("packages", 1800));
+            new LabHosts(port, cluster)
+                    .fault(
+                            cluster + "-1",
+                            "long-patch",
+                            Map.of("packages", 1800, "warnings", Integer.getInteger("warnings", 0)));
             runs.add(Run.start(
                     port,
                     "hosts-reboot-host",
