@@ -68,7 +68,7 @@ public final class RunFeed implements SmartLifecycle {
 
     /** Opens an event stream for a run; empty if there is no such run. */
     public Optional<SseEmitter> follow(String runId) {
-        return reader.read(runId, COMMANDS, null).map(live -> {
+        return readFirstEvent(runId).map(live -> {
             SseEmitter emitter = new SseEmitter(MAX_DURATION.toMillis());
             FeedSubscriber subscriber = new FeedSubscriber(runId, emitter);
             subscriber.enqueue(event("run", Json.write(live)));
@@ -79,6 +79,11 @@ public final class RunFeed implements SmartLifecycle {
             }
             return emitter;
         });
+    }
+
+    /** Streams open together after a restart. Side by side, their reads would take all database connections from the pages. */
+    private synchronized Optional<LiveRun> readFirstEvent(String runId) {
+        return reader.read(runId, COMMANDS, null);
     }
 
     private void join(FeedSubscriber subscriber) {

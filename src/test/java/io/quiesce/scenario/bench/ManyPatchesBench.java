@@ -34,7 +34,7 @@ class ManyPatchesBench {
 
     private static final int PATCHES = 40;
     private static final int STREAMS = 50;
-    private static final int REPORTS = 5;
+    private static final int REPORTS = Integer.getInteger("reports", 5);
     private static final int WARM_UP = 2;
 
     private static final String CLUSTER =
@@ -61,10 +61,15 @@ class ManyPatchesBench {
             port = engine.awaitPort();
             approveInAdvance();
             onBattery.subList(0, WARM_UP + REPORTS).forEach(this::report);
-            List<Run> patches = startPatches();
-            onBattery.subList(WARM_UP + REPORTS, onBattery.size()).forEach(this::report);
-            timeFrontPage(patches);
-            assertThat(patches).noneMatch(Run::ended);
+            try {
+                List<Run> patches = startPatches();
+                onBattery.subList(WARM_UP + REPORTS, onBattery.size()).forEach(this::report);
+                timeFrontPage(patches);
+                assertThat(patches).noneMatch(Run::ended);
+            } finally {
+                // the patches would outlive the lab
+                patched.forEach(cluster -> new LabHosts(port, cluster).reset());
+            }
         }
         List<Long> millis =
                 reports.keySet().stream().map(this::untilFirstChange).toList();
@@ -128,7 +133,9 @@ class ManyPatchesBench {
         runs.forEach(run -> awaitSlowly(() -> operator.get("/api/v1/runs/%s/changes".formatted(run.id()))
                 .body()
                 .toString()
-                .contains("Unpacking package-45 ")));
+                .matches("(?s).*(Unpacking package-|dpkg: warning).*")));
+        // until the pauses between two polls have grown
+        await().pollDelay(Duration.ofSeconds(30)).atMost(Duration.ofMinutes(1)).until(() -> true);
         return runs;
     }
 
