@@ -265,11 +265,8 @@ final class Blackout {
         }
     }
 
-    /** @param keepsLoad false if the UPS has begun its own shutdown, as with NUT's FSD */
     void endNow(boolean keepsLoad) {
-        if (isOn()) {
-            CompletableFuture.runAsync(() -> end(keepsLoad)).join();
-        }
+        CompletableFuture.runAsync(() -> end(keepsLoad)).join();
     }
 
     private void end(boolean keepsLoad) {

@@ -107,8 +107,9 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
                     (trial, node) -> trial.blackout.runOut(Duration.ofHours(2), false)),
             new Disturbance("hosts-die-one-by-one", Aim.BATTERY, (trial, node) -> trial.blackout.killOneByOne(node)),
             new Disturbance("engine-restarts", Aim.BATTERY, (trial, node) -> trial.blackout.restartEngine()),
-            new Disturbance("power-returns", Aim.BATTERY, (trial, node) -> trial.blackout.endNow(true)),
-            new Disturbance("power-returns-under-fsd", Aim.BATTERY, (trial, node) -> trial.blackout.endNow(false)),
+            new Disturbance("power-returns", Aim.BATTERY, (trial, node) -> trial.person.comeBackWithThePower(true)),
+            new Disturbance(
+                    "power-returns-under-fsd", Aim.BATTERY, (trial, node) -> trial.person.comeBackWithThePower(false)),
             new Disturbance("engine-is-away", Aim.NODE, (trial, node) -> trial.terms.stayAway()),
             new Disturbance("engine-restarts-briefly", Aim.RUN, (trial, node) -> trial.terms.restartBriefly()),
             new Disturbance("backup-is-restored", Aim.RUN, (trial, node) -> trial.terms.restoreBackup()),

@@ -207,9 +207,21 @@ final class Person {
         stage.time.runUntil(() -> !tasks().isEmpty());
     }
 
-    /** Afterwards the person looks first at the run that the power failure has started. */
     private void stayAway() {
         trial.blackout.rideOut(() -> hasAborted);
+        lookAtPowerFailure();
+    }
+
+    /** @param keepsLoad false if the UPS has begun its own shutdown, as with NUT's FSD */
+    void comeBackWithThePower(boolean keepsLoad) {
+        if (trial.blackout.isOn()) {
+            trial.blackout.endNow(keepsLoad);
+            lookAtPowerFailure();
+        }
+    }
+
+    /** The person looks first at the run that the power failure has started. */
+    private void lookAtPowerFailure() {
         stage.column("select id from power_failure_run join run on id = root_id order by started_at").stream()
                 .reduce((earlier, later) -> later)
                 .ifPresent(started::push);
