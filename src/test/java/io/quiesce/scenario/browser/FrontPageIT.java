@@ -119,6 +119,10 @@ class FrontPageIT {
 
         pages.focus(By.cssSelector("input[name=cluster][value=ovs-lab]"));
         pages.press(Keys.SPACE);
+        assertThat(browser.driver().findElements(By.cssSelector("input[name=ifNotReady]:checked")))
+                .isEmpty();
+        pages.focus(By.cssSelector("input[name=ifNotReady][value=go-on]"));
+        pages.press(Keys.SPACE);
         pages.focus(By.name("reason"));
         browser.driver().switchTo().activeElement().sendKeys("batteries", Keys.ENTER);
         pages.sees(approvals, "ovs-lab: awaiting approval");

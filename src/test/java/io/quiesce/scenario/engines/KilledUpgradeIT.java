@@ -69,6 +69,27 @@ class KilledUpgradeIT {
         assertThat(found).contains(before, after);
     }
 
+    @Test
+    void anUpgradeWithoutRoomForItsCopyIsRefused() throws IOException {
+        Files.createDirectory(directory.resolve("lab"));
+        LeftBehind.putInto(directory, LeftBehind.FORMAT_6);
+        Files.createDirectory(directory.resolve("small"));
+        String script = "mount -t tmpfs -o size=%d none small && cp db.mv.db small && exec \"$@\""
+                .formatted(Files.size(file()) * 3 / 2);
+        List<String> line = new ArrayList<>(
+                List.of("unshare", "--map-root-user", "--mount", "sh", "-c", script, "sh", Launch.java()));
+        line.addAll(Launch.program(List.of(), List.of()));
+        line.addAll(
+                List.of("--server.port=0", "--spring.datasource.url=" + Forked.database(directory.resolve("small"))));
+
+        Forked engine = processes.own(Forked.command(directory, "engine", line));
+
+        assertThat(engine.awaitEnd()).isNotZero();
+        assertThat(engine.output())
+                .containsPattern("The upgrade of .*db.mv.db needs \\d+ MiB of free space beside it")
+                .doesNotContain("\tat ");
+    }
+
     private Path file() {
         return directory.resolve(LeftBehind.DATABASE);
     }

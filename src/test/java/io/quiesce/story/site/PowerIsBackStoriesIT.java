@@ -1,17 +1,24 @@
 package io.quiesce.story.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.quiesce.record.transcript.TestRows;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.support.Part;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** The power returns, or Quiesce is away, while a shutdown that was approved in advance is under way. */
 @Tag(Part.STORIES)
@@ -43,6 +50,26 @@ class PowerIsBackStoriesIT extends BatteryStory {
 
         asksAboutThePower(run).refuses("operator", "skip").answer("retry");
         run.endsAt(OVS_OFF);
+    }
+
+    @Test
+    void thePowersReturnIsRecordedAlthoughItsRowIsLockedForLong(@Autowired DataSource pool) throws SQLException {
+        StoryRun run = flushing();
+        CompletableFuture<Void> report;
+        try (Connection other = pool.getConnection()) {
+            other.setAutoCommit(false);
+            other.createStatement().execute("select * from power_failure for update");
+            report = CompletableFuture.runAsync(() -> ups.reportBack("ovs"));
+            long timeout = TestRows.number(jdbc, "select lock_timeout()");
+            await().pollDelay(Duration.ofMillis(timeout + 1000))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> true);
+            other.rollback();
+        }
+
+        report.join();
+
+        asksAboutThePower(run);
     }
 
     @Test
