@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.database.H2Space;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.story.StatusStory;
-import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.ScriptedHosts;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,13 +20,13 @@ import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /**
- * Whether H2's file stops growing when the data does. Each round has 15 status runs, a shutdown of Open vStorage and its
+ * Whether H2's file stops growing when the data does. Each round has 15 status runs, a shutdown of two hosts and its
  * restart, and retention keeps eight rounds. {@code -Dreclaims=false} shows the file without {@link H2Space}.
  */
 @DirtiesContext
 @TestPropertySource(
         properties = "spring.datasource.url=jdbc:h2:file:./target/retention/${random.uuid};DB_CLOSE_ON_EXIT=FALSE")
-class RetentionBench extends StatusStory<ScriptedOpenVStorage> {
+class RetentionBench extends StatusStory<ScriptedHosts> {
 
     private static final int ROUNDS = Integer.getInteger("rounds", 200);
     private static final int KEPT = 8;
@@ -45,7 +45,7 @@ class RetentionBench extends StatusStory<ScriptedOpenVStorage> {
     private MovableClock clock;
 
     RetentionBench() {
-        super(ScriptedOpenVStorage::new);
+        super(ScriptedHosts::new);
     }
 
     @Test
@@ -73,9 +73,9 @@ class RetentionBench extends StatusStory<ScriptedOpenVStorage> {
             oldRuns.removeSurplus();
             space.reclaim();
         }
-        start("open-vstorage-shutdown").approve().endsAt("End_EnvironmentIsOff");
+        start("hosts-shutdown").approve().endsAt("End_HostsAreOff");
         space.reclaim();
-        start("open-vstorage-restart").approve().endsAt("End_EnvironmentIsBack");
+        start("hosts-restart").approve().endsAt("End_HostsAreBack");
         clock.putForward(Duration.ofDays(2));
     }
 
