@@ -15,7 +15,7 @@ from .host import Host
 from .image import Image
 from .machine import REPOSITORY, say
 
-JAVA = Image("java", ("default-jre-headless",))
+JAVA = Image("java", ("openjdk-25-jre-headless",), suite="trixie")
 INVENTORY = "/etc/quiesce/inventory.yml"
 
 

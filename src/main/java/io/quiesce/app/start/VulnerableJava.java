@@ -16,7 +16,7 @@ final class VulnerableJava implements ApplicationContextInitializer<Configurable
      * The first fixed version of each Java release. The releases between them got no fix. See
      * src/notices/ADVISORIES.md.
      */
-    private static final List<String> FIXED = List.of("17.0.21.1", "21.0.13.1", "25.0.5.1", "27.0.1.1");
+    private static final List<String> FIXED = List.of("25.0.5.1", "27.0.1.1");
 
     private static final int LAST_AFFECTED_LINE = 27;
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * An H2 database file whose writes are on the disk when they return. If the disk fails, so does the commit. Thread-safe.
  *
  * <p>H2 writes each commit as one chunk. Forcing only the important commits is not enough, because later writes can
- * destroy them. As of H2 2.3 ({@code RandomAccessStore}), there are four ways:
+ * destroy them. As of H2 2.6 ({@code RandomAccessStore}), there are four ways:
  *
  * <ul>
  *   <li>H2 may overwrite an old chunk as soon as a newer one replaces it. So every write is forced.

@@ -45,6 +45,7 @@ record UnpackedPackage(Path root) {
 
     private String relocated(String file) throws IOException {
         return Files.readString(root.resolve(file))
+                .replace("/usr/bin/java", System.getProperty("java.home") + "/bin/java")
                 .replaceAll("/(usr/share|etc|var/lib|var/cache)/quiesce", root + "$0");
     }
 }

@@ -14,7 +14,7 @@ final class WaitAcrossPages extends WebDriverWait {
     }
 
     @Override
-    public <V> V until(Function<? super WebDriver, V> condition) {
+    public <V> V until(Function<? super WebDriver, ? extends V> condition) {
         return super.until(page -> {
             try {
                 return condition.apply(page);

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.quiesce.core.api.Routes;
 import io.quiesce.scenario.Desk;
 import java.util.Set;
@@ -53,9 +54,9 @@ final class DescribedApi {
         ObjectNode schema =
                 described.path("content").elements().next().path("schema").deepCopy();
         schema.set("components", document.get("components"));
-        assertThat(JsonSchemaFactory.getInstance(VersionFlag.V202012)
-                        .getSchema(schema)
-                        .validate(answer.body()))
+        assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                        .getSchema(schema.toString())
+                        .validate(answer.body().toString(), InputFormat.JSON))
                 .as("%s %s", method, route)
                 .isEmpty();
         if (answer.ok()) {
