@@ -66,16 +66,13 @@ final class LabInventoryFiles {
     private static void appendSite(StringBuilder yaml, List<LabCluster> clusters) {
         List<String> names = clusters.stream().map(LabCluster::name).toList();
         if (SITE_TIERS.stream().allMatch(names::containsAll)) {
-            yaml.append(
-                    """
+            yaml.append("""
                     sites:
                       - name: site-lab
                         tiers: %s
                         battery: 15m
                         schedule: { readiness: [{ runbook: site-shutdown, cron: "0 * * * *" }] }
-                    """
-                            .formatted(SITE_TIERS)
-                            .indent(2));
+                    """.formatted(SITE_TIERS).indent(2));
         }
     }
 
@@ -87,8 +84,7 @@ final class LabInventoryFiles {
                   roles: [%s]
                   power:
                     redfish: { url: %s, user: %s, password-file: %s, certificate: %s }
-                """
-                .formatted(
+                """.formatted(
                         node.name(),
                         node.port(),
                         String.join(", ", roles),

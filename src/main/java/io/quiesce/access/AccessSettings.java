@@ -12,4 +12,5 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param loginsFile the file that receives new passwords; null to print them
  */
 @ConfigurationProperties("quiesce")
-public record AccessSettings(boolean lab, boolean resetAdmin, @Nullable Path loginsFile) {}
+public record AccessSettings(
+        boolean lab, boolean resetAdmin, @Nullable Path loginsFile) {}

@@ -54,9 +54,10 @@ public final class PasswordLogins {
     public Optional<String> logIn(LoginMethod method, String typed, String password) {
         List<String> accepted = new ArrayList<>();
         try {
-            throttle.accept(typed, LoginEvents.address(), () -> check(method, typed, password)
-                    .map(accepted::add)
-                    .isPresent());
+            throttle.accept(
+                    typed,
+                    LoginEvents.address(),
+                    () -> check(method, typed, password).map(accepted::add).isPresent());
         } catch (RequestRefused busy) {
             if (busy.kind() == RequestRefused.Kind.TOO_MANY) {
                 events.failed(method, knownAs(typed), Failure.TOO_MANY_ATTEMPTS);

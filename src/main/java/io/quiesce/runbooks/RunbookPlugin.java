@@ -128,8 +128,9 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
             });
             try {
                 new Respondent(Starter.TIMER, List.of())
-                        .impersonate(engine.getIdentityService(), () -> engine.getCommandExecutorTxRequiresNew()
-                                .execute(start));
+                        .impersonate(
+                                engine.getIdentityService(),
+                                () -> engine.getCommandExecutorTxRequiresNew().execute(start));
             } catch (RuntimeException problem) {
                 RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
                 String request = refusal.attempt().request().isEmpty()

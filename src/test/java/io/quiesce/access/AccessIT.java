@@ -110,9 +110,10 @@ class AccessIT extends WithDecideRunbook {
 
             identities.deleteMembership("mover", "operator");
 
-            await().atMost(Duration.ofSeconds(5)).until(() -> !browser.get("/camunda/api/admin/auth/user/default")
-                    .body()
-                    .contains("tasklist"));
+            await().atMost(Duration.ofSeconds(5))
+                    .until(() -> !browser.get("/camunda/api/admin/auth/user/default")
+                            .body()
+                            .contains("tasklist"));
         }
 
         /** The event stream of a run page stays open for five minutes. */

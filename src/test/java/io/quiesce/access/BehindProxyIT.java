@@ -111,8 +111,9 @@ class BehindProxyIT {
                 .POST(BodyPublishers.ofString("user=operator&password=lab&to=%2Fruns")));
         assertThat(login.statusCode()).isEqualTo(302);
         assertThat(login.headers().firstValue("Location")).hasValue("/quiesce/runs");
-        assertThat(login.headers().allValues("Set-Cookie")).isNotEmpty().allSatisfy(cookie -> assertThat(cookie)
-                .contains("Secure", "SameSite=Lax", "Path=/quiesce"));
+        assertThat(login.headers().allValues("Set-Cookie"))
+                .isNotEmpty()
+                .allSatisfy(cookie -> assertThat(cookie).contains("Secure", "SameSite=Lax", "Path=/quiesce"));
 
         assertThat(send(request("/runs")).statusCode()).isEqualTo(200);
         HttpResponse<String> tasklist = send(request("/camunda/app/tasklist/default/"));
@@ -148,8 +149,7 @@ class BehindProxyIT {
                 uwsgi_temp_path uwsgi;
                 scgi_temp_path scgi;
                 %s}
-                """
-                .formatted(server);
+                """.formatted(server);
     }
 
     private HttpRequest.Builder request(String path) {

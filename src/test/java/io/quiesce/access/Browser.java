@@ -80,8 +80,7 @@ public final class Browser {
     }
 
     public HttpResponse<String> upload(String path, String fileName, String text) {
-        String body =
-                """
+        String body = """
                 --frontier\r
                 Content-Disposition: form-data; name="deployment-name"\r
                 \r
@@ -92,8 +91,7 @@ public final class Browser {
                 \r
                 %s\r
                 --frontier--\r
-                """
-                        .formatted(fileName, text);
+                """.formatted(fileName, text);
         return send(request(path)
                 .header("Content-Type", "multipart/form-data; boundary=frontier")
                 .POST(BodyPublishers.ofString(body)));

@@ -61,12 +61,11 @@ class ChangeDoorsIT extends WithDecideRunbook {
                         .replace("{id}", atTask ? task.getId() : run)
                         .replace("{varName}", "plan")
                         .replaceAll("\\{\\w+}", "forged");
-        HttpResponse<String> answer =
-                switch (door.method()) {
-                    case "POST" -> person.post(path, door.body(), person.tokenHeader());
-                    case "PUT" -> person.put(path, door.body(), person.tokenHeader());
-                    default -> person.delete(path, person.tokenHeader());
-                };
+        HttpResponse<String> answer = switch (door.method()) {
+            case "POST" -> person.post(path, door.body(), person.tokenHeader());
+            case "PUT" -> person.put(path, door.body(), person.tokenHeader());
+            default -> person.delete(path, person.tokenHeader());
+        };
         assertThat(answer.statusCode()).as(answer.body()).isNotEqualTo(401);
     }
 

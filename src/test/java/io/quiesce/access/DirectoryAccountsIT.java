@@ -190,8 +190,9 @@ class DirectoryAccountsIT extends WithDecideRunbook {
                 .containsExactly(Map.of("method", "basic", "reason", "wrong-password", "address", "127.0.0.1"));
         assertThat(events("my-password-by-mistake", "login-failed")).isEmpty();
         assertThat(events("", "login-failed"))
-                .extracting(event -> event.details().get("method"), event -> event.details()
-                        .get("reason"))
+                .extracting(
+                        event -> event.details().get("method"),
+                        event -> event.details().get("reason"))
                 .contains(tuple("page", "unknown-name"), tuple("token", "token-not-active"));
     }
 }

@@ -50,8 +50,10 @@ class InitialLoginsIT {
         identities.createUserQuery().list().forEach(user -> identities.deleteUser(user.getId()));
         identities.createGroupQuery().list().forEach(group -> identities.deleteGroup(group.getId()));
         authorizations.createAuthorizationQuery().list().forEach(it -> authorizations.deleteAuthorization(it.getId()));
-        engine.getFilterService().createFilterQuery().list().forEach(it -> engine.getFilterService()
-                .deleteFilter(it.getId()));
+        engine.getFilterService()
+                .createFilterQuery()
+                .list()
+                .forEach(it -> engine.getFilterService().deleteFilter(it.getId()));
         engine.getManagementService().deleteProperty("quiesce.lab.logins");
     }
 

@@ -42,11 +42,7 @@ class MistakenRequestsIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     get  | /task/1/deployed-form            | 404 | There is no open task '1'.
                     post | /task/1/complete                 | 404 | There is no open task '1'.
                     post | /process-definition/1/start      | 404 | There is no process definition '1'.

@@ -155,8 +155,7 @@ class OneAloneIT {
 
     /** Returns a diagram in which the confirmation leads to a real change. */
     private static BpmnModelInstance diagram() {
-        String acts =
-                """
+        String acts = """
                 <bpmn:serviceTask id="Task_Destroy" camunda:asyncBefore="true" camunda:delegateExpression="${destroyVirtualMachines}" />
                 <bpmn:boundaryEvent id="Boundary_Refused" attachedToRef="Task_Destroy"><bpmn:errorEventDefinition id="Error" /></bpmn:boundaryEvent>
                 <bpmn:sequenceFlow id="Flow_Refused" sourceRef="Boundary_Refused" targetRef="Task_Refused" />

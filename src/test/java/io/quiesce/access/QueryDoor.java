@@ -25,8 +25,9 @@ record QueryDoor(String method, String path, String body, List<String> expressio
             {"resourceType": "Task", "name": "mine", "query": %s}""";
 
     static Stream<QueryDoor> all() {
-        return API.get("paths").properties().stream().flatMap(path -> path.getValue().properties().stream()
-                .flatMap(verb -> ofOperation(verb.getKey(), path.getKey(), verb.getValue())));
+        return API.get("paths").properties().stream()
+                .flatMap(path -> path.getValue().properties().stream()
+                        .flatMap(verb -> ofOperation(verb.getKey(), path.getKey(), verb.getValue())));
     }
 
     private static Stream<QueryDoor> ofOperation(String verb, String path, JsonNode operation) {

@@ -120,14 +120,13 @@ class QueryDoorsIT {
         String path = root + door.path().replace("{id}", filter);
         String body = door.body().formatted("{\"" + expression + "\": \"" + Evaluations.EXPRESSION + "\"}");
 
-        HttpResponse<String> answer =
-                switch (door.method()) {
-                    case "GET" ->
-                        browser.get(path + "?" + expression + "="
-                                + URLEncoder.encode(Evaluations.EXPRESSION, StandardCharsets.UTF_8));
-                    case "POST" -> browser.post(path, body, browser.tokenHeader());
-                    default -> browser.put(path, body, browser.tokenHeader());
-                };
+        HttpResponse<String> answer = switch (door.method()) {
+            case "GET" ->
+                browser.get(path + "?" + expression + "="
+                        + URLEncoder.encode(Evaluations.EXPRESSION, StandardCharsets.UTF_8));
+            case "POST" -> browser.post(path, body, browser.tokenHeader());
+            default -> browser.put(path, body, browser.tokenHeader());
+        };
 
         assertThat(evaluations).as(expression).hasValue(0);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);

@@ -126,10 +126,7 @@ class RestAccessIT extends WithDecideRunbook {
     @ParameterizedTest
     @CsvSource({"operator, 403", "approver, 403", "auditor, 403", "editor, 403", "admin, 200"})
     void startsARunbookBehindItsApproval(String login, int status) {
-        HttpResponse<String> answer = as(login)
-                .post(
-                        START,
-                        """
+        HttpResponse<String> answer = as(login).post(START, """
                         {"startInstructions": [{"type": "startBeforeActivity", "activityId": "Task_GoOn"}]}
                         """);
 
@@ -139,8 +136,7 @@ class RestAccessIT extends WithDecideRunbook {
 
     @Test
     void aVariableIsBuiltAsAListButNotAsAnyClass() {
-        String object =
-                """
+        String object = """
                 {"type": "Object", "value": "%s", "valueInfo":
                     {"objectTypeName": "%s", "serializationDataFormat": "application/json"}}""";
         String list = object.formatted("[1, 2]", "java.util.ArrayList");

@@ -44,8 +44,7 @@ class ArchitectureTest {
             .importPackages("io.quiesce");
 
     /** The files that use Camunda's {@code impl} packages. This list may only shrink. */
-    private static final String USE_ENGINE_INTERNALS =
-            """
+    private static final String USE_ENGINE_INTERNALS = """
             AllowedAccess AnsweredForms AnsweredTasks AskedQuestion CalendarPlugin CamundaHealth CamundaRest Claim CommandRules
             CommentsOfVisibleTasks CompiledSchemaParser Condition CronInZone DecisionCheck DecisionScopes
             DeployedStart DeploymentCheck DeploymentRefusedException DiagramParser ElementProperties EndedRuns EngineFaults
@@ -59,8 +58,7 @@ class ArchitectureTest {
             """;
 
     /** The files that name Camunda's tables. This list may only shrink. */
-    private static final String USE_ENGINE_TABLES =
-            """
+    private static final String USE_ENGINE_TABLES = """
             ActivityQueries DeletedHistory EngineViews Evidence HistoricRuns JobLocks LabDatabase RowsOfEarlierRuns
             TextLimits WordsOfEarlierRuns
             """;

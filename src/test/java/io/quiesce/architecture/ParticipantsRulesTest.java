@@ -10,10 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ParticipantsRulesTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     # these ask about service groups, and about accepted findings after a patch or a boot
     Decisions.skipped      | NodeRounds UnexpectedChanges NodeReturn
     RunValues.lost         | Participants

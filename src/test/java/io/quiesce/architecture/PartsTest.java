@@ -129,8 +129,9 @@ class PartsTest {
     private static Stream<Class<?>> whollyIn(List<String> tags) {
         Map<Class<?>, Boolean> hasThem = new HashMap<>();
         TESTS.forEach(test -> hasThem.merge(test.type(), test.tags().equals(tags), Boolean::logicalAnd));
-        return hasThem.keySet().stream().filter(hasThem::get).filter(type -> type.getName()
-                .matches(TEST_NAME));
+        return hasThem.keySet().stream()
+                .filter(hasThem::get)
+                .filter(type -> type.getName().matches(TEST_NAME));
     }
 
     private static String source(Class<?> type) {

@@ -62,8 +62,7 @@ class RetiredPhrasesTest {
 
     @Test
     void findsAWrappedPhraseButIgnoresCommentsAndApiValues() {
-        String source =
-                """
+        String source = """
                 /** Not done. */
                 // At work
                 label("serves-no-data", "It serves"

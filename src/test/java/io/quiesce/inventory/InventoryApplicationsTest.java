@@ -31,8 +31,7 @@ class InventoryApplicationsTest extends InventoryFolder {
                           halt: touch shop.stopped
                           start: rm shop.stopped
                           %s
-                """
-                .formatted(running, more);
+                """.formatted(running, more);
     }
 
     private Application application(String running, String more) {

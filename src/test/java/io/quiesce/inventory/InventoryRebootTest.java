@@ -25,8 +25,7 @@ class InventoryRebootTest extends InventoryFolder {
                       nodes:
                         - { name: a, address: 127.0.0.2, facts: { rack: r1, channel: testing }, reboot: { %s } }
                         - { name: b, address: 127.0.0.3 }
-                """
-                .formatted(ofCluster, ofNode);
+                """.formatted(ofCluster, ofNode);
     }
 
     @Test

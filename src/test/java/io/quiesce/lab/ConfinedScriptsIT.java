@@ -87,8 +87,7 @@ class ConfinedScriptsIT {
 
     @Test
     void aScriptHasTheProgramsAndFilesOfItsNode() throws Exception {
-        String line =
-                """
+        String line = """
                 d=$(mktemp -d) && echo 'say() { echo "$@"; }' > "$d/lib.sh" && mv "$d/lib.sh" . && . ./lib.sh
                 say $(ceph health 2>/dev/null) $(cat /etc/hostname | awk '{ print $1 }') $(date -d @0 +%Y) > /dev/stdout
                 python3 -c 'print(open("/etc/hostname").read().strip())'

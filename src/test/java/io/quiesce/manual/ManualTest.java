@@ -57,15 +57,14 @@ class ManualTest {
                     .forEach(named::add);
         }
 
-        assertThat(Set.copyOf(named)).contains("docs/reference/rules.md").allSatisfy(page -> assertThat(Path.of(page))
-                .exists());
+        assertThat(Set.copyOf(named))
+                .contains("docs/reference/rules.md")
+                .allSatisfy(page -> assertThat(Path.of(page)).exists());
     }
 
     @Test
     void theLinksOfEarlierReleasesStillLeadToTheirSections() throws IOException {
-        Page links = new Page(
-                Path.of("docs/README.md"),
-                """
+        Page links = new Page(Path.of("docs/README.md"), """
                 [](audit.md#verify-an-export) [](edit-runbooks.md) [](power-failure.md) [](reference/rules.md)
                 [](scripts.md#the-scripts-of-a-stack) [](stacks/veritas.md#unreadable-output)
                 [](stacks/veritas.md#your-first-run)
@@ -77,9 +76,7 @@ class ManualTest {
     @Test
     void findsMissingFilesAndHeadingsButIgnoresCode(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("b.md"), "# Wait until (phase)\n## Same\n## Same\n```\n# comment\n```\n");
-        Path page = Files.writeString(
-                folder.resolve("a.md"),
-                """
+        Path page = Files.writeString(folder.resolve("a.md"), """
                 # Top
                 [a](#top) [b](b.md#wait-until-phase) [c](b.md#same-1) [d](https://example.org/x) `[e](code.md)`
                 [f](gone.md) ![g](gone.png) [h](#bottom) [i](b.md#comment)

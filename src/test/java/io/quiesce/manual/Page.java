@@ -26,8 +26,9 @@ public record Page(Path file, String text) {
     /** The text below a heading such as {@code ## Backup}, with its subsections. */
     public String section(String heading) {
         // a comment in a code block looks like a heading
-        String outline = CODE_BLOCK.matcher(text).replaceAll(block -> " "
-                .repeat(block.group().length()));
+        String outline = CODE_BLOCK
+                .matcher(text)
+                .replaceAll(block -> " ".repeat(block.group().length()));
         Matcher section = Pattern.compile(
                         "(?ms)^%s\n(.*?)(?=^#{1,%d} |\\z)".formatted(Pattern.quote(heading), heading.indexOf(' ')))
                 .matcher(outline);

@@ -87,8 +87,9 @@ class ReleaseScriptIT {
                 .contains("release-table", "lint", "clean verify", "-Psimulation", "-Pmutation", "-Dit.test=PagesBench")
                 .contains("run ceph\n", "run ceph --race", "keycloak");
         String parts = Files.readString(Path.of("pom.xml")).replaceFirst("(?s).*<part>(.*)</part>.*", "$1");
-        assertThat(parts.split(",")).hasSizeGreaterThan(1).allMatch(part -> all.output()
-                .contains("system-" + part + " passed"));
+        assertThat(parts.split(","))
+                .hasSizeGreaterThan(1)
+                .allMatch(part -> all.output().contains("system-" + part + " passed"));
     }
 
     @Test
@@ -155,8 +156,7 @@ class ReleaseScriptIT {
     })
     void theTableOfReleasesMustMatchTheHistory(String edit, int exitCode, String message) throws Exception {
         Files.copy(Path.of(".ci/release-table"), repository.resolve(".ci/real-table"));
-        shell(
-                """
+        shell("""
                 mkdir src/main && touch src/main/V9__tables.sql && echo '"V10__index"' >src/main/Index.java
                 echo '  <version>1.0.0</version>' >pom.xml && git add . && git commit -qm release
                 printf '| 1.0.0 | `%s` | V10 |\\n' $(git rev-parse --short HEAD) >CONTRIBUTING.md

@@ -102,11 +102,13 @@ class DecisionIT {
         answer("olga", Map.of("decision", "wait"));
 
         assertThat(runtime.getVariables(run)).containsEntry("decided", "wait").doesNotContainKey("decision");
-        assertThat(decisions()).singleElement().satisfies(row -> assertThat(row)
-                .containsEntry("PERSON", "olga")
-                .containsEntry("CHOICE", "wait")
-                .containsEntry("TASK", "Task_Decide")
-                .containsEntry("TASK_ID", task));
+        assertThat(decisions())
+                .singleElement()
+                .satisfies(row -> assertThat(row)
+                        .containsEntry("PERSON", "olga")
+                        .containsEntry("CHOICE", "wait")
+                        .containsEntry("TASK", "Task_Decide")
+                        .containsEntry("TASK_ID", task));
         assertThat(decisions().get(0).get("SHOWN").toString()).contains("abc123");
     }
 

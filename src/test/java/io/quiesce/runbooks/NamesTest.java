@@ -32,13 +32,11 @@ class NamesTest {
             "Site",
             "generic",
             "Any stack");
-    private static final Set<String> VERBS = Set.of(
-            """
+    private static final Set<String> VERBS = Set.of("""
             Approve Ask Assess Begin Bring Check Clean Close Compare Confirm Continue Count Decide Delete Destroy Download Drain Fail Find
             Flush Force Hand Join Leave List Lock Mount Move Open Patch Plan Poll Power Prepare Put Read Reboot Recheck Record Repair
             Reset Resolve Restart Restore Resume Return Review Run Save Select Set Shut Start Stop Switch Take Undo Unmount
-            Unset Verify Wait Watch Write"""
-                    .split("\\s+"));
+            Unset Verify Wait Watch Write""".split("\\s+"));
 
     private static String xmlOf(Runbook runbook) {
         return runbook.resources().get("processes/" + runbook.id() + ".bpmn");
@@ -50,8 +48,9 @@ class NamesTest {
 
     @Test
     void eachRunbookBeginsWithItsStackAndNoTwoAreAlike() {
-        assertThat(Shipped.RUNBOOKS).allSatisfy(runbook -> assertThat(nameOf(runbook))
-                .startsWith(STACKS.get(runbook.id().split("-")[0]) + ": "));
+        assertThat(Shipped.RUNBOOKS)
+                .allSatisfy(runbook -> assertThat(nameOf(runbook))
+                        .startsWith(STACKS.get(runbook.id().split("-")[0]) + ": "));
         assertThat(Shipped.RUNBOOKS).extracting(NamesTest::nameOf).doesNotHaveDuplicates();
     }
 

@@ -33,16 +33,14 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 @Tag(Part.STORIES)
 class PlainStackIT {
 
-    private static final String FORM =
-            """
+    private static final String FORM = """
             {"type": "default", "id": "plain-look-start", "schemaVersion": 16, "components": [
              {"type": "select", "key": "cluster", "id": "Field_Cluster", "label": "Cluster", "values": [{"label": "x", "value": "x"}],
               "properties": {"quiesce": "clusters"}},
              {"type": "textfield", "key": "reason", "id": "Field_Reason", "label": "Reason", "validate": {"maxLength": 200}},
              {"type": "textfield", "key": "ticket", "id": "Field_Ticket", "label": "Ticket", "validate": {"maxLength": 40}}]}""";
 
-    private static final String TASK_FORM =
-            """
+    private static final String TASK_FORM = """
             {"type": "default", "id": "plain-read", "schemaVersion": 16, "components": [
              {"type": "text", "id": "Text_Read", "text": "Read what the nodes say."}]}""";
 

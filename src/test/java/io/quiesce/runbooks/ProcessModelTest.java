@@ -134,9 +134,10 @@ class ProcessModelTest {
             assertThat(process.getName()).isNotBlank();
             assertThat(process.getCamundaHistoryTimeToLiveString()).isEqualTo("P180D");
             assertThat(process.getCamundaVersionTag()).isNotBlank();
-            assertThat(process.getDocumentations()).singleElement().satisfies(documentation -> assertThat(
-                            documentation.getTextContent())
-                    .hasSizeGreaterThan(40));
+            assertThat(process.getDocumentations())
+                    .singleElement()
+                    .satisfies(documentation ->
+                            assertThat(documentation.getTextContent()).hasSizeGreaterThan(40));
         });
     }
 
@@ -317,8 +318,9 @@ class ProcessModelTest {
             assertThat(escalation.getEscalationCode()).isEqualTo("Abandoned");
             assertThat(escalation.getId()).isEqualTo("Escalation_Abandoned");
         });
-        assertThat(all(EndEvent.class).stream().filter(end -> "outcome=abandoned"
-                        .equals(properties(end).get("sets"))))
+        assertThat(all(EndEvent.class).stream()
+                        .filter(end ->
+                                "outcome=abandoned".equals(properties(end).get("sets"))))
                 .isNotEmpty()
                 .allSatisfy(end -> assertThat(end.getChildElementsByType(EscalationEventDefinition.class))
                         .as(end.getId())
@@ -331,10 +333,11 @@ class ProcessModelTest {
 
     @Test
     void atMostOneQuestionFollowsACall() {
-        assertThat(all(CallActivity.class)).allSatisfy(call -> assertThat(
-                        questionsAfter(call).stream().flatMap(question -> questionsAfter(question).stream()))
-                .as(call.getId())
-                .isEmpty());
+        assertThat(all(CallActivity.class))
+                .allSatisfy(call -> assertThat(
+                                questionsAfter(call).stream().flatMap(question -> questionsAfter(question).stream()))
+                        .as(call.getId())
+                        .isEmpty());
     }
 
     /** Returns the branching exclusive gateways that directly follow a node. */
@@ -472,17 +475,20 @@ class ProcessModelTest {
                 .filter(task -> !choices(task, "forceful").isEmpty())
                 .toList();
 
-        assertThat(forceful).isNotEmpty().allSatisfy(task -> assertThat(
-                        (UserTask) task.getModelInstance().getModelElementById("Task_ConfirmForce"))
-                .as(task.getId())
-                .isNotNull());
+        assertThat(forceful)
+                .isNotEmpty()
+                .allSatisfy(
+                        task -> assertThat((UserTask) task.getModelInstance().getModelElementById("Task_ConfirmForce"))
+                                .as(task.getId())
+                                .isNotNull());
         assertThat(forceful).allSatisfy(task -> assertThat(properties(task)).containsKeys("question", "cost"));
-        assertThat(all(UserTask.class)).allSatisfy(task -> assertThat(task.getCamundaCandidateGroupsList())
-                .as(task.getId())
-                .containsExactlyElementsOf(
-                        "confirm-force".equals(task.getCamundaFormRef())
-                                ? List.of("approver")
-                                : List.of("operator", "approver")));
+        assertThat(all(UserTask.class))
+                .allSatisfy(task -> assertThat(task.getCamundaCandidateGroupsList())
+                        .as(task.getId())
+                        .containsExactlyElementsOf(
+                                "confirm-force".equals(task.getCamundaFormRef())
+                                        ? List.of("approver")
+                                        : List.of("operator", "approver")));
     }
 
     // ---- flows
@@ -502,21 +508,24 @@ class ProcessModelTest {
                             text -> assertThat(text).matches(HAS_ANSWER),
                             text -> assertThat(text).matches(FLAGS));
         });
-        assertThat(answers()).allSatisfy(flow -> assertThat(flow.getConditionExpression() == null)
-                .as(flow.getId())
-                .isEqualTo(flow.equals(((ExclusiveGateway) flow.getSource()).getDefault())));
+        assertThat(answers())
+                .allSatisfy(flow -> assertThat(flow.getConditionExpression() == null)
+                        .as(flow.getId())
+                        .isEqualTo(flow.equals(((ExclusiveGateway) flow.getSource()).getDefault())));
     }
 
     @Test
     void gatewaysCompareWithValuesThatSomethingCanSet() {
         Map<String, Set<String>> possible = new HashMap<>();
-        all(UserTask.class).forEach(task -> extension(task, CamundaInputOutput.class)
-                .getCamundaOutputParameters()
-                .forEach(output -> possible.computeIfAbsent(output.getCamundaName(), name -> new HashSet<>())
-                        .addAll(choices(task, "choices"))));
-        all(CallActivity.class).forEach(call -> extensions(call, CamundaOut.class)
-                .forEach(out -> possible.computeIfAbsent(out.getCamundaTarget(), name -> new HashSet<>())
-                        .addAll(outcomes(call.getCalledElement()))));
+        all(UserTask.class)
+                .forEach(task -> extension(task, CamundaInputOutput.class)
+                        .getCamundaOutputParameters()
+                        .forEach(output -> possible.computeIfAbsent(output.getCamundaName(), name -> new HashSet<>())
+                                .addAll(choices(task, "choices"))));
+        all(CallActivity.class)
+                .forEach(call -> extensions(call, CamundaOut.class)
+                        .forEach(out -> possible.computeIfAbsent(out.getCamundaTarget(), name -> new HashSet<>())
+                                .addAll(outcomes(call.getCalledElement()))));
         all(EndEvent.class).stream()
                 .map(end -> properties(end).get("sets"))
                 .filter(sets -> sets != null)
@@ -532,10 +541,12 @@ class ProcessModelTest {
                 .forEach(matcher -> compared.computeIfAbsent(matcher.group(1), name -> new TreeSet<>())
                         .add(matcher.group(2)));
 
-        assertThat(compared).isNotEmpty().allSatisfy((variable, values) -> assertThat(possible.get(variable))
-                .as(variable)
-                .isNotNull()
-                .containsAll(values));
+        assertThat(compared)
+                .isNotEmpty()
+                .allSatisfy((variable, values) -> assertThat(possible.get(variable))
+                        .as(variable)
+                        .isNotNull()
+                        .containsAll(values));
     }
 
     // ---- drawing
@@ -607,19 +618,20 @@ class ProcessModelTest {
 
     @Test
     void shapesHaveTheirDefaultSizeAndSitOnTheGrid() {
-        MODELS.values().forEach(model -> boundsByNode(model).forEach((node, bounds) -> {
-            if (node instanceof SubProcess) {
-                return;
-            }
-            boolean isActivity = node instanceof Activity;
-            double width = isActivity ? 100 : node instanceof Gateway ? 50 : 36;
-            double height = isActivity ? 80 : node instanceof Gateway ? 50 : 36;
+        MODELS.values()
+                .forEach(model -> boundsByNode(model).forEach((node, bounds) -> {
+                    if (node instanceof SubProcess) {
+                        return;
+                    }
+                    boolean isActivity = node instanceof Activity;
+                    double width = isActivity ? 100 : node instanceof Gateway ? 50 : 36;
+                    double height = isActivity ? 80 : node instanceof Gateway ? 50 : 36;
 
-            assertThat(bounds.getWidth()).as(node.getId()).isEqualTo(width);
-            assertThat(bounds.getHeight()).as(node.getId()).isEqualTo(height);
-            assertThat(centreX(bounds) % 10).as(node.getId()).isZero();
-            assertThat(centreY(bounds) % 10).as(node.getId()).isZero();
-        }));
+                    assertThat(bounds.getWidth()).as(node.getId()).isEqualTo(width);
+                    assertThat(bounds.getHeight()).as(node.getId()).isEqualTo(height);
+                    assertThat(centreX(bounds) % 10).as(node.getId()).isZero();
+                    assertThat(centreY(bounds) % 10).as(node.getId()).isZero();
+                }));
     }
 
     // ---- forms
@@ -645,10 +657,12 @@ class ProcessModelTest {
                         .contains(field.path("type").asText()))
                 .toList();
 
-        assertThat(typed).isNotEmpty().allSatisfy(field -> assertThat(
-                        field.path("validate").path("maxLength").asInt(Integer.MAX_VALUE))
-                .as(field.path("id").asText())
-                .isBetween(1, MAX_TEXT));
+        assertThat(typed)
+                .isNotEmpty()
+                .allSatisfy(field -> assertThat(
+                                field.path("validate").path("maxLength").asInt(Integer.MAX_VALUE))
+                        .as(field.path("id").asText())
+                        .isBetween(1, MAX_TEXT));
     }
 
     @Test
@@ -818,8 +832,9 @@ class ProcessModelTest {
 
     private static Map<String, String> properties(BaseElement element) {
         Map<String, String> properties = new HashMap<>();
-        extensions(element, CamundaProperties.class).forEach(list -> list.getCamundaProperties()
-                .forEach(property -> properties.put(property.getCamundaName(), property.getCamundaValue())));
+        extensions(element, CamundaProperties.class)
+                .forEach(list -> list.getCamundaProperties()
+                        .forEach(property -> properties.put(property.getCamundaName(), property.getCamundaValue())));
         return properties;
     }
 

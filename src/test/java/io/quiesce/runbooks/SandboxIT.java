@@ -80,11 +80,7 @@ class SandboxIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     ${reason.length()}                        | may not call the method 'length'
                     ${reason.class.name}                      | may not read the property 'class'
                     ${reason[true ? 'class' : '']}            | may not read the property 'class'
@@ -106,11 +102,7 @@ class SandboxIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     ${reason == 'why' and count + 1 gt 2}                    | true
                     ${execution.processBusinessKey} ${execution.activityId}  | lab T
                     ${execution.processDefinition.key}                       | sandbox
@@ -220,13 +212,11 @@ class SandboxIT {
 
     @Test
     void computedTextsAreShortenedToFitTheirColumns() {
-        String task =
-                """
+        String task = """
                 <userTask id='T' name='Go on? ${reason}' camunda:assignee='${reason}' camunda:candidateGroups='operator,${reason}'>
                   <documentation>${reason} ${reason}</documentation>%s</userTask>
                 <boundaryEvent id='B' attachedToRef='T'><messageEventDefinition messageRef='M'/></boundaryEvent>
-                <boundaryEvent id='C' attachedToRef='T'><signalEventDefinition signalRef='S'/></boundaryEvent>"""
-                        .formatted(parameters("input", "twice", "${reason}${reason}"));
+                <boundaryEvent id='C' attachedToRef='T'><signalEventDefinition signalRef='S'/></boundaryEvent>""".formatted(parameters("input", "twice", "${reason}${reason}"));
         deploy(diagram("", task, "<message id='M' name='${reason}'/><signal id='S' name='${reason}'/>"));
 
         String run = start(Map.of("reason", "\uD83D\uDD27".repeat(1_500)));

@@ -38,8 +38,9 @@ public final class RealAlertmanager implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("alertmanager.log").toFile())
                 .start();
-        await().atMost(Runs.PATIENCE).ignoreExceptions().until(() -> api.get("/api/v2/alerts")
-                .ok());
+        await().atMost(Runs.PATIENCE)
+                .ignoreExceptions()
+                .until(() -> api.get("/api/v2/alerts").ok());
         assertThat(new Desk(port, "").get("/api/v2/alerts").status()).isEqualTo(401);
     }
 

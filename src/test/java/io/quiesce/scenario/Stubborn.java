@@ -34,8 +34,9 @@ public final class Stubborn {
             String id = Origin.runPrefix(run.id()) + "stubborn." + node + "." + stubborn.seconds;
             wire.run(new Target(cluster, node), Command.change(id, line, Duration.ofMillis(100)));
         }
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50)).untilAsserted(() -> assertThat(stubborn.alive())
-                .isEqualTo(OF_EACH_NODE * nodes.size()));
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> assertThat(stubborn.alive()).isEqualTo(OF_EACH_NODE * nodes.size()));
         return stubborn;
     }
 

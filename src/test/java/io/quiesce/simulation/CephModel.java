@@ -138,8 +138,9 @@ final class CephModel implements Model {
     public List<Disturbance> disturbances() {
         return List.of(
                 Disturbance.onWorld(
-                        "peer-monitor-crashes", Disturbance.Aim.PEER, (world, node) -> ((CephModel) world.model)
-                                .state.stop(new Daemon("mon", node))),
+                        "peer-monitor-crashes",
+                        Disturbance.Aim.PEER,
+                        (world, node) -> ((CephModel) world.model).state.stop(new Daemon("mon", node))),
                 Disturbance.onWorld("rack-mate-dies", Disturbance.Aim.NODE, (world, node) -> world.kill("ce-4")),
                 Disturbance.life("scrub-is-overdue", trial -> state(trial).isScrubOverdue = true),
                 Disturbance.life("pgs-merge", trial -> state(trial).merge.begin()),

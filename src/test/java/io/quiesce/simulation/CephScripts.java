@@ -87,9 +87,11 @@ final class CephScripts extends ScriptedCeph {
             case "check-stopped" -> own.stream().anyMatch(state::runs) ? says(CRITICAL, "Daemons still run.") : ok();
             case "stop-daemons" -> change(script, () -> chosen.forEach(state::stop));
             case "start-daemons" ->
-                change(script, () -> chosen.stream()
-                        .filter(daemon -> arguments.get(0).contains(daemon.kind()))
-                        .forEach(state::start));
+                change(
+                        script,
+                        () -> chosen.stream()
+                                .filter(daemon -> arguments.get(0).contains(daemon.kind()))
+                                .forEach(state::start));
             default ->
                 state.hasQuorum() ? runClusterScript(script, arguments, hosts) : withoutQuorum(script, arguments);
         };

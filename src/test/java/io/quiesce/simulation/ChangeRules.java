@@ -48,8 +48,12 @@ final class ChangeRules {
         add("(?:.*\\()?(\\w+) start\\)?", "", (node, line) -> isStoppedByQuiesce(node, line.group(1)));
         // in the model, Quiesce has a record of each flag that it has set
         add("scripts/ceph/restore-unrecorded.*", "", (node, line) -> false);
-        add("scripts/\\w+/(?:restore|return|open|start).*", "", (node, line) -> world.ours().keySet().stream()
-                .anyMatch(outage -> !outage.isWorkload() && List.of("", node).contains(outage.node())));
+        add(
+                "scripts/\\w+/(?:restore|return|open|start).*",
+                "",
+                (node, line) -> world.ours().keySet().stream()
+                        .anyMatch(outage ->
+                                !outage.isWorkload() && List.of("", node).contains(outage.node())));
         add("scripts/.*", "", (node, line) -> world.isUp(node));
     }
 
@@ -74,8 +78,10 @@ final class ChangeRules {
 
     private void addRulesOfVeritas() {
         add("vxclustadm stopnode", "leave", (node, line) -> vxvm(node).isMember(node));
-        add("(?:vxclustadm .* startnode|systemctl start vcs).*", "join", (node, line) -> !vxvm(node)
-                .isMember(node));
+        add(
+                "(?:vxclustadm .* startnode|systemctl start vcs).*",
+                "join",
+                (node, line) -> !vxvm(node).isMember(node));
         add("umount (\\S+)", "", (node, line) -> vxvm(node).mountsOn(node).contains(line.group(1)));
         add("mount .* (\\S+)", "", (node, line) -> !vxvm(node).mountsOn(node).contains(line.group(1)));
         // a role also passes on when somebody else takes its holder away

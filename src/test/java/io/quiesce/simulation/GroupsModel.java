@@ -77,8 +77,9 @@ final class GroupsModel {
 
     boolean isAnyMoving() {
         return hosts.isAnyResourceMoving()
-                || homes.keySet().stream().anyMatch(group -> hosts.nodes().stream()
-                        .anyMatch(node -> hosts.stateOf(group, node).matches(".*(STARTING|STOPPING)")));
+                || homes.keySet().stream()
+                        .anyMatch(group -> hosts.nodes().stream()
+                                .anyMatch(node -> hosts.stateOf(group, node).matches(".*(STARTING|STOPPING)")));
     }
 
     /** Stops all groups and starts them again, this one at home. The others stay as they were, if their links allow. */
@@ -137,8 +138,9 @@ final class GroupsModel {
     }
 
     List<String> describe() {
-        Stream<String> groups = homes.keySet().stream().map(group -> "%s; %s online on %s"
-                .formatted(hosts.group(group), resources.get(group), homes.get(group)));
+        Stream<String> groups = homes.keySet().stream()
+                .map(group ->
+                        "%s; %s online on %s".formatted(hosts.group(group), resources.get(group), homes.get(group)));
         return Stream.concat(groups, Stream.of(hosts.describeLimits())).toList();
     }
 }

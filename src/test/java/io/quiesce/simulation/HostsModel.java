@@ -72,8 +72,11 @@ final class HostsModel implements Model {
     public List<Exercise> exercises() {
         return List.of(
                 new Exercise("series", "hosts-rolling-reboot", Map.of("patch", true, "pauseBetween", "45s")),
-                new Exercise("if-needed", "hosts-rolling-reboot", Map.of("onlyIfNeeded", true), () -> hosts.nodes()
-                        .forEach(hosts::patchByHand)),
+                new Exercise(
+                        "if-needed",
+                        "hosts-rolling-reboot",
+                        Map.of("onlyIfNeeded", true),
+                        () -> hosts.nodes().forEach(hosts::patchByHand)),
                 new Exercise(
                         "patch-if-needed", "hosts-rolling-reboot", Map.of("onlyIfNeeded", true, "patch", true), () -> {
                             hosts.patchByHand("db-1");

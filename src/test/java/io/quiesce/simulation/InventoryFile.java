@@ -20,8 +20,7 @@ final class InventoryFile {
             "{ name: %s, reboot: { patch: install-updates, needed: needs-reboot }, nodes: [] }";
     private static final String NEW_APPLICATION =
             "{ name: %1$s, running: %1$s status, halt: %1$s stop, start: %1$s start }";
-    private static final String NEW_NODE =
-            """
+    private static final String NEW_NODE = """
             name: %1$s
             address: 127.0.0.1
             port: 1015%2$d

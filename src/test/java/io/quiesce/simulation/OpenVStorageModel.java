@@ -405,9 +405,12 @@ final class OpenVStorageModel implements Model {
                         Disturbance.fault(Fault.LOG_CATCHES_UP, Aim.PEER),
                         Disturbance.fault(Fault.ARAKOON_DOWN, Aim.PEER),
                         Disturbance.onWorld("guest-elsewhere-starts", Aim.GUARD, this::startGuestOnVolumeOf),
-                        Disturbance.onWorld("idle-guest-starts", Aim.GUARD, (world, node) -> guests.stream()
-                                .filter(guest -> hosts.homeOf(guest).equals(node) && hosts.isUp(node))
-                                .forEach(hosts::startIdle)),
+                        Disturbance.onWorld(
+                                "idle-guest-starts",
+                                Aim.GUARD,
+                                (world, node) -> guests.stream()
+                                        .filter(guest -> hosts.homeOf(guest).equals(node) && hosts.isUp(node))
+                                        .forEach(hosts::startIdle)),
                         whileNodeIsOff("guest-is-defined-anew", this::defineAnew),
                         whileNodeIsOff("guest-gets-another-name", this::defineUnderAnotherName),
                         whileNodeIsOff("guest-gets-a-namesake", this::defineNamesake),

@@ -36,10 +36,14 @@ final class SiteModel implements Model {
 
     @Override
     public List<Exercise> exercises() {
-        return List.of(new Exercise("shutdown", "site-shutdown", Map.of("powerOffBackend", true), () -> parts.stream()
-                .flatMap(part -> part.exercises().stream())
-                .filter(exercise -> exercise.name().equals("shutdown"))
-                .forEach(exercise -> exercise.arrange().run())));
+        return List.of(new Exercise(
+                "shutdown",
+                "site-shutdown",
+                Map.of("powerOffBackend", true),
+                () -> parts.stream()
+                        .flatMap(part -> part.exercises().stream())
+                        .filter(exercise -> exercise.name().equals("shutdown"))
+                        .forEach(exercise -> exercise.arrange().run())));
     }
 
     @Override

@@ -106,8 +106,9 @@ final class Stage {
         jdbc.sql("delete from work where state = 'QUEUED'").update();
         time.runWhatIsDue();
         jdbc.sql("set referential_integrity false").update();
-        tables.stream().filter(table -> !table.matches(KEPT)).forEach(table -> jdbc.sql("delete from " + table)
-                .update());
+        tables.stream()
+                .filter(table -> !table.matches(KEPT))
+                .forEach(table -> jdbc.sql("delete from " + table).update());
         jdbc.sql("delete from act_ge_bytearray where type_ = 3").update();
         jdbc.sql("set referential_integrity true").update();
     }

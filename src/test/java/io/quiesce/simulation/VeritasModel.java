@@ -289,9 +289,12 @@ final class VeritasModel implements Model {
     private List<Disturbance> hereAndElsewhere(String name, BiConsumer<World, String> action) {
         return List.of(
                 Disturbance.onWorld(name, Aim.NODE, action),
-                Disturbance.onWorld(name + "-elsewhere", Aim.NODE, (world, node) -> nodes().stream()
-                        .filter(other -> !other.equals(node))
-                        .forEach(other -> action.accept(world, other))));
+                Disturbance.onWorld(
+                        name + "-elsewhere",
+                        Aim.NODE,
+                        (world, node) -> nodes().stream()
+                                .filter(other -> !other.equals(node))
+                                .forEach(other -> action.accept(world, other))));
     }
 
     private List<Disturbance> ofAnyLayout() {

@@ -80,16 +80,20 @@ public final class Replay {
         PROBES.put("open-volumes", replay -> new OpenVolumes(replay.host()).read(NODE, group -> false));
         PROBES.put("recovered-blocks", replay -> new RecoveredBlocks(replay.host()).read(NODE));
         PROBES.put("mounts", replay -> new Mounts(replay.host()).isMounted(NODE, "/"));
-        PROBES.put("group-programs", replay -> replay.sections("programs").stream()
-                .filter(Section::ok)
-                .map(section -> call(GroupPrograms.class, "parse", section.lines()))
-                .toList());
+        PROBES.put(
+                "group-programs",
+                replay -> replay.sections("programs").stream()
+                        .filter(Section::ok)
+                        .map(section -> call(GroupPrograms.class, "parse", section.lines()))
+                        .toList());
         PROBES.put("node-look", replay -> new NodeProbe(replay.host(), Clock.systemUTC()).read(NODE));
         PROBES.put("health-look", replay -> new NodeExaminer(replay.host(), Clock.systemUTC()).basics(NODE, List.of()));
-        PROBES.put("framework-look", replay -> replay.sections("cluster").stream()
-                .filter(section -> section.ok() && section.lines().size() > 1)
-                .map(section -> call(FrameworkProbe.class, "peers", section.firstLine(), section.lines()))
-                .toList());
+        PROBES.put(
+                "framework-look",
+                replay -> replay.sections("cluster").stream()
+                        .filter(section -> section.ok() && section.lines().size() > 1)
+                        .map(section -> call(FrameworkProbe.class, "peers", section.firstLine(), section.lines()))
+                        .toList());
         PROBES.put(
                 "arakoon-members",
                 replay -> call(
@@ -97,15 +101,18 @@ public final class Replay {
                         "members",
                         replay.answer,
                         replay.sections("member").stream().map(Section::text).toList()));
-        PROBES.put("mount", replay -> replay.sections("mount").stream()
-                .map(NodeProbe::mount)
-                .toList());
+        PROBES.put(
+                "mount",
+                replay ->
+                        replay.sections("mount").stream().map(NodeProbe::mount).toList());
         PROBES.put(
                 "uptime",
                 replay -> replay.sections("up").stream().map(NodeProbe::uptime).toList());
-        PROBES.put("status", replay -> replay.sections("status").stream()
-                .map(section -> call(Daemons.class, "status", replay.service(), section, replay.answer))
-                .toList());
+        PROBES.put(
+                "status",
+                replay -> replay.sections("status").stream()
+                        .map(section -> call(Daemons.class, "status", replay.service(), section, replay.answer))
+                        .toList());
         PROBES.put("rabbitmq-status", replay -> new RabbitMq(replay.host()).status(NODE));
         PROBES.put("rabbitmq-queues", replay -> new Queues(replay.host()).sample(NODE));
         PROBES.put("volumes", replay -> new Volumes(replay.host()).list(NODE, List.of(VPoolAccess.of(VPOOL, "id"))));
@@ -136,8 +143,9 @@ public final class Replay {
     /** Returns a line for each output that a parser refuses, and for each probe that has no replay. */
     public static List<String> refusals(SupportBundle bundle) {
         return answered(bundle).stream()
-                .flatMap(command -> refusals(command).map(why -> "command %d (%s on %s): %s"
-                        .formatted(command.no(), command.label(), command.node(), why)))
+                .flatMap(command -> refusals(command)
+                        .map(why -> "command %d (%s on %s): %s"
+                                .formatted(command.no(), command.label(), command.node(), why)))
                 .toList();
     }
 
@@ -187,16 +195,15 @@ public final class Replay {
 
     /** The parsers of these sections return nothing for an unknown form, and keep no reason. */
     private Stream<String> ignoredSections() {
-        Stream<Section> ignored =
-                switch (command.label()) {
-                    case "node-look", "health-look", "uptime" ->
-                        sections("up").stream()
-                                .filter(up -> NodeProbe.uptime(up).isEmpty());
-                    case "open-volumes" ->
-                        sections("primary").stream().filter(primary -> call(OPEN_ANSWERS, "primary", primary)
-                                .equals(""));
-                    default -> Stream.empty();
-                };
+        Stream<Section> ignored = switch (command.label()) {
+            case "node-look", "health-look", "uptime" ->
+                sections("up").stream().filter(up -> NodeProbe.uptime(up).isEmpty());
+            case "open-volumes" ->
+                sections("primary").stream()
+                        .filter(primary ->
+                                call(OPEN_ANSWERS, "primary", primary).equals(""));
+            default -> Stream.empty();
+        };
         return ignored.filter(Section::ok)
                 .map(section -> "the section %s was ignored: %s".formatted(section.name(), section.text()));
     }

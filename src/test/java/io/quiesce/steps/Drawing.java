@@ -158,8 +158,7 @@ public final class Drawing {
                     xmlns:c="http://camunda.org/schema/1.0/bpmn" targetNamespace="test">
                   <message id="Message_Abort" name="Abort"/>
                   <process id="%s" isExecutable="true" c:historyTimeToLive="P1D">%s<endEvent id="End"/>%s</process>
-                </definitions>"""
-                .formatted(id, xml, flow("Flow_End", "End"));
+                </definitions>""".formatted(id, xml, flow("Flow_End", "End"));
     }
 
     private String inner(String trigger, Consumer<Drawing> body) {

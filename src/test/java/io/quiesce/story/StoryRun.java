@@ -187,8 +187,10 @@ public final class StoryRun {
 
     /** Lets time pass until the run or one of its phases has reached this element. */
     public void passes(String element) {
-        until(element, () -> column("select act_id_ from act_hi_actinst where root_proc_inst_id_ = ?")
-                .contains(element));
+        until(
+                element,
+                () -> column("select act_id_ from act_hi_actinst where root_proc_inst_id_ = ?")
+                        .contains(element));
     }
 
     public boolean isLocked() {

@@ -213,8 +213,7 @@ public final class Timeline {
 
     /** A job without a due date continues a token, which comes before any timer. */
     private Optional<String> nextJob() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         select ID_ from ACT_RU_JOB where RETRIES_ > 0 and (DUEDATE_ is null or DUEDATE_ <= ?)
                         order by DUEDATE_ nulls first, ID_ limit 1""")
                 .param(new Timestamp(ClockUtil.getCurrentTime().getTime()))

@@ -60,8 +60,7 @@ public final class Postgres {
      * which is much cheaper than creating one. So a test must not alter its tables.
      */
     public static DataSource migrated() {
-        String clear =
-                """
+        String clear = """
                 do $$ declare name text; begin
                     set local session_replication_role = replica; -- suspends the foreign keys
                     for name in select tablename from pg_tables where schemaname = 'public' loop

@@ -100,8 +100,7 @@ public abstract class StoreFixture {
 
     /** Inserts a row. Other required columns get their own name, 0, false or {@link #NOW}. */
     protected void insert(String table, String columns, Object... values) {
-        String required =
-                """
+        String required = """
                 select column_name, lower(data_type) from information_schema.columns
                 where table_schema = current_schema and lower(table_name) = lower(?)
                     and is_nullable = 'NO' and column_default is null and is_identity = 'NO'""";

@@ -73,10 +73,7 @@ class DeletedHistoryIT extends WithPages {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     DELETE | process-instance/RUN                    |
                     DELETE | process-instance/RUN?failIfNotExists=false |
                     DELETE | process-instance/PHASE                  |
@@ -149,9 +146,10 @@ class DeletedHistoryIT extends WithPages {
 
         assertThat(record().at("/run/run/runbook/deploymentDeleted").asBoolean())
                 .isTrue();
-        assertThat(List.of("", "/record.html")).allSatisfy(page -> assertThat(
-                        get("olga", "/runs/" + run + page).body())
-                .contains("<dd>unknown</dd>", "It was deleted, and the name, version and diagram"));
+        assertThat(List.of("", "/record.html"))
+                .allSatisfy(
+                        page -> assertThat(get("olga", "/runs/" + run + page).body())
+                                .contains("<dd>unknown</dd>", "It was deleted, and the name, version and diagram"));
         assertThat(get("olga", "/runs").body()).contains("deployment deleted");
         assertThat(get("olga", "/runs.csv").body()).contains(run + "," + RUNBOOK + ",,");
     }

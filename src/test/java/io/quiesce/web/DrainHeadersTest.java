@@ -34,10 +34,14 @@ class DrainHeadersTest {
 
     private static Map<String, String> columns(Path form) throws IOException {
         Map<String, String> columns = new TreeMap<>();
-        new ObjectMapper().readTree(form.toFile()).path("components").forEach(component -> component
-                .path("columns")
-                .forEach(column -> columns.put(
-                        column.path("key").asText(), column.path("label").asText())));
+        new ObjectMapper()
+                .readTree(form.toFile())
+                .path("components")
+                .forEach(component -> component
+                        .path("columns")
+                        .forEach(column -> columns.put(
+                                column.path("key").asText(),
+                                column.path("label").asText())));
         return columns;
     }
 

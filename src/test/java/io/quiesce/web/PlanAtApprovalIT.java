@@ -40,11 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlanAtApprovalIT extends WithPages {
 
     private static final String NO_FORM = "";
-    private static final String EMPTY_FORM =
-            """
+    private static final String EMPTY_FORM = """
             {"type": "default", "id": "approve-plan", "schemaVersion": 16, "components": []}""";
-    private static final String FALSE_FORM =
-            """
+    private static final String FALSE_FORM = """
             {"type": "default", "id": "approve-plan", "schemaVersion": 16, "components": [
              {"type": "table", "id": "Table_Steps", "label": "What will be done", "dataSource": "=[{what: \\"nothing\\"}]",
               "columns": [{"label": "What happens", "key": "what"}]}]}""";
@@ -136,8 +134,7 @@ class PlanAtApprovalIT extends WithPages {
     @Test
     void thePlanOfAnEarlierReleaseIsRebuiltFromItsBody() {
         startWith(FALSE_FORM, 2);
-        String body =
-                """
+        String body = """
                 {"cluster": "test-plain", "mayBeOff": false, "shownSha256": "abc",
                  "findings": [{"severity": "NEEDS_CONSENT", "subject": "p1", "text": "The clock is off."}],
                  "drawn": [{"element": "x/Task_Stop", "step": "Stop", "nodes": ["p1"], "atOnce": "all",

@@ -53,8 +53,9 @@ interface RunDownloadCases extends TidyUpRuns {
         assertThat(record.at("/shown").findValuesAsText("failure")).containsExactly("<b>");
         assertThat(record.at("/path").findValuesAsText("flow"))
                 .startsWith("Flow_TidyUp_Before", "Flow_Before_Ask", "Flow_Ask_Sweep");
-        assertThat(record.at("/diagrams")).hasSize(2).allSatisfy(diagram -> assertThat(diagram.asText())
-                .contains("definitions"));
+        assertThat(record.at("/diagrams"))
+                .hasSize(2)
+                .allSatisfy(diagram -> assertThat(diagram.asText()).contains("definitions"));
         assertThat(file.headers().firstValue("Content-Disposition").orElse(""))
                 .isEqualTo("attachment; filename=\"tidy-up-ovs-lab-%s.json\"".formatted(run));
     }

@@ -242,15 +242,12 @@ interface RunSearchCases extends TidyUpRuns {
     default void offersNoPageAfterTheLastOfMoreRunsThanAreCounted() {
         String run = start("because", "crowd");
         for (int number = 1; number < 1_050; number++) {
-            jdbc().sql(
-                            """
+            jdbc().sql("""
                             insert into run (id, is_turn, definition_id, runbook, place, cluster, node, kind,
                                 routine, reason, state, started_at)
                             select :id, is_turn, definition_id, runbook, place, cluster, node, kind,
                                 routine, reason, state, started_at
-                            from run where id = :run""")
-                    .params(Map.of("id", "crowd" + number, "run", run))
-                    .update();
+                            from run where id = :run""").params(Map.of("id", "crowd" + number, "run", run)).update();
         }
         try {
             assertThat(get("aude", "/runs?cluster=crowd&page=20").body()).contains("rel=\"next\"");

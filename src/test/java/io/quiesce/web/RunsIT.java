@@ -48,9 +48,7 @@ class RunsIT extends WithPages
     static void inventory(DynamicPropertyRegistry properties) throws IOException {
         Path identity = Files.writeString(directory.resolve("identity"), "not a key\n");
         Path knownHosts = Files.writeString(directory.resolve("known_hosts"), "");
-        Path inventory = Files.writeString(
-                directory.resolve("inventory.yml"),
-                """
+        Path inventory = Files.writeString(directory.resolve("inventory.yml"), """
                 quiesce:
                   ssh: { user: root, identity: %s, known-hosts: %s }
                   clusters:
@@ -58,8 +56,7 @@ class RunsIT extends WithPages
                       stack: open-vstorage
                       nodes:
                         - { name: ovs-m1, address: 127.0.0.1, port: 1, roles: [master] }
-                """
-                        .formatted(identity, knownHosts));
+                """.formatted(identity, knownHosts));
         properties.add("quiesce.inventory", inventory::toString);
     }
 

@@ -138,14 +138,9 @@ public interface TidyUpRuns extends PageRequests {
     /** Records a finished piece of work in the process instance of an open task. */
     default Origin workAt(String run, String task, String step) {
         String id = UUID.randomUUID().toString();
-        execute(
-                """
+        execute("""
                 insert into work (id, root_id, instance_id, runbook, step, bean, person, inputs, state, due_at, round, created_at)
-                values (?, ?, ?, 'tidy-up', ?, 'sweep', 'olga', '{}', 'CLOSED', now(), 0, now())""",
-                id,
-                run,
-                task(run, task).getProcessInstanceId(),
-                step);
+                values (?, ?, ?, 'tidy-up', ?, 'sweep', 'olga', '{}', 'CLOSED', now(), 0, now())""", id, run, task(run, task).getProcessInstanceId(), step);
         return new Origin(run, id, step, "olga");
     }
 

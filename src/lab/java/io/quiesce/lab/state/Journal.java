@@ -21,7 +21,8 @@ public final class Journal {
      * @param time the time of arrival, ISO-8601
      * @param exit the exit code, 128 plus the signal's number if killed, or 126 if refused; null until the command ends
      */
-    public record Entry(String time, String command, @Nullable Integer exit) {}
+    public record Entry(
+            String time, String command, @Nullable Integer exit) {}
 
     private final Path file;
     private long lastId;

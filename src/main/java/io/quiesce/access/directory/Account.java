@@ -32,9 +32,12 @@ record Account(List<DirectorySubject> subjects) {
         if (!isInDoubt()) {
             return groupsOf(present().filter(subject -> subject.isConfirmedAfter(limit)));
         }
-        return soleOwner().map(DirectorySubject::groups).orElseGet(() -> groupsOf(present()).stream()
-                .filter(group -> present().allMatch(subject -> subject.groups().contains(group)))
-                .collect(Collectors.toSet()));
+        return soleOwner()
+                .map(DirectorySubject::groups)
+                .orElseGet(() -> groupsOf(present()).stream()
+                        .filter(group ->
+                                present().allMatch(subject -> subject.groups().contains(group)))
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns the groups that keep the person's earlier approvals valid; empty unless the account is in doubt. */
@@ -47,8 +50,9 @@ record Account(List<DirectorySubject> subjects) {
         List<DirectorySubject> administrators = present()
                 .filter(subject -> Administrators.isAdministrator(subject.groups()))
                 .toList();
-        boolean shareOne = Administrators.GROUPS.stream().anyMatch(group -> present()
-                .allMatch(subject -> subject.groups().contains(group)));
+        boolean shareOne = Administrators.GROUPS.stream()
+                .anyMatch(
+                        group -> present().allMatch(subject -> subject.groups().contains(group)));
         return isInDoubt() && !shareOne ? administrators.stream().findFirst() : Optional.empty();
     }
 

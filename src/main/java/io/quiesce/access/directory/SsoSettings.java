@@ -29,7 +29,9 @@ public record SsoSettings(
      * @param ldap distinguished names, which have commas of their own
      * @param oidc values of the groups claim
      */
-    public record Members(@DefaultValue @Delimiter(";") List<String> ldap, @DefaultValue List<String> oidc) {}
+    public record Members(
+            @DefaultValue @Delimiter(";") List<String> ldap,
+            @DefaultValue List<String> oidc) {}
 
     public SsoSettings {
         if (confirmEvery.toSeconds() < 1) {

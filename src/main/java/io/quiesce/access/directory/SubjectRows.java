@@ -15,8 +15,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class SubjectRows {
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select source, subject as id, user_id as "user", login_name as name, mail, mail_verified as
                 is_mail_verified, group_ids as "groups", granted_by, password_changed_at, confirmed_at, in_doubt as
                 is_in_doubt from directory_subject\s""";
@@ -48,21 +47,17 @@ final class SubjectRows {
     }
 
     void insert(DirectorySubject subject) {
-        write(
-                """
+        write("""
                 insert into directory_subject (login_name, mail, mail_verified, group_ids, granted_by, password_changed_at,
                     confirmed_at, in_doubt, user_id, source, subject)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
-                subject);
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""", subject);
     }
 
     void update(DirectorySubject subject) {
-        write(
-                """
+        write("""
                 update directory_subject set login_name = ?, mail = ?, mail_verified = ?, group_ids = ?, granted_by = ?,
                     password_changed_at = ?, confirmed_at = ?, in_doubt = ?
-                where user_id = ? and source = ? and subject = ?""",
-                subject);
+                where user_id = ? and source = ? and subject = ?""", subject);
     }
 
     void suspend(String source, String id) {

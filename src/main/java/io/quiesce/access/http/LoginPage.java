@@ -166,8 +166,10 @@ final class LoginPage {
      * Spring would read them as a variable of the redirect.
      */
     static String encoded(String to) {
-        return NOT_IN_ADDRESS.matcher(to).replaceAll(part -> URLEncoder.encode(part.group(), StandardCharsets.UTF_8)
-                .replace("+", "%20"));
+        return NOT_IN_ADDRESS
+                .matcher(to)
+                .replaceAll(part ->
+                        URLEncoder.encode(part.group(), StandardCharsets.UTF_8).replace("+", "%20"));
     }
 
     /** Returns the target if it is a local path, or else the front page. This prevents an open redirect. */

@@ -70,10 +70,13 @@ final class LdapDirectory implements PasswordDirectory {
             throw new InvalidSsoSettingException("quiesce.ldap.url", "", "a server, or no such setting");
         }
         this.userBase = LdapSettings.distinguishedName("quiesce.ldap.user-base", settings.userBase());
-        sso.groups().forEach((ours, members) -> members.ldap().forEach(dn -> mapping.computeIfAbsent(
-                        LdapSettings.distinguishedName("quiesce.sso.groups.%s.ldap".formatted(ours), dn),
-                        any -> new HashSet<>())
-                .add(ours)));
+        sso.groups()
+                .forEach((ours, members) -> members.ldap()
+                        .forEach(dn -> mapping.computeIfAbsent(
+                                        LdapSettings.distinguishedName(
+                                                "quiesce.sso.groups.%s.ldap".formatted(ours), dn),
+                                        any -> new HashSet<>())
+                                .add(ours)));
         if (mapping.isEmpty()) {
             throw new InvalidSsoSettingException(
                     "quiesce.sso.groups.<group>.ldap", "", "the DN of at least one group, or nobody can log in");

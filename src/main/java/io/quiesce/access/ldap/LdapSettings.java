@@ -32,7 +32,10 @@ record LdapSettings(
         @DefaultValue("(objectClass=person)") String userFilter,
         @DefaultValue("uid") String nameAttribute,
         @DefaultValue("entryUUID") String idAttribute,
-        @DefaultValue("(|(member={0})(uniqueMember={0})(memberUid={1}))") String groupFilter,
+
+        @DefaultValue("(|(member={0})(uniqueMember={0})(memberUid={1}))")
+        String groupFilter,
+
         @DefaultValue("5s") Duration timeout) {
 
     private static final String SERVER = "://([\\w.-]+|\\[[0-9a-fA-F:]+])(:\\d{1,5})?/?";

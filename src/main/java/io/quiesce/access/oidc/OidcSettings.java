@@ -23,7 +23,10 @@ record OidcSettings(
         @DefaultValue("") String clientSecretEnv,
         @DefaultValue("") String clientSecretCommand,
         @DefaultValue("") String caFile,
-        @DefaultValue({"openid", "profile", "email", "offline_access"}) List<String> scopes,
+
+        @DefaultValue({"openid", "profile", "email", "offline_access"})
+        List<String> scopes,
+
         @DefaultValue("preferred_username") String nameClaim,
         @DefaultValue("groups") String groupsClaim,
         @DefaultValue("single sign-on") String label) {

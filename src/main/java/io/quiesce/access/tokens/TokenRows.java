@@ -31,8 +31,7 @@ final class TokenRows {
             @Nullable String revokedBy) {}
 
     void insert(Row row, String secretHash) {
-        String sql =
-                """
+        String sql = """
                 insert into api_token (id, secret_hash, name, owner, issued_by, issued_at, expires_at)
                 values (?, ?, ?, ?, ?, ?, ?)""";
         database.update(

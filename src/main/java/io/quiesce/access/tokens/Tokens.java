@@ -140,9 +140,11 @@ public final class Tokens {
         Optional<Row> found = rows.findById(id);
         found.filter(token -> !caller.manages(token.owner()))
                 .ifPresent(token -> audit.recordAtOnce(event(AuditKind.REFUSED, caller, "Tried to revoke", token)));
-        Row row = found.filter(token -> caller.manages(token.owner())).orElseThrow(() -> new RequestRefused(
-                        RequestRefused.Kind.UNKNOWN, "You have no token '%s'.".formatted(RequestRefused.quoted(id)))
-                .asRecorded());
+        Row row = found.filter(token -> caller.manages(token.owner()))
+                .orElseThrow(() -> new RequestRefused(
+                                RequestRefused.Kind.UNKNOWN,
+                                "You have no token '%s'.".formatted(RequestRefused.quoted(id)))
+                        .asRecorded());
         transaction.executeWithoutResult(status -> {
             if (rows.revoke(id, caller.login(), clock.instant())) {
                 audit.record(event(AuditKind.TOKEN_REVOKED, caller, "Revoked", row));

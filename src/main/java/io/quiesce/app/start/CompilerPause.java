@@ -15,8 +15,7 @@ import javax.management.ObjectName;
 final class CompilerPause {
 
     /** The first match counts. Searching and hashing stay with the compiler, which has special instructions for them. */
-    private static final String DIRECTIVE =
-            """
+    private static final String DIRECTIVE = """
             [{match: ["java/lang/String.indexOf", "java/lang/String.toCharArray", "sun/security/provider/SHA2.implCompress"],
               c2: {Exclude: false}},
              {match: "*.*", c2: {Exclude: true}}]""";

@@ -34,8 +34,7 @@ final class Greeting {
                         address.host(),
                         Objects.requireNonNull(web.getWebServer()).getPort(),
                         path);
-        String block = lab
-                ? """
+        String block = lab ? """
 
                   Quiesce is ready. This is a lab: its hosts are simulated, and no real host is contacted.
                   %2$s
@@ -45,8 +44,7 @@ final class Greeting {
                     Lab       %1$s/lab
                     Logins    operator, approver, auditor, editor, admin, powersupply; the password is lab
 
-                  """
-                : """
+                  """ : """
 
                   Quiesce is ready. %2$s
                     Clusters  %1$s/

@@ -22,12 +22,13 @@ final class MaskedLog implements ApplicationContextInitializer<ConfigurableAppli
     }
 
     static void mask(LoggerContext log) {
-        log.getLoggerList().forEach(logger -> logger.iteratorForAppenders().forEachRemaining(appender -> {
-            if (appender instanceof OutputStreamAppender<ILoggingEvent> stream
-                    && !(stream.getEncoder() instanceof MaskingEncoder)) {
-                stream.setEncoder(new MaskingEncoder(stream.getEncoder()));
-            }
-        }));
+        log.getLoggerList()
+                .forEach(logger -> logger.iteratorForAppenders().forEachRemaining(appender -> {
+                    if (appender instanceof OutputStreamAppender<ILoggingEvent> stream
+                            && !(stream.getEncoder() instanceof MaskingEncoder)) {
+                        stream.setEncoder(new MaskingEncoder(stream.getEncoder()));
+                    }
+                }));
     }
 
     private static final class MaskingEncoder extends EncoderBase<ILoggingEvent> {

@@ -7,7 +7,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /** Binds the settings of {@link ProbeTimeouts}, whose package does not use Spring. */
 @ConfigurationProperties("quiesce.probe")
-record ProbeSettings(@DefaultValue("30s") Duration timeout, @DefaultValue("5m") Duration lsofTimeout) {
+record ProbeSettings(
+        @DefaultValue("30s") Duration timeout,
+        @DefaultValue("5m") Duration lsofTimeout) {
 
     ProbeSettings {
         ProbeTimeouts.requireValid(timeout, lsofTimeout);

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 final class SettingNames {
 
     /** {@code SettingNamesTest} compares this list with the code. */
-    static final List<String> OURS = Stream.of(
-                    """
+    static final List<String> OURS =
+            Stream.of("""
                     address forms inventory logins-file processes reconcile-every reset-admin runbooks runbooks-every zone
                     lab lab-database lab-directory lab-pace
                     audit.file
@@ -41,10 +41,7 @@ final class SettingNames {
                     status.after-runs status.at-once
                     vxvm.done-within vxvm.settle-for
                     work.back-off work.engine work.heartbeat work.nodes work.steps work.take-over
-                    """
-                            .split("\\s+"))
-            .map(name -> "quiesce." + name)
-            .toList();
+                    """.split("\\s+")).map(name -> "quiesce." + name).toList();
 
     /** Spring has thousands of settings. Only near misses of these usual ones count as typos. */
     private static final List<String> USUAL_OF_SPRING = List.of(

@@ -25,35 +25,28 @@ final class CountQueries {
     private static final Duration DRAIN_GOES_ON = Duration.ofMinutes(5);
 
     /** The cluster's name is the part of the business key before the first slash. */
-    private static final String RUNS =
-            """
+    private static final String RUNS = """
             select runbook, locked as cluster, count(*) as number
             from (select runbook,
                     case when position('/' in place) > 0 then substring(place from 1 for position('/' in place) - 1)
                         else coalesce(place, '') end as locked
                 from run where state = 'running' and kind = 'MAINTENANCE' and %s) r
-            group by runbook, locked"""
-                    .formatted(RunRows.WITHOUT_PARENT);
+            group by runbook, locked""".formatted(RunRows.WITHOUT_PARENT);
 
     private static final String WORKING = "select count(*) from work where state = 'RUNNING'";
 
     /** Counts incidents, without their copies in calling processes. Adds stuck clean-ups, which have no incident. */
-    private static final String STUCK =
-            """
+    private static final String STUCK = """
             select (select count(*) from %s i)
-                + (select count(*) from work where state = 'STUCK' and activity_instance_id is null)"""
-                    .formatted(EngineViews.INCIDENTS);
+                + (select count(*) from work where state = 'STUCK' and activity_instance_id is null)""".formatted(EngineViews.INCIDENTS);
 
-    private static final String QUESTIONS =
-            """
+    private static final String QUESTIONS = """
             select coalesce(c.group_id, '') as "group", count(distinct t.id) as number, min(t.since) as oldest
             from %s t left join %s c on c.task = t.id and c.group_id is not null
-            group by coalesce(c.group_id, '')"""
-                    .formatted(EngineViews.TASKS, EngineViews.CANDIDATES);
+            group by coalesce(c.group_id, '')""".formatted(EngineViews.TASKS, EngineViews.CANDIDATES);
 
     /** Starts from the cluster locks (table {@code lease}), because only a run that holds one can drain. */
-    private static final String DRAINS =
-            """
+    private static final String DRAINS = """
             select latest.cluster, s.unit, sum(s.remaining) as number
             from (select l.cluster, max(s.no) as no
                 from lease l

@@ -29,8 +29,7 @@ final class AlarmRows {
     record OpenAlarm(String cluster, String subject, Instant since, String run) {}
 
     Optional<OpenAlarm> findOpen(String cluster) {
-        String sql =
-                """
+        String sql = """
                 select topic as cluster, subject, since, root_id as run from matter where topic = ? and over_at is null
                     order by no""";
         List<OpenAlarm> messages = database.sql(sql, cluster).list(OpenAlarm.class);
@@ -64,19 +63,16 @@ final class AlarmRows {
      */
     boolean close(String cluster, Instant now) {
         int closed = database.update("update matter set over_at = ? where topic = ? and over_at is null", now, cluster);
-        database.update(
-                """
+        database.update("""
                 update notice set state = 'DROPPED'
                 where state = 'WAITING' and way = 'WEBHOOK' and stage <> 'OVER'
-                  and matter_no in (select no from matter where topic = ?)""",
-                cluster);
+                  and matter_no in (select no from matter where topic = ?)""", cluster);
         return closed > 0;
     }
 
     /** Returns the clusters whose open alarm was last about a run that has since ended. */
     List<String> findClustersWithEndedRun() {
-        String sql =
-                """
+        String sql = """
                 select m.topic from matter m
                 where m.topic is not null and m.over_at is null and m.root_id <> ''
                   and not exists (select 1 from matter later where later.topic = m.topic and later.no > m.no)

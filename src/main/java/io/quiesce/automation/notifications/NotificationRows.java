@@ -23,8 +23,7 @@ final class NotificationRows {
     /**
      * The state of a requeued message. It is dropped if its thread is closed, so that it cannot follow the all-clear.
      */
-    private static final String REQUEUED =
-            """
+    private static final String REQUEUED = """
             case when stage <> 'OVER' and exists (
                 select 1 from matter m
                 where m.no = notice.matter_no and m.over_at is not null
@@ -46,8 +45,7 @@ final class NotificationRows {
             long no, NotificationRoute route, Notification notification, int tries, List<String> deferredTo) {}
 
     void insert(NotificationThread thread, NotificationRoute route, Notification notification) {
-        String sql =
-                """
+        String sql = """
                 insert into notice (root_id, matter_no, way, to_groups, stage, body, state, tries, due_at)
                 values (?, ?, ?, ?, ?, ?, 'WAITING', 0, ?)""";
         // PostgreSQL cannot store a zero byte in a text column, but JSON escapes that byte
@@ -64,8 +62,7 @@ final class NotificationRows {
 
     /** Returns the due messages, oldest first. Retries come last, so that they do not delay new messages. */
     List<QueuedNotification> findDue(Instant now) {
-        String sql =
-                """
+        String sql = """
                 select no, way, to_groups, body, tries, deferred_to from notice
                 where state = 'WAITING' and due_at <= ? order by tries, no fetch first 1000 rows only""";
         return database.sql(sql, now).list(this::queued);
@@ -76,8 +73,7 @@ final class NotificationRows {
      * earlier message of the same thread or alarm. The all-clear must not overtake the first notification.
      */
     boolean claim(QueuedNotification notification, String engine) {
-        String sql =
-                """
+        String sql = """
                 update notice set state = 'SENDING', engine = ?, claimed_at = current_timestamp, tries = tries + 1
                 where no = ? and state = 'WAITING' and not exists (
                     select 1 from notice earlier
@@ -124,11 +120,9 @@ final class NotificationRows {
 
     /** Requeues messages that any engine claimed over five minutes ago (database clock). No send takes that long. */
     int requeueStale() {
-        String sql =
-                """
+        String sql = """
                 update notice set state = %s
-                where state = 'SENDING' and claimed_at < current_timestamp - interval '5' minute"""
-                        .formatted(REQUEUED);
+                where state = 'SENDING' and claimed_at < current_timestamp - interval '5' minute""".formatted(REQUEUED);
         return database.update(sql);
     }
 
@@ -140,8 +134,7 @@ final class NotificationRows {
 
     /** Returns the groups that were sent any notification about this run or its children, successfully or not. */
     Set<String> findNotifiedGroups(String run) {
-        String sql =
-                """
+        String sql = """
                 select to_groups from notice where root_id = ? and tries > 0
                 union select to_groups from child_run join notice on root_id = child_id where parent_id = ? and tries > 0""";
         return groups(sql, run, run);

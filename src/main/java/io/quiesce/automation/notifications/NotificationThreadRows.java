@@ -22,38 +22,31 @@ final class NotificationThreadRows {
 
     private static final Logger log = LoggerFactory.getLogger(NotificationThreadRows.class);
 
-    private static final String QUESTIONS =
-            """
+    private static final String QUESTIONS = """
             select run, id as subject, since from %s t
             where not exists (select 1 from matter m where m.subject = t.id)
-            order by since"""
-                    .formatted(EngineViews.TASKS);
+            order by since""".formatted(EngineViews.TASKS);
 
     /** Ignores read-only runs: they end by themselves after an incident, so nobody needs to be notified. */
-    private static final String INCIDENTS =
-            """
+    private static final String INCIDENTS = """
             select run, id as subject, since from %s i
             where run is not null and not exists (select 1 from matter m where m.subject = i.id)
                 and not exists (select 1 from read_only_run r where r.root_id = i.run)
-            order by since"""
-                    .formatted(EngineViews.INCIDENTS);
+            order by since""".formatted(EngineViews.INCIDENTS);
 
     /** Cleaning up after a deleted run is no step of a diagram, so it has no incident. */
-    private static final String CLEAN_UPS =
-            """
+    private static final String CLEAN_UPS = """
             select w.root_id as run, w.id as subject, w.created_at as since from work w
             where w.state = 'STUCK' and w.activity_instance_id is null
               and not exists (select 1 from matter m where m.subject = w.id)""";
 
     /** Skips threads without {@code due_at}. They are questions of {@link GroupNotifier}, which have no task. */
-    private static final String GONE =
-            """
+    private static final String GONE = """
             select no, root_id as run, kind, subject, since, times_told from matter m
             where m.over_at is null and m.due_at is not null
               and not exists (select 1 from %s t where t.id = m.subject)
               and not exists (select 1 from %s i where i.id = m.subject)
-              and not exists (select 1 from work w where w.id = m.subject and w.state = 'STUCK')"""
-                    .formatted(EngineViews.TASKS, EngineViews.INCIDENTS);
+              and not exists (select 1 from work w where w.id = m.subject and w.state = 'STUCK')""".formatted(EngineViews.TASKS, EngineViews.INCIDENTS);
 
     private static final String SELECT = "select no, root_id as run, kind, subject, since, times_told from matter ";
 
@@ -68,8 +61,7 @@ final class NotificationThreadRows {
      * one notification when it ends. A second call changes nothing and does not throw.
      */
     void recordEnd(String run, Instant now) {
-        String silent =
-                """
+        String silent = """
                 select (select count(*) from read_only_run where root_id = :run)
                     + (select count(*) from child_run where child_id = :run)""";
         if (findBySubject(run).isEmpty()
@@ -126,8 +118,7 @@ final class NotificationThreadRows {
             Instant since,
             @Nullable Instant due,
             @Nullable Instant over) {
-        String sql =
-                """
+        String sql = """
                 insert into matter (root_id, kind, subject, since, times_told, due_at, over_at)
                 values (?, ?, ?, ?, 0, ?, ?)""";
         database.update(sql, run, kind, subject, since, due, over);
@@ -146,8 +137,7 @@ final class NotificationThreadRows {
 
     /** Counts one notification and sets the time of the next. Returns false if another engine was faster. */
     boolean countNotification(NotificationThread thread, @Nullable Instant next) {
-        String sql =
-                """
+        String sql = """
                 update matter set times_told = times_told + 1, due_at = ?
                 where no = ? and times_told = ? and due_at is not null""";
         return database.update(sql, next, thread.no(), thread.timesTold()) == 1;
@@ -195,12 +185,10 @@ final class NotificationThreadRows {
     record StuckCause(Optional<String> diagram, String activity, String problem) {}
 
     Optional<StuckCause> findStuckCause(String subject) {
-        String sql =
-                """
+        String sql = """
                 select definition_id, element, message from %s i where i.id = :subject
                 union all
-                select '', 'Cleaning up', coalesce(w.problem, '') from work w where w.id = :subject"""
-                        .formatted(EngineViews.INCIDENTS);
+                select '', 'Cleaning up', coalesce(w.problem, '') from work w where w.id = :subject""".formatted(EngineViews.INCIDENTS);
         return database
                 .sql(sql)
                 .param("subject", subject)

@@ -44,12 +44,12 @@ final class RunbookMessenger implements Messenger {
     @Override
     public void enqueue(RunbookMessage message) {
         Notification notification = toNotification(message, Instant.now(clock));
-        transaction.executeWithoutResult(
-                status -> threads.recordOnce(NotificationKind.MESSAGE, message.id(), message.run(), notification.at())
-                        .ifPresent(thread -> {
-                            outbox.queue(thread, message.groups(), notification);
-                            outbox.noteUnreachableGroups(thread, message.groups(), notification);
-                        }));
+        transaction.executeWithoutResult(status -> threads.recordOnce(
+                        NotificationKind.MESSAGE, message.id(), message.run(), notification.at())
+                .ifPresent(thread -> {
+                    outbox.queue(thread, message.groups(), notification);
+                    outbox.noteUnreachableGroups(thread, message.groups(), notification);
+                }));
     }
 
     private Notification toNotification(RunbookMessage message, Instant now) {

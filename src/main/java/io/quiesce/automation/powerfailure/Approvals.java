@@ -24,15 +24,17 @@ public final class Approvals {
     /** How far {@link #findLapsed} looks back: longer than an engine is expected to be down. */
     private static final Duration LATELY = Duration.ofDays(7);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select no, clusters, backend, if_not_ready, reason, until, asked_by, asked_at, approved_by, approved_at,
                 withdrawn_by, withdrawn_at from approval_in_advance\s""";
 
     private static final RowMapper<Approval> MAPPER = RecordMapper.of(
             Approval.class,
-            Map.of("clusters", names -> List.of(names.split(",")), "if_not_ready", word -> IfNotReady.of(word)
-                    .orElse(IfNotReady.ASK)));
+            Map.of(
+                    "clusters",
+                    names -> List.of(names.split(",")),
+                    "if_not_ready",
+                    word -> IfNotReady.of(word).orElse(IfNotReady.ASK)));
 
     private final SqlClient database;
     private final Clock clock;
@@ -50,8 +52,7 @@ public final class Approvals {
             String reason,
             Instant until,
             String person) {
-        String sql =
-                """
+        String sql = """
                 insert into approval_in_advance (clusters, backend, if_not_ready, reason, until, asked_by, asked_at)
                 values (?, ?, ?, ?, ?, ?, ?)""";
         return database.insertNumbered(
@@ -60,8 +61,7 @@ public final class Approvals {
 
     /** Returns false if the request is already approved or withdrawn, or if this person made it. */
     boolean approve(long no, String person) {
-        String sql =
-                """
+        String sql = """
                 update approval_in_advance set approved_by = ?, approved_at = ?
                 where no = ? and approved_by is null and withdrawn_by is null and asked_by <> ?""";
         return database.update(sql, person, Instant.now(clock), no, person) == 1;
@@ -80,8 +80,7 @@ public final class Approvals {
 
     /** Returns false if the approval was already withdrawn. */
     boolean withdraw(long no, String person) {
-        String sql =
-                """
+        String sql = """
                 update approval_in_advance set withdrawn_by = ?, withdrawn_at = ?
                 where no = ? and withdrawn_by is null""";
         return database.update(sql, person, Instant.now(clock), no) == 1;
@@ -125,8 +124,7 @@ public final class Approvals {
     /** Returns the numbers of the requests that recently expired without being approved. */
     List<Long> findLapsed() {
         Instant now = Instant.now(clock);
-        String sql =
-                """
+        String sql = """
                 select no from approval_in_advance
                 where approved_by is null and withdrawn_by is null and until <= ? and until > ?""";
         return database.sql(sql, now, now.minus(LATELY)).list(Long.class);

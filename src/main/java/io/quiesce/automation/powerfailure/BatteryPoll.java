@@ -44,8 +44,11 @@ final class BatteryPoll implements DisposableBean {
 
     @Scheduled(fixedDelay = 1000)
     void scheduleShutdowns() {
-        inBackground("looking for power failures", () -> loop.open()
-                .forEach(name -> inBackground("handling the power failure of " + name, () -> loop.run(name, false))));
+        inBackground(
+                "looking for power failures",
+                () -> loop.open()
+                        .forEach(name ->
+                                inBackground("handling the power failure of " + name, () -> loop.run(name, false))));
     }
 
     @Scheduled(fixedDelay = 5000)

@@ -22,7 +22,12 @@ import org.springframework.stereotype.Component;
 final class OutlookRows {
 
     /** @param outlook null until the first check has ended */
-    record Row(String name, long approval, String run, Instant startedAt, @Nullable Outlook outlook) {
+    record Row(
+            String name,
+            long approval,
+            String run,
+            Instant startedAt,
+            @Nullable Outlook outlook) {
 
         List<Outlook.ClusterPrediction> fates() {
             return outlook == null ? List.of() : outlook.clusters();

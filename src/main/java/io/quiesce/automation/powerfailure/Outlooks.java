@@ -78,9 +78,12 @@ public final class Outlooks implements ReadOnlyRunEndListener {
         approvals.findOpen().stream()
                 .filter(approval -> approval.approvedBy() != null)
                 .forEach(approval -> approval.clusters()
-                        .forEach(name -> approved.merge(name, approval, (one, other) -> shutdowns
-                                .approval(name, clock.instant())
-                                .orElse(other))));
+                        .forEach(name -> approved.merge(
+                                name,
+                                approval,
+                                (one, other) -> shutdowns
+                                        .approval(name, clock.instant())
+                                        .orElse(other))));
         Map<String, OutlookRows.Row> known =
                 rows.findAll().stream().collect(Collectors.toMap(OutlookRows.Row::name, row -> row));
         known.keySet().stream().filter(name -> !approved.containsKey(name)).forEach(this::forget);

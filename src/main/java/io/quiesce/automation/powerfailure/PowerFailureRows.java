@@ -15,8 +15,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class PowerFailureRows {
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select cluster, reported_by, failed_at, reported_at, refused_at, back_at, keeps_load, in_doubt as is_in_doubt,
                 settled as is_settled, version from power_failure\s""";
 

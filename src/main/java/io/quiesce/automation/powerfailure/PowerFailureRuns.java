@@ -52,8 +52,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
      */
     record Yielding(String run, String reported, String reportedBy, Instant since) {}
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select r.root_id as run, r.cluster, r.begun_by_it as is_own, r.reported_at, r.replaced_runs as replaced
                 from power_failure_run r\s""";
 
@@ -69,8 +68,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
     void link(String run, PowerFailure failure, boolean isOwn, int replaced) {
         Instant reported = failure.reportedAt();
         String update = "update power_failure_run set reported_at = ? where root_id = ?";
-        String insert =
-                """
+        String insert = """
                 insert into power_failure_run (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at, replaced_runs)
                 values (?, ?, ?, ?, ?, ?, ?)""";
         if (database.update(update, reported, run) == 0) {
@@ -86,8 +84,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
 
     /** Returns the shutdowns of this failure, the latest first, without those that had to yield. */
     List<Link> findShutdowns(PowerFailure failure) {
-        String rest =
-                """
+        String rest = """
                 join run on id = root_id where r.cluster = ? and reported_at >= ?
                 and root_id not in (select root_id from yielding_run) order by started_at desc, replaced_runs desc""";
         return database.sql(SELECT + rest, failure.cluster(), failure.failedAt())
@@ -108,8 +105,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
 
     /** Returns the yielding runs that still hold a lock, or whose child does. */
     List<Yielding> findYielding() {
-        String sql =
-                """
+        String sql = """
                 select root_id as run, reported, reported_by, since from yielding_run where root_id in (select
                     coalesce(lender, root_id) from lease)""";
         return database.sql(sql).list(Yielding.class);
@@ -117,8 +113,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
 
     /** Returns when the runs that yield to this failure last rebooted or switched on each host. */
     Map<Target, Instant> findBootRequests(PowerFailure failure) {
-        String sql =
-                """
+        String sql = """
                 select c.cluster, c.node, max(c.sent_at) as sent_at from yielding_run y
                 left join child_run k on k.parent_id = y.root_id join command c on c.root_id = coalesce(k.child_id, y.root_id)
                 where y.reported = ? and y.since >= ? and (c.line = 'power on' or c.command_id like '%.reboot')
@@ -128,8 +123,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
 
     /** Returns the open tasks of any run and of its children. Those that people were told of come last. */
     List<OpenTask> findOpenTasks(String run) {
-        String sql =
-                """
+        String sql = """
                 select t.id, coalesce(t.element, '') as "key", t.name, t.run,
                     t.assignee is not null as is_claimed, %s as is_told
                 from %s t
@@ -148,8 +142,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
 
     @Override
     public Set<String> pendingTasks() {
-        String sql =
-                """
+        String sql = """
                 select t.id from %s t left join child_run c on c.child_id = t.run
                 join power_failure_run r on r.root_id = coalesce(c.parent_id, t.run)
                 join power_failure f on f.cluster = r.cluster

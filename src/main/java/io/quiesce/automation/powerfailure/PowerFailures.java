@@ -93,9 +93,10 @@ public final class PowerFailures {
         downtimes.catchUp();
         List<String> clusters = distinct(names);
         boolean isRetry = mayBeEarlierScript
-                && clusters.stream().allMatch(cluster -> failures.find(cluster)
-                        .filter(failure -> failure.expectsRetry(clock.instant()))
-                        .isPresent());
+                && clusters.stream()
+                        .allMatch(cluster -> failures.find(cluster)
+                                .filter(failure -> failure.expectsRetry(clock.instant()))
+                                .isPresent());
         // sites first, or one of their clusters would take its lock and go down out of order
         List<PowerReportOutcome> outcomes = clusters.stream()
                 .sorted(Comparator.comparing(name -> !shutdowns.isSite(name)))

@@ -18,8 +18,7 @@ public final class Readinesses implements NeededRuns {
 
     private static final String OF_SUBJECT = " where cluster = ? and runbook = ? and node = ?";
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select cluster, runbook, node, answer, reason, run_id, checked_at, last_ready_at,
                 (select seconds from run_time t
                 where t.cluster = r.cluster and t.runbook = r.runbook and r.node = '') as last_run_seconds
@@ -57,12 +56,10 @@ public final class Readinesses implements NeededRuns {
                         scheduleKey.runbook(),
                         scheduleKey.node())
                 .optional(Readiness.class);
-        String sql = before.isEmpty()
-                ? """
+        String sql = before.isEmpty() ? """
                   insert into readiness
                       (cluster, runbook, node, by_timer, answer, reason, run_id, changed_by, checked_at, last_ready_at)
-                  values (:cluster, :runbook, :node, :timer, :answer, :reason, :run, :run, :at, :ready)"""
-                : """
+                  values (:cluster, :runbook, :node, :timer, :answer, :reason, :run, :run, :at, :ready)""" : """
                   update readiness set changed_by = case when answer = :answer then changed_by else :run end,
                       by_timer = :timer, answer = :answer, reason = :reason, run_id = :run, checked_at = :at,
                       last_ready_at = :ready

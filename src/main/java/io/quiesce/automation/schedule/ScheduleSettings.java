@@ -8,7 +8,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param atOnce how many scheduled plan-only runs may be active; further ones wait for their turn
  */
 @ConfigurationProperties("quiesce.schedule")
-record ScheduleSettings(@DefaultValue("true") boolean enabled, @DefaultValue("4") int atOnce) {
+record ScheduleSettings(
+        @DefaultValue("true") boolean enabled,
+        @DefaultValue("4") int atOnce) {
 
     ScheduleSettings {
         if (atOnce < 1) {

@@ -11,7 +11,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("quiesce.silences")
 record SilenceSettings(
-        @DefaultValue("") String url, @DefaultValue("5m") Duration lasts, @DefaultValue("24h") Duration afterShutdown) {
+        @DefaultValue("") String url,
+        @DefaultValue("5m") Duration lasts,
+        @DefaultValue("24h") Duration afterShutdown) {
 
     @Override
     public String toString() {

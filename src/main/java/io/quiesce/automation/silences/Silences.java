@@ -108,9 +108,11 @@ public final class Silences {
     private List<Node> nodesOf(RunScope scope) {
         ClusterLock lock = scope.lock();
         Set<String> names = new HashSet<>();
-        diagrams.readForRun(lock.runId()).actions().forEach(action -> DrawnDisruption.selectorOf(action)
-                .map(scope::selectedNodes)
-                .ifPresent(names::addAll));
+        diagrams.readForRun(lock.runId())
+                .actions()
+                .forEach(action -> DrawnDisruption.selectorOf(action)
+                        .map(scope::selectedNodes)
+                        .ifPresent(names::addAll));
         originals.findOriginal(lock.runbook()).filter(originals.ids()::contains).ifPresent(original -> {
             names.addAll(scope.selectedNodes(NodeSelector.NODE));
             if (original.equals(scope.cluster().stack().shutdownRunbook())) {

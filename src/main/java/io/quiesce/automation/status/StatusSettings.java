@@ -10,7 +10,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param atOnce how many clusters are checked at the same time; the others wait
  */
 @ConfigurationProperties("quiesce.status")
-record StatusSettings(@DefaultValue("true") boolean afterRuns, @DefaultValue("4") int atOnce) {
+record StatusSettings(
+        @DefaultValue("true") boolean afterRuns,
+        @DefaultValue("4") int atOnce) {
 
     StatusSettings {
         if (atOnce < 1) {

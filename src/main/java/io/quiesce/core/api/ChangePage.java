@@ -7,5 +7,6 @@ import java.util.List;
 public record ChangePage(
         List<RunChange> changes,
         boolean hasNext,
+
         @Schema(description = "All decisions so far, the oldest first. Each page repeats them.")
-                List<RunDecision> decisions) {}
+        List<RunDecision> decisions) {}

@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
 public record Check(
         String name,
         String subject,
-        @Schema(allowableValues = {"ok", "warning", "unknown", "critical"}) String status,
+
+        @Schema(allowableValues = {"ok", "warning", "unknown", "critical"})
+        String status,
+
         String sentence,
+
         @Schema(description = "Since when it has not been OK. Null if it is OK, and in a plan.") @Nullable
-                Instant since,
+        Instant since,
+
         List<Item> objects,
         List<Item> nodes,
         @Nullable Remedy remedy,

@@ -6,4 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 @Schema(description = "A node as it was last seen.")
 public record NodeEntry(
-        String name, @Schema(allowableValues = {"up", "down", "unknown"}) String presence, @Nullable Instant seenAt) {}
+        String name,
+        @Schema(allowableValues = {"up", "down", "unknown"}) String presence,
+        @Nullable Instant seenAt) {}

@@ -11,37 +11,62 @@ public record Plan(
         String title,
         String reason,
         String startedBy,
-        @Schema(description = "Whether a finding forbids the approval.") boolean blocked,
-        @Schema(description = "Further sentences for the approver.") List<String> notes,
-        @Schema(description = "Approving accepts those that need consent.") List<Finding> findings,
+
+        @Schema(description = "Whether a finding forbids the approval.")
+        boolean blocked,
+
+        @Schema(description = "Further sentences for the approver.")
+        List<String> notes,
+
+        @Schema(description = "Approving accepts those that need consent.")
+        List<Finding> findings,
+
         List<Check> checks,
         List<Step> steps,
+
         @Schema(description = "How the plan differs from one that was approved earlier in this run.")
-                List<Change> changes,
+        List<Change> changes,
+
         List<Guest> vms,
         List<Volume> volumes,
-        @Schema(description = "The text of each script, by its name.") Map<String, String> scripts) {
+
+        @Schema(description = "The text of each script, by its name.")
+        Map<String, String> scripts) {
 
     public record Finding(
-            @Schema(allowableValues = {"blocks", "needs consent", "informs"}) String severity,
+            @Schema(allowableValues = {"blocks", "needs consent", "informs"})
+            String severity,
+
             String subject,
             String text,
-            @Schema(description = "A stable id. Plans of earlier releases lack it.") @Nullable String code,
+
+            @Schema(description = "A stable id. Plans of earlier releases lack it.") @Nullable
+            String code,
+
             @Schema(description = "Whether it is a note about something that could not be checked.")
-                    boolean notChecked) {}
+            boolean notChecked) {}
 
     public record Step(
-            @Schema(description = "Steps that happen together share a number.") @Nullable Integer order,
+            @Schema(description = "Steps that happen together share a number.") @Nullable
+            Integer order,
+
             String node,
             @Nullable String role,
             String what,
-            @Schema(allowableValues = {"change", "wait", "check", "read"}) String kind,
+
+            @Schema(allowableValues = {"change", "wait", "check", "read"})
+            String kind,
+
             @Schema(description = "What a built-in step of Open vStorage or Veritas sends.") @Nullable
-                    String command) {}
+            String command) {}
 
     public record Change(String change, String where, String what) {}
 
-    public record Guest(String node, String name, @Nullable String state, @Nullable String autostart) {}
+    public record Guest(
+            String node,
+            String name,
+            @Nullable String state,
+            @Nullable String autostart) {}
 
     public record Volume(String volume, String holder, String kind) {}
 }

@@ -9,6 +9,9 @@ public record RunbookEntry(
         String id,
         String name,
         String purpose,
-        @Schema(description = "Whether it makes a plan, and so can be started with planOnly.") boolean hasPlan,
+
+        @Schema(description = "Whether it makes a plan, and so can be started with planOnly.")
+        boolean hasPlan,
+
         @Schema(description = "Its start variables. Null if its form needs Tasklist.") @Nullable
-                List<Field> variables) {}
+        List<Field> variables) {}

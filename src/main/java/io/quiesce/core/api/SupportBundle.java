@@ -11,13 +11,21 @@ import org.jspecify.annotations.Nullable;
 public record SupportBundle(
         @Schema(description = "The version of this layout.") int format,
         Instant made,
-        @Schema(description = "Of Quiesce and what it runs on.") Map<String, String> versions,
-        @Schema(description = "How many entries of each list the size limit has left out.") Map<String, Long> omitted,
+
+        @Schema(description = "Of Quiesce and what it runs on.")
+        Map<String, String> versions,
+
+        @Schema(description = "How many entries of each list the size limit has left out.")
+        Map<String, Long> omitted,
+
         @Schema(
-                        description =
-                                "How many entries of each list have empty texts, because they may show users' own commands.")
-                Map<String, Long> withheld,
-        @Schema(description = "The requested run, and then its children, the newest first.") List<BundledRun> runs,
+                description =
+                        "How many entries of each list have empty texts, because they may show users' own commands.")
+        Map<String, Long> withheld,
+
+        @Schema(description = "The requested run, and then its children, the newest first.")
+        List<BundledRun> runs,
+
         List<BundledFinding> findings,
         @Schema(description = "The newest first.") List<BundledStep> steps,
         @Schema(description = "The oldest first.") List<BundledCommand> commands) {
@@ -35,36 +43,51 @@ public record SupportBundle(
             String runbook,
             int version,
             String cluster,
-            @Schema(description = "Empty if the cluster has left the inventory.") String stack,
+
+            @Schema(description = "Empty if the cluster has left the inventory.")
+            String stack,
+
             String node,
             String state,
             @Nullable String outcome,
             Instant started,
             @Nullable Instant ended,
-            @Schema(description = "The latest answers, as task and choice, the newest first.")
-                    List<String> decisions) {}
 
-    public record BundledFinding(String run, String severity, @Nullable String code, String subject, String text) {}
+            @Schema(description = "The latest answers, as task and choice, the newest first.")
+            List<String> decisions) {}
+
+    public record BundledFinding(
+            String run, String severity, @Nullable String code, String subject, String text) {}
 
     public record BundledStep(
             String run,
             String step,
             String state,
-            @Schema(description = "Why it failed or is stuck. Empty otherwise.") String problem) {}
+
+            @Schema(description = "Why it failed or is stuck. Empty otherwise.")
+            String problem) {}
 
     public record BundledCommand(
             long no,
             String run,
             String step,
             String node,
-            @Schema(description = "Which probe or change this is.") String label,
+
+            @Schema(description = "Which probe or change this is.")
+            String label,
+
             String kind,
             String line,
             Instant sent,
-            @Schema(description = "Null while the command runs.") @Nullable String outcome,
+
+            @Schema(description = "Null while the command runs.") @Nullable
+            String outcome,
+
             @Nullable Integer exit,
             String detail,
             String out,
             String err,
-            @Schema(description = "Whether a part of the standard output is missing.") boolean truncated) {}
+
+            @Schema(description = "Whether a part of the standard output is missing.")
+            boolean truncated) {}
 }

@@ -12,10 +12,12 @@ public record TokenEntry(
         String issuedBy,
         Instant issuedAt,
         Instant expiresAt,
+
         @Schema(
-                        description =
-                                "A token lapses when its owner is deleted, gets a new password, or joins or leaves the group serviceaccount.")
-                State state,
+                description =
+                        "A token lapses when its owner is deleted, gets a new password, or joins or leaves the group serviceaccount.")
+        State state,
+
         @Nullable String revokedBy) {
 
     public enum State {

@@ -11,8 +11,7 @@ public record ExpectedMachine(String id, String name, String bootId) {
      * Shell lines that set {@code $id} to the machine's primary id: the stack's id, or else the operating system's. All
      * probes and the launch must read it the same way, or one machine would look like two.
      */
-    public static final String READ_ID =
-            """
+    public static final String READ_ID = """
             id=$(cat /etc/openvstorage_id 2>/dev/null)
             [ -n "$id" ] || id=$(cat /etc/machine-id 2>/dev/null)
             """;

@@ -31,8 +31,7 @@ public final class ScriptDelivery {
     private static final String RECEIVE = "quiesce_script=; eval \"$(cat)\"; [ -n \"$quiesce_script\" ] || exit 126; ";
 
     // A folder's name ends with the pid of its shell. Nodes may share a home, so it names the node too.
-    private static final String PREPARE =
-            """
+    private static final String PREPARE = """
             for quiesce_script in "$quiesce_folder"*%1$s.*; do
             [ ! -d "$quiesce_script" ] || kill -0 "${quiesce_script##*.}" 2>/dev/null || rm -rf "$quiesce_script"; done
             quiesce_script="$quiesce_folder"%2$s%1$s.$$

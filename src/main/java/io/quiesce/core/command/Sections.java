@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
 public record Sections(List<Section> all) {
 
     /** Shell functions that every sectioned script begins with. */
-    public static final String PRELUDE =
-            """
+    public static final String PRELUDE = """
             bars() { while IFS= read -r line; do printf '|%s\\n' "$line"; done; }
             section() {
               name=$1; shift

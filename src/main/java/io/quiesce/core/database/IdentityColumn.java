@@ -15,8 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 public record IdentityColumn(String table, String name, long generatedNext, long highest) {
 
-    private static final String COLUMNS =
-            """
+    private static final String COLUMNS = """
             select table_name, column_name, identity_base from information_schema.columns
             where table_schema = current_schema and is_identity = 'YES'""";
 

@@ -19,8 +19,7 @@ public final class LabDatabase {
             "select lower(table_name) from information_schema.tables where table_schema = current_schema";
 
     /** The property in which a lab keeps the names of the logins that it made. */
-    private static final String LAB_MADE_ADMIN =
-            """
+    private static final String LAB_MADE_ADMIN = """
             select exists (
                 select 1 from act_ge_property
                 where name_ = 'quiesce.lab.logins' and concat(',', value_, ',') like '%,admin,%')""";
@@ -47,8 +46,7 @@ public final class LabDatabase {
     /** Records whether the database belongs to a lab. Call it after the migrations. */
     public void recordOwner(boolean lab) {
         jdbc.sql("delete from lab_database where lab <> ?").param(lab).update();
-        String sql =
-                """
+        String sql = """
                 insert into lab_database (lab)
                 select cast(? as boolean) where not exists (select 1 from lab_database)""";
         jdbc.sql(sql).param(lab).update();

@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param text whole sentences that name the node
  * @param clearedAt when the hosts showed that a warning no longer applies
  */
-public record Caution(String cluster, String node, String topic, Kind kind, String text, @Nullable Instant clearedAt) {
+public record Caution(
+        String cluster,
+        String node,
+        String topic,
+        Kind kind,
+        String text,
+        @Nullable Instant clearedAt) {
 
     /** Whether the news is bad or good. */
     public enum Kind {

@@ -64,8 +64,10 @@ public record FindingTemplate(String sentence, List<String> names) {
     }
 
     private boolean hasEmptyValue(String part, Object[] values) {
-        return PLACEHOLDER.matcher(part).results().anyMatch(placeholder -> items(valueOf(placeholder, values))
-                .isEmpty());
+        return PLACEHOLDER
+                .matcher(part)
+                .results()
+                .anyMatch(placeholder -> items(valueOf(placeholder, values)).isEmpty());
     }
 
     private Object valueOf(MatchResult placeholder, Object[] values) {

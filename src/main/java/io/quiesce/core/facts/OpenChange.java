@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param detail what the owner of the kind needs to put the change back; never shown
  * @param remedy the runbook that puts it back; null to offer the one that the end of its run names
  */
-public record OpenChange(String node, String kind, String name, String phrase, String detail, @Nullable Remedy remedy) {
+public record OpenChange(
+        String node,
+        String kind,
+        String name,
+        String phrase,
+        String detail,
+        @Nullable Remedy remedy) {
 
     /** An application of the inventory that a run has stopped. */
     public static final String APPLICATION = "application";

@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param usedBy the type of the disk's user, such as {@code program}; null if the run waits for the disk itself
  * @param bytes an upper bound of the item's size; null if the storage does not report one
  */
-public record RemainingItem(String what, @Nullable String disk, @Nullable String usedBy, @Nullable Long bytes) {
+public record RemainingItem(
+        String what,
+        @Nullable String disk,
+        @Nullable String usedBy,
+        @Nullable Long bytes) {
 
     String name() {
         return disk == null ? what : disk;

@@ -65,9 +65,11 @@ public final class HostConfig {
     }
 
     public String hostName() {
-        String name = read("hostname", "a host name or an IP address", line -> Optional.of(
-                                expand(line, line.value(), Map.of("h", alias)))
-                        .filter(text -> Address.canonical(text).isPresent()))
+        String name = read(
+                        "hostname",
+                        "a host name or an IP address",
+                        line -> Optional.of(expand(line, line.value(), Map.of("h", alias)))
+                                .filter(text -> Address.canonical(text).isPresent()))
                 .orElse(alias);
         return name.contains(":") ? name : name.toLowerCase(Locale.ROOT);
     }
@@ -78,17 +80,23 @@ public final class HostConfig {
 
     public int port() {
         return givenPort
-                .or(() -> read("port", "a whole number from 1 to 65535", line -> Optional.of(line.value())
-                        .filter(text -> text.matches("[0-9]{1,5}"))
-                        .map(Integer::parseInt)
-                        .filter(port -> port >= 1 && port <= 65_535)))
+                .or(() -> read(
+                        "port",
+                        "a whole number from 1 to 65535",
+                        line -> Optional.of(line.value())
+                                .filter(text -> text.matches("[0-9]{1,5}"))
+                                .map(Integer::parseInt)
+                                .filter(port -> port >= 1 && port <= 65_535)))
                 .orElse(SSH_PORT);
     }
 
     public Optional<String> hostKeyAlias() {
-        return read("hostkeyalias", "a name without spaces, commas or wildcards", line -> Optional.of(line.value())
-                .filter(name -> name.matches("[\\w\\[][\\w.:@%\\[\\]/+-]*"))
-                .map(name -> name.toLowerCase(Locale.ROOT)));
+        return read(
+                "hostkeyalias",
+                "a name without spaces, commas or wildcards",
+                line -> Optional.of(line.value())
+                        .filter(name -> name.matches("[\\w\\[][\\w.:@%\\[\\]/+-]*"))
+                        .map(name -> name.toLowerCase(Locale.ROOT)));
     }
 
     /** The list is empty for {@code IdentityFile none}. */
@@ -101,8 +109,11 @@ public final class HostConfig {
     }
 
     public boolean identitiesOnly() {
-        return read("identitiesonly", "yes or no", line -> Optional.of(line.is("yes") || line.is("true"))
-                        .filter(yes -> yes || line.is("no") || line.is("false")))
+        return read(
+                        "identitiesonly",
+                        "yes or no",
+                        line -> Optional.of(line.is("yes") || line.is("true"))
+                                .filter(yes -> yes || line.is("no") || line.is("false")))
                 .orElse(false);
     }
 

@@ -17,8 +17,7 @@ final class Keywords {
             "hostkeyalgorithms", AlgorithmKind.HOST_KEY,
             "pubkeyacceptedalgorithms", AlgorithmKind.USER_KEY);
 
-    private static final Set<String> FOLLOWED = words(
-            """
+    private static final Set<String> FOLLOWED = words("""
             hostname user port identityfile certificatefile identitiesonly identityagent proxyjump hostkeyalias
             userknownhostsfile globalknownhostsfile connecttimeout ignoreunknown
             """);
@@ -27,8 +26,7 @@ final class Keywords {
      * These concern terminals, forwarding, tuning, other ways to log in, or trust in unknown hosts. Without them,
      * Quiesce reaches the same server and trusts no more keys than ssh does.
      */
-    private static final Set<String> IGNORED = words(
-            """
+    private static final Set<String> IGNORED = words("""
             addkeystoagent batchmode canonicaldomains canonicalizefallbacklocal canonicalizemaxdots
             canonicalizepermittedcnames challengeresponseauthentication channeltimeout checkhostip cipher
             clearallforwardings compression compressionlevel connectionattempts controlmaster controlpath controlpersist

@@ -89,16 +89,15 @@ public final class SshConfig {
             String patterns = each.patterns();
             List<String> names = List.of(patterns.split(","));
             List<String> hosts = List.of(patterns.toLowerCase(Locale.ROOT).split(","));
-            Optional<Boolean> holds =
-                    switch (patterns.isEmpty() && !criterion.equals("all") ? "" : criterion) {
-                        case "all" -> Optional.of(true);
-                        case "host" ->
-                            Optional.of(Wildcards.match(hosts, host.hostName().toLowerCase(Locale.ROOT)));
-                        case "originalhost" -> Optional.of(Wildcards.match(hosts, alias.toLowerCase(Locale.ROOT)));
-                        case "user" -> Optional.of(Wildcards.match(names, host.user()));
-                        case "localuser" -> Optional.of(Wildcards.match(names, local.name()));
-                        default -> Optional.empty();
-                    };
+            Optional<Boolean> holds = switch (patterns.isEmpty() && !criterion.equals("all") ? "" : criterion) {
+                case "all" -> Optional.of(true);
+                case "host" ->
+                    Optional.of(Wildcards.match(hosts, host.hostName().toLowerCase(Locale.ROOT)));
+                case "originalhost" -> Optional.of(Wildcards.match(hosts, alias.toLowerCase(Locale.ROOT)));
+                case "user" -> Optional.of(Wildcards.match(names, host.user()));
+                case "localuser" -> Optional.of(Wildcards.match(names, local.name()));
+                default -> Optional.empty();
+            };
             if (holds.isEmpty()) {
                 unsupported = unsupported.or(() -> Optional.of(criterion));
             } else if (holds.get() == each.isNegated()) {

@@ -77,8 +77,9 @@ record Grammar(Path folder, Path home) {
     }
 
     static Optional<JumpHost> hop(String text) {
-        return userAndHost(text).flatMap(it -> it.user()
-                .map(user -> new JumpHost(user, it.host(), it.port().orElse(SSH_PORT))));
+        return userAndHost(text)
+                .flatMap(it -> it.user()
+                        .map(user -> new JumpHost(user, it.host(), it.port().orElse(SSH_PORT))));
     }
 
     static Optional<UserAndHost> userAndHost(String text) {

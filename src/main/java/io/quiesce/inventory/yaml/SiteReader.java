@@ -83,7 +83,9 @@ final class SiteReader {
     /** Reads the battery time of a site or a cluster. */
     static Optional<Duration> battery(Fields fields) {
         return fields.requireIfPresent("battery", BATTERY)
-                .flatMap(at -> at.read(BATTERY, text -> WrittenDuration.parse(text)
-                        .filter(time -> time.toSeconds() >= 1 && time.compareTo(Duration.ofDays(1)) <= 0)));
+                .flatMap(at -> at.read(
+                        BATTERY,
+                        text -> WrittenDuration.parse(text)
+                                .filter(time -> time.toSeconds() >= 1 && time.compareTo(Duration.ofDays(1)) <= 0)));
     }
 }

@@ -72,9 +72,10 @@ record SshLevel(
                 fields.requireIfPresent("user", Grammar.USER)
                         .map(at -> at.read(Grammar.USER, Grammar::user).orElse("unread")),
                 fields.get("port").map(at -> at.number(1, 65_535).orElse(UNREAD_PORT)),
-                fields.get("identity").map(at -> at.oneOrMore("a path or a list of paths").stream()
-                        .flatMap(item -> item.read("a path", grammar::path).stream())
-                        .toList()),
+                fields.get("identity")
+                        .map(at -> at.oneOrMore("a path or a list of paths").stream()
+                                .flatMap(item -> item.read("a path", grammar::path).stream())
+                                .toList()),
                 SecretReader.optional(fields, "passphrase", grammar),
                 fields.get("agent").map(at -> agent(at, grammar)),
                 fields.readOptional("known-hosts", "a path", grammar::path),

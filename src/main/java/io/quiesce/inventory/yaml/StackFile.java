@@ -99,8 +99,9 @@ public record StackFile(
                 "units");
         Optional<String> title = fields.get("title").flatMap(at -> at.text(EXPECTED_TITLE, TITLE.asMatchPredicate()));
         Map<String, String> roles = new LinkedHashMap<>();
-        fields.get("groups").ifPresent(groups -> groups.entries("a map of Ansible groups to roles")
-                .forEach((group, role) -> role.text("a role").ifPresent(name -> roles.put(group, name))));
+        fields.get("groups")
+                .ifPresent(groups -> groups.entries("a map of Ansible groups to roles")
+                        .forEach((group, role) -> role.text("a role").ifPresent(name -> roles.put(group, name))));
         List<String> packages = fields.get("packages").stream()
                 .flatMap(list -> list.items("a list of packages").stream())
                 .flatMap(item -> item.text(EXPECTED_PACKAGE, PACKAGE.asMatchPredicate()).stream())

@@ -25,8 +25,10 @@ final class WarningNames {
 
     /** One {@code *} in a name stands for any text, such as the name of a node. */
     static List<String> readPatterns(YamlValue list) {
-        return read(list, EXPECTED + ", with one * at most", text -> NAME.matcher(text.replaceFirst("\\*", "x"))
-                .matches());
+        return read(
+                list,
+                EXPECTED + ", with one * at most",
+                text -> NAME.matcher(text.replaceFirst("\\*", "x")).matches());
     }
 
     private static List<String> read(YamlValue list, String expected, Predicate<String> isValid) {

@@ -110,10 +110,12 @@ record YamlValue(String path, Node node, List<InventoryFault> faults) {
 
     /** Reads a whole number; both bounds are inclusive. */
     Optional<Integer> number(int min, int max) {
-        return read("a whole number from " + min + " to " + max, text -> Optional.of(text)
-                .filter(digits -> digits.matches("[0-9]{1,9}"))
-                .map(Integer::parseInt)
-                .filter(number -> number >= min && number <= max));
+        return read(
+                "a whole number from " + min + " to " + max,
+                text -> Optional.of(text)
+                        .filter(digits -> digits.matches("[0-9]{1,9}"))
+                        .map(Integer::parseInt)
+                        .filter(number -> number >= min && number <= max));
     }
 
     Optional<Boolean> flag() {

@@ -40,8 +40,7 @@ public record AuditEntry(
         Map<String, String> details) {
 
     /** The columns that {@link #read} needs. */
-    public static final String COLUMNS =
-            """
+    public static final String COLUMNS = """
             no, happened_at, kind, category, person, second_person, cluster, node, run_id, runbook, comment_text,
                 forced, imported, text, details""";
 

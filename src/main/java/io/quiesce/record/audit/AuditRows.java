@@ -42,8 +42,7 @@ public final class AuditRows {
         String kind = event.kind().value();
         String category = event.kind().category().value();
         KeyHolder no = new GeneratedKeyHolder();
-        String sql =
-                """
+        String sql = """
                 insert into audit_event (happened_at, kind, category, person, second_person, cluster, node, run_id,
                     runbook, comment_text, forced, imported, text, details)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";

@@ -14,8 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class HostIndex {
 
     /** Selects {@code event_no} of the decisions that have affected a host. Both parameters are that host. */
-    public static final String DECISIONS_OF_HOST =
-            """
+    public static final String DECISIONS_OF_HOST = """
             select event_no from audit_decision_host where node = ?
             union
             select d.event_no from audit_run_host r
@@ -78,8 +77,7 @@ public final class HostIndex {
                 .noneMatch(event::is)) {
             return List.of();
         }
-        String sql =
-                """
+        String sql = """
                 select decided_at, force_request from decision
                 where root_id = ? and force_request is not null and decided_at <= ? order by no desc""";
         String requestedAt = event.detail("requestedAt");

@@ -11,8 +11,7 @@ import org.springframework.stereotype.Component;
 final class HostsOfEarlierEvents extends BaseJavaMigration {
 
     /** Before release 1.0, only the record of a run had its changes. */
-    private static final String CHANGES =
-            """
+    private static final String CHANGES = """
             select run_id, node from audit_event where kind in ('host-changed', 'host-polled')
             union
             select root_id, node from command

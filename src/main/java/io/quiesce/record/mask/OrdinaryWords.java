@@ -9,8 +9,7 @@ import java.util.Set;
  */
 final class OrdinaryWords {
 
-    private static final Set<String> WORDS = Set.of(
-            """
+    private static final Set<String> WORDS = Set.of("""
             access account accounts active address admin administrator agent alert api app application apps april
             approver archive auditor august auth backend backends backup backups balance base best big bill
             black blue bond boot box boxes branch bridge broker brown build builder cache camunda ceph check client
@@ -34,9 +33,7 @@ final class OrdinaryWords {
             transfer tree ubuntu unit update upload user users vault version video view virtual vmware volume
             volumes vpn wait watch watcher way web webserver white will windows winter wood work worker workers world write
             writer young zabbix zookeeper
-            """
-                    .strip()
-                    .split("\\s+"));
+            """.strip().split("\\s+"));
 
     private OrdinaryWords() {}
 

@@ -17,8 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class StepResults {
 
-    private static final String SUMMARIES =
-            """
+    private static final String SUMMARIES = """
             select no, step, instance_id, changed_at as at, kind, title, summary, row_count, ok_count, closed
             from step_result where root_id = ? order by no""";
 
@@ -91,13 +90,11 @@ public final class StepResults {
 
     /** Replaces the run's open result of this kind, or adds one. */
     public void save(Origin origin, ResultTable table) {
-        String update =
-                """
+        String update = """
                 update step_result set instance_id = (select instance_id from work where id = ?), step = ?, title = ?,
                     summary = ?, row_count = ?, ok_count = ?, changed_at = ?, body = ?
                 where root_id = ? and kind = ? and not closed""";
-        String insert =
-                """
+        String insert = """
                 insert into step_result (instance_id, step, title, summary, row_count, ok_count, changed_at, body,
                     root_id, kind, closed)
                 values ((select instance_id from work where id = ?), ?, ?, ?, ?, ?, ?, ?, ?, ?, false)""";

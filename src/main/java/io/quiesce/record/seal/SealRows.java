@@ -78,8 +78,7 @@ final class SealRows {
     }
 
     List<AuditEntry> findUnsealedAfter(long number) {
-        String sql =
-                """
+        String sql = """
                 select %s from audit_event e
                 where e.no > ? and not exists (select 1 from sealed_event s where s.event_no = e.no)
                 order by e.no fetch first %d rows only""";
@@ -89,8 +88,7 @@ final class SealRows {
 
     /** Returns events that no seal will ever cover: too old for the next one, or assigned to one that does not exist. */
     List<Long> strayEvents(long settled, int limit) {
-        String sql =
-                """
+        String sql = """
                 select e.no from audit_event e
                 where e.no <= ? and not exists (select 1 from sealed_event s where s.event_no = e.no)
                 union all
@@ -178,8 +176,7 @@ final class SealRows {
      * detect tampering.
      */
     List<AuditEntry> findEvents(long seal) {
-        String sql =
-                """
+        String sql = """
                 select %s from sealed_event s join audit_event e on e.no = s.event_no
                 where s.seal_no = ? order by s.event_no fetch first %d rows only""";
         return database.sql(sql.formatted(AuditEntry.COLUMNS, 2 * Seal.MAX_EVENTS), seal)
@@ -192,8 +189,7 @@ final class SealRows {
     /** One statement, so that each record comes with its seal, also while an engine seals. */
     Contents contents() {
         record Row(long seal, @Nullable String runId) {}
-        String sql =
-                """
+        String sql = """
                 select coalesce(max(no), 0) as seal, null as run_id from seal
                 union all select 0, run_id from sealed_record where part = 0""";
         List<Row> rows = database.sql(sql).list(Row.class);

@@ -61,8 +61,7 @@ public final class BugReports {
     private void insert(String runId, int number, boolean masked, Instant begun, BugReportText form) {
         String whole = storable(form.title());
         String title = whole.substring(0, Math.min(whole.length(), MAX_TITLE));
-        String sql =
-                """
+        String sql = """
                 insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)
                 values (?, ?, ?, ?, ?, ?, ?)""";
         database.update(sql, runId, number, masked, begun, Instant.now(clock), title, storable(form.markdown()));
@@ -83,8 +82,7 @@ public final class BugReports {
 
     /** The reports of a run, the newest first. */
     public List<BugReportSummary> findByRun(String runId) {
-        String sql =
-                """
+        String sql = """
                 select no as number, made_at as at, title from bug_report
                 where root_id = ? and not masked order by no desc""";
         return database.sql(sql, runId).list(BugReportSummary.class);

@@ -38,8 +38,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public final class ChangeEntries {
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select j.command_id, c.no, j.work_id, j.state, j.contact, c.sent_at, c.outcome, c.exit_code,
                 coalesce(c.detail, '') as detail
             from followed_job j join command c on c.no = j.command_no where j.command_id = ?""";
@@ -89,8 +88,7 @@ public final class ChangeEntries {
     record Call(long no, Optional<FollowedJob> before) {}
 
     Call begin(Origin origin, String commandId, long number, boolean continuesEarlierRelease) {
-        String sql =
-                """
+        String sql = """
                 insert into followed_job (command_id, command_no, root_id, work_id, state, contact)
                 values (?, ?, ?, ?, 'SENT', 'PENDING')""";
         database.update(sql, commandId, number, origin.runId(), origin.workId());
@@ -132,8 +130,7 @@ public final class ChangeEntries {
 
     /** Between two polls, no engine owns the step, so no takeover shows that one has stopped or died. */
     private boolean hasLostItsEngine(String commandId) {
-        String sql =
-                """
+        String sql = """
                 select count(*) from followed_job where command_id = ? and followed_by is not null and not exists (
                     select 1 from engine where incarnation = followed_by
                     and heartbeat > (select max(heartbeat) from engine) - interval '20' second)""";
@@ -169,8 +166,7 @@ public final class ChangeEntries {
 
     private boolean wakeStep(String commandId) {
         record Waiter(String runId, String state) {}
-        String sql =
-                """
+        String sql = """
                 select j.root_id as run_id, w.state from followed_job j join work w on w.id = j.work_id
                 where j.command_id = ? and j.state <> 'ENDED'""";
         Optional<Waiter> waiter = database.sql(sql, commandId).optional(Waiter.class);
@@ -296,8 +292,7 @@ public final class ChangeEntries {
 
     /** Ends the entries of the jobs that a stop has killed and removed from a node. */
     void closeStopped(String runId, Target target, String idPrefix) {
-        String sql =
-                """
+        String sql = """
                 select j.command_id from followed_job j join command c on c.no = j.command_no
                 where j.root_id = ? and c.cluster = ? and c.node = ?""";
         List<String> stopped = database.sql(sql, runId, target.cluster(), target.node()).list(String.class).stream()

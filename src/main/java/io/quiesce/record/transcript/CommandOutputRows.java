@@ -87,8 +87,7 @@ final class CommandOutputRows {
 
     private static void insert(
             JdbcClient jdbc, long number, String stream, String text, Output output, @Nullable Long repeats) {
-        String sql =
-                """
+        String sql = """
                 insert into command_output (command_no, stream, text, bytes, sha256, repeats)
                 values (?, ?, ?, ?, ?, ?)""";
         jdbc.sql(sql)

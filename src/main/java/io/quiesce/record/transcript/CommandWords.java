@@ -84,11 +84,9 @@ final class CommandWords implements SmartLifecycle {
 
     /** Indexes one batch of queued commands. Returns whether there may be more. */
     boolean indexBatch() {
-        String sql =
-                """
+        String sql = """
                 select no, command_no as command from unread_command
-                order by no fetch first %s rows only for update skip locked"""
-                        .formatted(BATCH_SIZE);
+                order by no fetch first %s rows only for update skip locked""".formatted(BATCH_SIZE);
         return Boolean.TRUE.equals(transaction.execute(status -> {
             List<QueuedCommand> batch = jdbc.sql(sql).query(QueuedCommand.class).list();
             if (batch.isEmpty()) {

@@ -54,8 +54,7 @@ public final class Decisions {
         KeyHolder no = new GeneratedKeyHolder();
         AnsweredTask task = answer.task();
         DecisionScope scope = answer.scope();
-        String sql =
-                """
+        String sql = """
                 insert into decision (root_id, instance_id, task_id, task, question, person, decided_at, choice,
                     comment_text, shown, step, objects, unclear, force_request, choice_label)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
@@ -81,8 +80,7 @@ public final class Decisions {
 
     /** Like {@link #findByRun}, for a migration. */
     public static List<Decision> findStored(JdbcClient jdbc, String runId) {
-        String sql =
-                """
+        String sql = """
                 select task_id, task, question, person, decided_at, choice, step, objects, unclear, confirm_task_id,
                     confirmed_by, force_request is not null as forceful,
                     case when question is null or question = ? then shown end as shown

@@ -43,8 +43,7 @@ public final class FlushedVolumes {
 
     /** Returns the node of each volume that still counts as flushed. */
     public Map<String, String> findOwners(String cluster) {
-        String sql =
-                """
+        String sql = """
                 select f.volume, f.node from flushed_volume f
                 join seen_node s on s.cluster = f.cluster and s.node = f.node
                 where f.cluster = ? and s.shut_down""";

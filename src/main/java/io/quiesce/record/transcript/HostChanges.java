@@ -69,8 +69,7 @@ final class HostChanges {
      * a request to shut down, and the changes of earlier releases, which made an entry for each poll.
      */
     static boolean repeatsEarlierEntry(JdbcClient jdbc, Command command) {
-        String sql =
-                """
+        String sql = """
                 select (name is null or kind = 'last_act')
                     and (outcome is null or outcome <> 'exited' or (kind = 'long_act' and exit_code = 0)) from command
                 where command_id = ? and (outcome is null or outcome <> 'not started')

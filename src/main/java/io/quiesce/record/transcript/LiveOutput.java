@@ -46,8 +46,7 @@ public final class LiveOutput {
 
     /** Returns empty if the change has not printed a whole line yet, or has ended. */
     public Optional<Lines> find(long command, String stream) {
-        String sql =
-                """
+        String sql = """
                 select o.first_line, o.text, o.bytes from followed_job j join live_output o on o.command_id = j.command_id
                 where j.command_no = ? and o.stream = ? order by o.first_line""";
         List<Lines> parts = database.sql(sql, command, stream).list(Lines.class);

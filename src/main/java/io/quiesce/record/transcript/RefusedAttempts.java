@@ -91,8 +91,7 @@ public final class RefusedAttempts {
 
     /** Returns up to 100 timer starts that were refused in the last 24 hours, the newest first. */
     public List<RefusedAttempt> findRecentTimerStarts() {
-        String sql =
-                """
+        String sql = """
                 select refused_at as at, person, text from refused_attempt
                 where person = ? and refused_at > ? order by no desc limit 100""";
         return database.sql(sql, Starter.TIMER, Instant.now(clock).minus(RECENT))

@@ -91,13 +91,11 @@ public final class RunMemos {
 
     /** Returns the latest memos of a cluster, the newest first. Read-only runs leave nothing for later runs. */
     public List<DatedMemo> findLatest(MemoKind kind, String cluster, int limit) {
-        String sql =
-                """
+        String sql = """
                 select root_id as run_id, made_at, body from %s
                 where cluster = ? and root_id not in (select root_id from read_only_run)
                 and root_id not in (select root_id from waiting_run where not has_lock)
-                order by made_at desc fetch first %s rows only"""
-                        .formatted(kind.table, limit);
+                order by made_at desc fetch first %s rows only""".formatted(kind.table, limit);
         return database.sql(sql, cluster).list(DatedMemo.class);
     }
 }

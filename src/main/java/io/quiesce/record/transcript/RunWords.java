@@ -39,13 +39,11 @@ final class RunWords {
         values.add(runId);
         words.forEach(word -> values.add(word.getBytes(StandardCharsets.UTF_8)));
         values.add(runId);
-        String sql =
-                """
+        String sql = """
                 insert into run_word (root_id, word)
                 select cast(? as varchar(64)), said.word
                 from (values %s) as said (word)
-                where not exists (select 1 from run_word w where w.root_id = ? and w.word = said.word)"""
-                        .formatted(rows);
+                where not exists (select 1 from run_word w where w.root_id = ? and w.word = said.word)""".formatted(rows);
         jdbc.sql(sql).params(values).update();
     }
 }

@@ -32,8 +32,7 @@ public final class SeenNodes implements PresenceListener {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /** The last write counts, whatever its time: the clock may have been set back. */
-    private static final String UPDATE =
-            """
+    private static final String UPDATE = """
             update seen_node set presence = ?, seen_at = ?, shut_down = (shut_down and ?)
             where cluster = ? and node = ?""";
 

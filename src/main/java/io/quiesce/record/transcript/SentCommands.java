@@ -19,8 +19,7 @@ public final class SentCommands {
     /** How much of an output is read. Reports shorten it further, to its beginning and end. */
     private static final int KEPT_CHARACTERS = 16_000;
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select c.no, c.node, c.line, c.sent_at, c.outcome, c.exit_code, coalesce(c.detail, '') as detail,
                 case when o.repeats is null then coalesce(substring(o.text from 1 for %1$s), '') else o.text end as printed,
                 b.text as repeated, coalesce(substring(e.text from 1 for %1$s), '') as complained
@@ -28,8 +27,7 @@ public final class SentCommands {
             left join command_output o on o.command_no = c.no and o.stream = 'out'
             left join command_output b on b.command_no = o.repeats and b.stream = 'out'
             left join command_output e on e.command_no = c.no and e.stream = 'err'
-            where c.root_id = :root and c.step = :step and c.node in (:nodes)"""
-                    .formatted(KEPT_CHARACTERS);
+            where c.root_id = :root and c.step = :step and c.node in (:nodes)""".formatted(KEPT_CHARACTERS);
 
     private static final String LAST_WORK = Transcript.OF_WORK.replace(
             ":work",
@@ -70,11 +68,9 @@ public final class SentCommands {
      * @param nodes at least one
      */
     public boolean hasChanged(String runId, Collection<String> nodes) {
-        String sql =
-                """
+        String sql = """
                 select no from command c where root_id = :root and node in (:nodes) and kind in ('act', 'long_act')
-                and (outcome is null or outcome <> 'not started') and not %s limit 1"""
-                        .formatted(Transcript.DOWNLOADS);
+                and (outcome is null or outcome <> 'not started') and not %s limit 1""".formatted(Transcript.DOWNLOADS);
         return database.sql(sql)
                 .param("root", runId)
                 .param("nodes", List.copyOf(nodes))
@@ -84,12 +80,10 @@ public final class SentCommands {
 
     /** Whether one of these runs has sent a change, or has got a decision, after this time. */
     public boolean hasChangeOrDecision(Collection<String> runIds, Instant since) {
-        String sql =
-                """
+        String sql = """
                 select (select count(*) from command c
                         where root_id in (:runs) and sent_at > :since and kind <> 'stop' and %s)
-                    + (select count(*) from decision where root_id in (:runs) and decided_at > :since)"""
-                        .formatted(Transcript.CHANGES);
+                    + (select count(*) from decision where root_id in (:runs) and decided_at > :since)""".formatted(Transcript.CHANGES);
         return database.sql(sql).param("runs", runIds).param("since", since).single(Long.class) > 0;
     }
 
@@ -102,8 +96,7 @@ public final class SentCommands {
 
     /** Whether another work item of the run has sent a change with this short id to the node. */
     public boolean wasSentEarlier(Origin origin, String node, String id) {
-        String sql =
-                """
+        String sql = """
                 select count(*) from command where root_id = ? and node = ? and work_id <> ? and command_id like ?
                 and (outcome is null or outcome <> 'not started')""";
         return database.sql(sql, origin.runId(), node, origin.workId(), "%." + id)

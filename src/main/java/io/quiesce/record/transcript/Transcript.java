@@ -62,8 +62,7 @@ public final class Transcript {
     static final String NOTHING_LEFT = "0";
 
     /** Matches changes whose end is unknown. An earlier exit of the same id does not count: the job was restarted. */
-    private static final String END_UNKNOWN =
-            """
+    private static final String END_UNKNOWN = """
             (c.outcome is null or c.outcome in ('timed out', 'connection lost', 'still running'))
             and not exists (
                 select 1 from command e
@@ -80,15 +79,13 @@ public final class Transcript {
      * Excludes jobs whose result a retry of the step still needs: either a retry is polling the job now, or the job is
      * held for one and the run still has its cluster lock.
      */
-    private static final String NOT_HELD =
-            """
+    private static final String NOT_HELD = """
             %s and not exists (
                 select 1 from command h left join reattachment hr on hr.command_no = h.no
                 left join work hw on hw.id = coalesce(hr.work_id, h.work_id)
                 where h.command_id = c.command_id
                   and (h.held = true and exists (select 1 from lease l where l.root_id = h.root_id)
-                    or hw.id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))"""
-                    .formatted(NOT_LEFT_RUNNING);
+                    or hw.id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))""".formatted(NOT_LEFT_RUNNING);
 
     static final String CANCELLED = "cancelled by Quiesce; its effect is unknown";
 
@@ -202,8 +199,7 @@ public final class Transcript {
     private long insertLine(
             Origin origin, Target target, Command command, @Nullable String stopPrefix, @Nullable String script) {
         String kind = stopPrefix == null ? command.kind().name().toLowerCase(Locale.ROOT) : "stop";
-        String sql =
-                """
+        String sql = """
                 insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
                     input, kept, sent_at, stop_prefix, script_sha256, sentence, by_user, name)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
@@ -230,11 +226,9 @@ public final class Transcript {
 
     /** Whether a change other than a download, including a BMC request, may have reached a node. */
     public boolean hasSentChange(String runId) {
-        String sql =
-                """
+        String sql = """
                 select no from command c where root_id = ? and %s and kind <> 'stop' and not %s
-                  and (outcome is null or outcome <> 'not started') limit 1"""
-                        .formatted(CHANGES, DOWNLOADS);
+                  and (outcome is null or outcome <> 'not started') limit 1""".formatted(CHANGES, DOWNLOADS);
         return database.sql(sql, runId).optional(Long.class).isPresent();
     }
 
@@ -246,11 +240,9 @@ public final class Transcript {
      * not long changes, downloads, changes that take the node down, or BMC requests.
      */
     public Set<ChangeLine> findChangeLines(String runId) {
-        String sql =
-                """
+        String sql = """
                 select distinct step as task, line from command c
-                where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started') and not %s"""
-                        .formatted(DOWNLOADS);
+                where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started') and not %s""".formatted(DOWNLOADS);
         return database.sql(sql, runId).set(ChangeLine.class);
     }
 
@@ -262,12 +254,10 @@ public final class Transcript {
      * {@code Kind.ACT}, and omits the jobs that are held.
      */
     List<JobOnNode> findJobs(String runId, String workId) {
-        String sql =
-                """
+        String sql = """
                 select distinct cluster, node, command_id as id from command c
                 where root_id = :root and kind = 'act' and %s
-                  and (outcome is null or outcome <> 'not started') and %s"""
-                        .formatted(OF_WORK, NOT_HELD);
+                  and (outcome is null or outcome <> 'not started') and %s""".formatted(OF_WORK, NOT_HELD);
         return database.sql(sql).param("root", runId).param("work", workId).list(JobOnNode.class);
     }
 
@@ -285,27 +275,23 @@ public final class Transcript {
     }
 
     private List<JobOnNode> findRemovableJobs(String condition, Object value) {
-        String sql =
-                """
+        String sql = """
                 select distinct c.cluster, c.node, c.command_id as id from command c join work w on w.id = c.work_id
                 where c.kept = true and %s and %s
                   and (c.outcome = 'exited' and w.state in ('CLOSED', 'CANCELLED')
                     or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED'
-                     or exists (select 1 from open_change ended where ended.name = c.command_id))"""
-                        .formatted(condition, NOT_HELD);
+                     or exists (select 1 from open_change ended where ended.name = c.command_id))""".formatted(condition, NOT_HELD);
         return database.sql(sql, value).list(JobOnNode.class);
     }
 
     /** Returns the jobs of a run's cancelled steps whose end is unknown. They may still be running. */
     List<JobOnNode> findCancelledJobs(String runId) {
-        String sql =
-                """
+        String sql = """
                 select distinct c.cluster, c.node, c.command_id as id from work w
                 join command c on c.kept = true and c.root_id = w.root_id and (c.work_id = w.id
                     or exists (select 1 from reattachment r where r.command_no = c.no and r.work_id = w.id))
                 where w.root_id = ? and w.state = 'CANCELLED' and %s and %s
-                order by c.cluster, c.node, c.command_id"""
-                        .formatted(END_UNKNOWN, NOT_LEFT_RUNNING);
+                order by c.cluster, c.node, c.command_id""".formatted(END_UNKNOWN, NOT_LEFT_RUNNING);
         return database.sql(sql, runId).list(JobOnNode.class);
     }
 
@@ -377,8 +363,7 @@ public final class Transcript {
 
     /** Adds a measurement to a drain of a run. */
     public void recordSample(String runId, String drain, Sample sample) {
-        String sql =
-                """
+        String sql = """
                 insert into sample (root_id, drain, taken_at, remaining, total, unit, rest, sentence)
                 values (?, ?, ?, ?, ?, ?, ?, ?)""";
         ownTransaction.executeWithoutResult(status -> write(() -> database.update(
@@ -401,8 +386,7 @@ public final class Transcript {
 
     /** The measurements of a drain, oldest first; empty before the first one. */
     public List<Sample> samples(String runId, String drain) {
-        String sql =
-                """
+        String sql = """
                 select taken_at as at, remaining as "left", total, unit, rest, sentence from sample
                 where root_id = ? and drain = ? order by no""";
         return database.sql(sql, runId, drain).list(Sample.class);
@@ -438,11 +422,9 @@ public final class Transcript {
 
     /** The last answers of a run for a report, the latest first. Steps read {@link Decisions} instead. */
     public List<RecordedDecision> lastDecisions(String runId, int limit) {
-        String sql =
-                """
+        String sql = """
                 select decided_at as at, task, person, choice, comment_text as comment from decision
-                where root_id = ? order by no desc limit %s"""
-                        .formatted(limit);
+                where root_id = ? order by no desc limit %s""".formatted(limit);
         return database.sql(sql, runId).list(RecordedDecision.class);
     }
 
@@ -507,8 +489,7 @@ public final class Transcript {
 
     /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
     public Map<String, Instant> powerOffRequests(String runId) {
-        String sql =
-                """
+        String sql = """
                 select node, max(sent_at) as latest from command
                 where root_id = ? and kind = 'last_act'
                   and (outcome is null or outcome <> 'not started')
@@ -522,8 +503,7 @@ public final class Transcript {
      * @param since changes sent before this time are ignored
      */
     public Optional<Instant> lastRequest(String runId, String step, Instant since) {
-        String sql =
-                """
+        String sql = """
                 select max(first) from (
                     select min(case when c.sent_at >= :since then c.sent_at else r.attached_at end) as first from command c
                     left join reattachment r on r.command_no = c.no and r.attached_at >= :since
@@ -538,8 +518,7 @@ public final class Transcript {
 
     /** The nodes whose last command of this step was a change that succeeded. */
     public Set<String> findLastChanged(String runId, String step) {
-        String sql =
-                """
+        String sql = """
                 select node from command where kind = 'act' and exit_code = 0
                   and no in (select max(no) from command where root_id = ? and step = ? group by node)""";
         return database.sql(sql, runId, step).set(String.class);
@@ -556,16 +535,14 @@ public final class Transcript {
      * reported zero processes. Covers only {@code Kind.ACT}, so a running long change does not count.
      */
     public Set<Target> findNodesWithOpenJobs(String runId) {
-        return Set.copyOf(database.sql(
-                        """
+        return Set.copyOf(database.sql("""
                         select distinct cluster, node from command c
                         where root_id = :root and kind = 'act' and %s
                           and not exists (
                             select 1 from command s join command_output o on o.command_no = s.no
                             where s.root_id = c.root_id and s.cluster = c.cluster and s.node = c.node and s.no > c.no
                               and s.stop_prefix in (c.command_id, :allOfRun)
-                              and s.outcome = 'exited' and s.exit_code = 0 and o.stream = 'out' and o.text = :none)"""
-                                .formatted(END_UNKNOWN))
+                              and s.outcome = 'exited' and s.exit_code = 0 and o.stream = 'out' and o.text = :none)""".formatted(END_UNKNOWN))
                 .param("root", runId)
                 .param("allOfRun", Origin.runPrefix(runId))
                 .param("none", NOTHING_LEFT + "\n")

@@ -31,12 +31,11 @@ public record Blocker(Kind kind, String pid, String name, String detail) {
         if (!fields.matches()) {
             throw new UnreadableOutputException("the package locks and inhibitors", line, "kind|pid|name|detail");
         }
-        Kind kind =
-                switch (fields.group(1)) {
-                    case "package" -> Kind.PACKAGE_MANAGER;
-                    case "inhibitor" -> Kind.INHIBITOR;
-                    default -> Kind.UNKNOWN;
-                };
+        Kind kind = switch (fields.group(1)) {
+            case "package" -> Kind.PACKAGE_MANAGER;
+            case "inhibitor" -> Kind.INHIBITOR;
+            default -> Kind.UNKNOWN;
+        };
         return new Blocker(kind, fields.group(2), fields.group(3), fields.group(4));
     }
 

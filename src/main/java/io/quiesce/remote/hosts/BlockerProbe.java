@@ -27,8 +27,7 @@ public final class BlockerProbe {
     // compared, and then the holder's open files. dnf 4, yum and zypper write their pid into a file instead.
     // A process that holds no lock counts by its name, unless it has a pid in a nested namespace too.
     // A host without logind has no inhibitors, but one whose logind hangs may have some.
-    private static final String FUNCTIONS =
-            """
+    private static final String FUNCTIONS = """
             has_open() {
               [ -r "/proc/$1/fd" ] || return 0
               for fd in "/proc/$1/fd/"*; do [ "$fd" -ef "$2" ] && return 0; done; return 1
@@ -76,12 +75,10 @@ public final class BlockerProbe {
      * Shell lines that exit the script if a blocker exists. Placed just before the shutdown, they leave only an instant
      * in which a new blocker could go unnoticed.
      */
-    static final String GUARD = FUNCTIONS
-            + """
+    static final String GUARD = FUNCTIONS + """
             blockers=$(package_managers; inhibitors)
             if [ -n "$blockers" ]; then printf '%%s\\n' "$blockers"; exit %d; fi
-            """
-                    .formatted(BLOCKED);
+            """.formatted(BLOCKED);
 
     private BlockerProbe() {}
 

@@ -80,8 +80,7 @@ public record Boot(
               [ "$(busctl --timeout=5 call org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager \\
                 %s 2>/dev/null)" = 's "yes"' ] || echo 'lacks PRIVILEGE' ;;
             esac
-            """
-                .formatted(method);
+            """.formatted(method);
     }
 
     public static Reading<Boot> read(Target target, CommandRunner runner) {

@@ -85,8 +85,7 @@ public enum PackageManager {
             """);
 
     /** Sets {@code $manager}. The distribution decides, since Debian packages dnf, and SUSE has an apt-get of its own. */
-    private static final String DETECT =
-            """
+    private static final String DETECT = """
             case $(cat /etc/os-release 2>/dev/null | awk '/^ID(_LIKE)?=/') in
               *debian*|*ubuntu*) programs=apt-get ;; *suse*|*sles*) programs=zypper ;; *rhel*|*fedora*|*centos*) programs=dnf ;;
               *) programs='zypper dnf apt-get' ;;

@@ -36,8 +36,7 @@ public final class Patch {
 
     // dnf may exit with 0 after a failed script, and zypper with 0, 102 or 103, so their output decides.
     // apt needs none of this: it fails until dpkg has configured the package.
-    private static final String WATCHED_UPGRADE =
-            """
+    private static final String WATCHED_UPGRADE = """
             watched_upgrade() {
               [ $manager != apt ] || { upgrade; return; }
               { upgrade 2>&1; printf '\\nquiesce-exit %%s\\n' $?; } | (
@@ -53,11 +52,9 @@ public final class Patch {
                 exit $code
               )
             }
-            """
-                    .formatted(SCRIPT_FAILED);
+            """.formatted(SCRIPT_FAILED);
 
-    private static final String SPARE_STACK =
-            """
+    private static final String SPARE_STACK = """
             spare_stack() {
               touched=$(would_change) || exit
               if [ -n "$touched" ]; then
@@ -67,8 +64,7 @@ public final class Patch {
             """;
 
     // zypper exits with 102 if a reboot is due, and with 103 if it has updated itself and must run again
-    private static final String APPLY =
-            """
+    private static final String APPLY = """
             for round in 1 2 3; do
               spare_stack
               watched_upgrade; code=$?
@@ -78,8 +74,7 @@ public final class Patch {
             """;
 
     // Sizes are in KiB. A new kernel and its initramfs are taken to be as large as the running ones.
-    private static final String HAS_ROOM =
-            """
+    private static final String HAS_ROOM = """
             fits() {
               free=$(df -Pk "$1" 2>/dev/null | awk 'NR == 2 { print $4 }')
               case $free in ''|*[!0-9]*) echo "the free space in $1 is unknown" >&2; return 0 ;; esac
@@ -97,8 +92,7 @@ public final class Patch {
 
     private static final String REFRESH = "refresh || exit\n";
 
-    private static final String LIST =
-            """
+    private static final String LIST = """
             case $(cat /etc/os-release 2>/dev/null) in *rhel*|*fedora*|*centos*|*suse*) ;; *)
               command -v dpkg-query >/dev/null && manager=dpkg ;;
             esac

@@ -88,8 +88,7 @@ public final class PowerOff {
                 if [ "$id" != %s ]; then printf 'wrong node: %%s\n' "$id"; exit %d; fi
                 sleep 1
                 %sshutdown -h now
-                """
-                        .formatted(CommandLine.quote(expectedMachineId), WRONG_NODE, BlockerProbe.GUARD);
+                """.formatted(CommandLine.quote(expectedMachineId), WRONG_NODE, BlockerProbe.GUARD);
     }
 
     /** Whether a request that was not answered may have reached the node all the same. */

@@ -40,12 +40,8 @@ public final class Reboot {
                 if [ "$id" != %s ] || [ "$boot" != %s ]; then echo 'another machine or boot' >&2; exit %d; fi
                 %sif ! command -v shutdown >/dev/null; then systemctl reboot; exit; fi
                 shutdown -r now
-                """
-                        .formatted(
-                                CommandLine.quote(machineId),
-                                CommandLine.quote(bootId),
-                                OTHER_BOOT,
-                                BlockerProbe.GUARD);
+                """.formatted(
+                        CommandLine.quote(machineId), CommandLine.quote(bootId), OTHER_BOOT, BlockerProbe.GUARD);
         return Command.change(ID, script, REQUEST_POLL).wrapping(LINE).describedAs("Reboot the host");
     }
 

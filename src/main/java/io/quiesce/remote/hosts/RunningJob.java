@@ -23,14 +23,12 @@ public final class RunningJob {
      * as a process has its id in {@code QUIESCE_COMMAND}, so a reboot ends it too. That name is split in two, or awk
      * would match itself.
      */
-    private static final String PROBE =
-            """
+    private static final String PROBE = """
             rc="%s$job/rc"; if [ -s "$rc" ]; then read code < "$rc"; echo "ended $code"; else
             { ps axeww -o stat=,command= || echo unknown; } | JOB=$job awk '
             $0 == "unknown" { failed = 1 }
             $1 !~ /^Z/ && index($0 " ", "QUIESCE" "_COMMAND=" ENVIRON["JOB"] " ") { found = 1 }
-            END { if (found) print "running"; else if (failed) exit 1; else print "ended" }'; fi"""
-                    .formatted(Command.JOB_FOLDER);
+            END { if (found) print "running"; else if (failed) exit 1; else print "ended" }'; fi""".formatted(Command.JOB_FOLDER);
 
     private static final Pattern ANSWER = Pattern.compile("(running)|ended(?: (\\d{1,3}))?");
 

@@ -111,13 +111,12 @@ final class IpmiDriver implements PowerDriver {
 
     /** Ignores stderr, which on success holds only noise such as "Get HPM.x Capabilities request failed". */
     private PowerWord word(PowerRequest request, Exited exited, Secret password) throws PowerRequestException {
-        Map<String, PowerWord> wordsByOutput =
-                switch (request) {
-                    case UUID -> Map.of();
-                    case STATE -> Map.of("Chassis Power is on", PowerWord.ON, "Chassis Power is off", PowerWord.OFF);
-                    case ON -> Map.of("Chassis Power Control: Up/On", PowerWord.ACCEPTED);
-                    case FORCE_OFF -> Map.of("Chassis Power Control: Down/Off", PowerWord.ACCEPTED);
-                };
+        Map<String, PowerWord> wordsByOutput = switch (request) {
+            case UUID -> Map.of();
+            case STATE -> Map.of("Chassis Power is on", PowerWord.ON, "Chassis Power is off", PowerWord.OFF);
+            case ON -> Map.of("Chassis Power Control: Up/On", PowerWord.ACCEPTED);
+            case FORCE_OFF -> Map.of("Chassis Power Control: Down/Off", PowerWord.ACCEPTED);
+        };
         PowerWord word = wordsByOutput.get(exited.out().text().strip());
         if (word == null) {
             String printed = excerpt(exited.out(), password);

@@ -56,9 +56,10 @@ public record SecretProblem(String cluster, List<String> nodes, String name, Sec
     private static Map<SecretSource, List<String>> passwords(Cluster cluster) {
         Map<SecretSource, List<String>> nodes = new LinkedHashMap<>();
         for (Node node : cluster.nodes()) {
-            node.power().flatMap(SecretProblem::password).ifPresent(source -> nodes.computeIfAbsent(
-                            source, any -> new ArrayList<>())
-                    .add(node.name()));
+            node.power()
+                    .flatMap(SecretProblem::password)
+                    .ifPresent(source -> nodes.computeIfAbsent(source, any -> new ArrayList<>())
+                            .add(node.name()));
         }
         return nodes;
     }

@@ -71,18 +71,16 @@ final class ConnectFailures {
             return new NotConnectedException(Reason.NO_ALGORITHM, why, e);
         }
         Reason reason = reason(client, givenUp, e);
-        String what =
-                switch (reason) {
-                    case REFUSED -> "%s refuses connections: nothing listens on its SSH port";
-                    case LOGIN_REFUSED ->
-                        "%s refused the login of '" + endpoint.user().replace("%", "%%") + "'";
-                    case THROTTLED ->
-                        "%s is running, but its sshd rejects Quiesce because of PerSourcePenalties or MaxStartups";
-                    case UNREACHABLE -> "%s cannot be reached";
-                    case SILENT -> "%s accepts connections but does not respond";
-                    case NO_WAY -> "%s cannot be contacted: its name does not resolve";
-                    default -> "the connection to %s broke before the login was complete";
-                };
+        String what = switch (reason) {
+            case REFUSED -> "%s refuses connections: nothing listens on its SSH port";
+            case LOGIN_REFUSED -> "%s refused the login of '" + endpoint.user().replace("%", "%%") + "'";
+            case THROTTLED ->
+                "%s is running, but its sshd rejects Quiesce because of PerSourcePenalties or MaxStartups";
+            case UNREACHABLE -> "%s cannot be reached";
+            case SILENT -> "%s accepts connections but does not respond";
+            case NO_WAY -> "%s cannot be contacted: its name does not resolve";
+            default -> "the connection to %s broke before the login was complete";
+        };
         return new NotConnectedException(reason, what.formatted(endpoint) + " (" + message(e) + ")", e);
     }
 

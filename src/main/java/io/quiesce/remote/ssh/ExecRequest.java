@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param cap how many bytes of each stream to keep
  * @param startMarker the marker that precedes the command's output in both streams; null if all bytes are output
  */
-record ExecRequest(String line, String input, int cap, @Nullable String startMarker) {
+record ExecRequest(
+        String line, String input, int cap, @Nullable String startMarker) {
 
     ExecRequest(String line, String input, int cap) {
         this(line, input, cap, null);

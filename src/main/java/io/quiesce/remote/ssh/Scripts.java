@@ -61,8 +61,7 @@ final class Scripts {
     // split in two so that awk does not match itself. Descendants count too, because programs such as service clear
     // their environment. Prints pid/session for each process, or unknown/ps if ps fails. A later search recognises a
     // process by this pair even after its parent has exited.
-    private static final String FIND = oneLine(
-            """
+    private static final String FIND = oneLine("""
             { ps axeww -o pid=,ppid=,sid=,stat=,command= || echo unknown; } | IDS=$p awk -v r=" $r "
             'BEGIN { split(ENVIRON["IDS"], ids) }
             $4 !~ /^Z/ { u[$1] = $2; s[$1] = $3;
@@ -75,8 +74,7 @@ final class Scripts {
 
     // Lists the ids that begin with $p and whose commands are still running, and fails if ps does. The leader of a job
     // that an earlier version started has its directory among its arguments instead of QUIESCE_TOP.
-    private static final String RUNNING = oneLine(
-            """
+    private static final String RUNNING = oneLine("""
             { ps axeww -o pid=,command= || echo unknown; } | IDS=$p awk
             '$0 == "unknown" { exit 1 }
             (i = index($0, "QUIESCE" "_COMMAND=" ENVIRON["IDS"])) &&
@@ -87,8 +85,7 @@ final class Scripts {
     // Truncates oversized output files, once a second and once more at the end. The job appends, so it is neither
     // blocked nor signalled. The number of dropped bytes is stored first, or a truncated file could look complete.
     // A second after the command's end, it tells the leader not to wait for pipes that a daemon keeps open.
-    private static final String WATCH = oneLine(
-            """
+    private static final String WATCH = oneLine("""
             x=; l=; e=; trap 'x=1' TERM;
             while [ -z "$l" ]; do
             sleep 1 & s=$!; [ -z "$x" ] && wait $s || { x=1; kill $s; };
@@ -103,8 +100,7 @@ final class Scripts {
 
     // A daemon may keep the job's output files open, and would fill the disk unseen once they are deleted. The daemon
     // also inherits the leader's locks on them. Until those are released, a background shell empties the deleted files.
-    private static final String DISCARD = oneLine(
-            """
+    private static final String DISCARD = oneLine("""
             exec >> "$d/watch" 2>&1; closed() { flock -n 3 && flock -n 4; };
             { if ! closed; then
             until closed; do sleep 5 || break; [ -d "$d" ] || { : > /dev/fd/3; : > /dev/fd/4; }; done & fi; }
@@ -112,8 +108,7 @@ final class Scripts {
 
     // Runs the command with pipes as its outputs, because "> /dev/stderr" would truncate a file. If the disk is full,
     // the copiers go on reading, so that the command gets no SIGPIPE.
-    private static final String PIPED = oneLine(
-            """
+    private static final String PIPED = oneLine("""
             copy() { cat || cat > /dev/null; }; trap : URG;
             { { { { QUIESCE_SH=$line sh -c RUN_AS_TOP; echo $? > "$d/code"; } 2>&1 >&5 5>&- | copy >&2 5>&-; } 5>&1
             | copy; } <&6 6<&- & } 6<&0;
@@ -122,8 +117,8 @@ final class Scripts {
 
     // The job's top shell, which runs the command and stores its exit code. A shutdown may kill a LAST_ACT before it
     // exits, so HUP and TERM also remove its directory.
-    private static final String LEADER = oneLine(
-                    """
+    private static final String LEADER =
+            oneLine("""
             set -- $QUIESCE_ARGS; line=$QUIESCE_LINE; unset QUIESCE_ARGS QUIESCE_LINE QUIESCE_LEADER;
             d=$1; cap=$4; umask "$2"; echo $$ > "$d/pid"; over=; k=;
             if [ "$3" = LAST_ACT ]; then trap 'over=1' HUP TERM; QUIESCE_SH=$line sh -c RUN_AS_TOP; rc=$?;
@@ -132,23 +127,18 @@ final class Scripts {
             if [ -n "$k" ] && [ -d "$d" ]; then DISCARD 3>> "$d/out" 4>> "$d/err"; fi;
             if [ "$3" = LAST_ACT ] && { [ $rc -eq 0 ] || [ -n "$over" ]; }; then trap '' HUP TERM; rm -rf "$d";
             elif [ -n "$rc" ]; then echo $rc > "$d/rc" || rm -f "$d/rc"; fi
-            """)
-            .replace("PIPED", PIPED)
-            .replace("WATCH", WATCH)
-            .replace("DISCARD", DISCARD);
+            """).replace("PIPED", PIPED).replace("WATCH", WATCH).replace("DISCARD", DISCARD);
 
     // Prints the end of a stream that is longer than the cap. After a truncation, it may begin in the end that was
     // saved.
-    private static final String ENDING = oneLine(
-            """
+    private static final String ENDING = oneLine("""
             ending() { m=$(($(wc -c < "$d/$1") - cap));
             if [ -f "$d/$1.cut" ] && [ $m -lt END_BYTES ]; then { cat "$d/$1.end"; tail -c $m "$d/$1"; } | tail -c END_BYTES;
             else tail -c END_BYTES "$d/$1"; fi 2>&-; };
             """);
 
     // Waits until a job has printed more than the caller has seen, and prints the addition. It changes nothing.
-    private static final String OUTPUT = oneLine(
-                    """
+    private static final String OUTPUT = oneLine("""
             set -- $QUIESCE_ARGS; d=.quiesce/$1; cap=$2; n=$5; LC_ALL=C; export LC_ALL; PATHS ENDING
             size() { s=0; c=0; if [ -s "$d/$1" ]; then s=$(wc -c < "$d/$1"); fi;
             if [ -s "$d/$1.cut" ]; then read c < "$d/$1.cut"; fi; echo $((s + c)); };
@@ -160,14 +150,12 @@ final class Scripts {
             n=$((n - 1)); sleep 0.5 || sleep 1; done;
             t=; if [ -f "$d/tags" ]; then read t < "$d/tags"; t=" ${t:--}"; fi;
             echo "quiesce printed $x $o $e$t"; echo quiesce begins >&2; added out $3 $o; added err $4 $e >&2
-            """)
-            .replace("ENDING", ENDING);
+            """).replace("ENDING", ENDING);
 
     // Ends the launcher's wait when the time is up, or when the timer's sleep is killed. It sends URG, which is
     // harmless if the launcher has exited and its pid was reused. The timer closes both of its outputs, which would
     // otherwise keep the channel open.
-    private static final String TIMER = oneLine(
-            """
+    private static final String TIMER = oneLine("""
             (x=; trap 'x=1' TERM;
             for w in "$limit" $((${limit%.*} + 1)); do if [ -z "$x" ]; then
             sleep "$w" & s=$!; [ -z "$x" ] && wait $s && break; [ -z "$x" ] || kill $s;
@@ -176,8 +164,8 @@ final class Scripts {
 
     // Starts a job or attaches to it. A job that ends without writing its pid never ran, and is reported as lost. A
     // timer that has fired is not killed, because its pid may have been reused. Without $start it only attaches.
-    private static final String LAUNCH = oneLine(
-                    """
+    private static final String LAUNCH =
+            oneLine("""
             set -- $QUIESCE_ARGS; id=$1; size=$2; limit=$3; polls=$4; cap=$5; kind=$6; shift 6; n=0; PATHS
             [ -z "$start" ] || is_meant || { echo "quiesce elsewhere"; exit 0; };
             u=$(umask); umask 077; d=.quiesce/$id; i=.quiesce/$id.in.$$;
@@ -225,14 +213,10 @@ final class Scripts {
             kept() { if [ -s "$d/$1" ]; then head -c "$cap" "$d/$1";
             if [ -f "$d/$1.cut" ] || [ $(wc -c < "$d/$1") -gt "$cap" ]; then ending $1; fi; fi; };
             kept out; kept err >&2
-            """)
-            .replace("ENDING", ENDING)
-            .replace("TIMER", TIMER)
-            .replace("FIND", FIND);
+            """).replace("ENDING", ENDING).replace("TIMER", TIMER).replace("FIND", FIND);
 
     // suspends all processes before killing any, so that none can fork a child and exit in between
-    private static final String STOP = oneLine(
-                    """
+    private static final String STOP = oneLine("""
             set -- $QUIESCE_ARGS; prefix=$1; x=$2; p=$1; LC_ALL=C; export LC_ALL; PATHS
             if [ -z "$x" ]; then p=$(RUNNING) || exit 1; p=$(echo $p); fi;
             r=; found() { [ -z "$p" ] || FIND; };

@@ -64,10 +64,14 @@ public final class ClusterRules {
     }
 
     private static String words(ApprovalKeys keys) {
-        Stream<String> groups = new TreeMap<>(keys.groups()).entrySet().stream().map(each -> "%s by %s"
-                .formatted(
-                        each.getKey().key(),
-                        each.getValue().isEmpty() ? "any group" : String.join(" or ", each.getValue())));
+        Stream<String> groups = new TreeMap<>(keys.groups())
+                .entrySet().stream()
+                        .map(each -> "%s by %s"
+                                .formatted(
+                                        each.getKey().key(),
+                                        each.getValue().isEmpty()
+                                                ? "any group"
+                                                : String.join(" or ", each.getValue())));
         Stream<String> secondPerson =
                 keys.secondPerson().map(isOn -> isOn ? "a second person" : "no second person").stream();
         return Stream.concat(secondPerson, groups).collect(Collectors.joining(", "));

@@ -43,16 +43,14 @@ public final class OpenChanges implements NeededRuns {
      * Another run's entry stays open while that run may still be about to send the change, or has sent anything since
      * the probe began.
      */
-    private static final String CLOSE =
-            """
+    private static final String CLOSE = """
             update open_change set closed_at = :now
             where cluster = :cluster and node = :node and kind = :kind and name = :name and closed_at is null
               and (root_id = :run or (
                 not exists (select 1 from lease l where l.root_id = open_change.root_id and l.state <> 'unknown')
                 and not exists (select 1 from command c where c.root_id = open_change.root_id and c.sent_at > :since)))""";
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at from
                 open_change\s""";
 

@@ -87,11 +87,9 @@ public final class Downtimes {
     }
 
     private void hold(Downtime downtime) {
-        String sql =
-                """
+        String sql = """
                 select run from %s r where run not in (select root_id from held_run)
-                and run in (select root_id from lease union select root_id from waiting_run)"""
-                        .formatted(EngineViews.ACTIVE_RUNS);
+                and run in (select root_id from lease union select root_id from waiting_run)""".formatted(EngineViews.ACTIVE_RUNS);
         for (String run : database.sql(sql).list(String.class)) {
             database.update(
                     "insert into held_run (root_id, since, until, is_restore) values (?, ?, ?, ?)",

@@ -47,8 +47,7 @@ public final class HeldJobs {
     /** Starts or polls a change of this work item. Call {@link #awaitEarlier} first. */
     public CommandResult run(StepContext context, Target target, String job, Command change) {
         CommandResult result = context.runner().run(target, change);
-        String sql =
-                """
+        String sql = """
                 update command set job = :job, held = :held
                 where (job is null or held <> :held) and (outcome is null or outcome <> 'not started')
                   and root_id = :root and command_id = :id and kind = 'act'""";
@@ -128,8 +127,7 @@ public final class HeldJobs {
 
     /** Returns the changes of a run that may still run, because they were neither collected nor stopped. */
     public List<UnfinishedJob> findUnfinished(String runId) {
-        String sql =
-                """
+        String sql = """
                 select node, command_id as id, line, min(sent_at) as sent_at from command
                 where root_id = ? and held = true and kept = true group by node, command_id, line""";
         return database.sql(sql, runId).list(UnfinishedJob.class);
@@ -141,8 +139,7 @@ public final class HeldJobs {
     }
 
     private Optional<Command> earlierCopy(StepContext context, Target target, String job, Duration deadline) {
-        String sql =
-                """
+        String sql = """
                 select c.command_id, c.line, coalesce(c.name, 'Wait for an earlier change') as name from command c
                 where c.root_id = :root and c.node = :node and c.job = :job and c.kept = true
                   and c.work_id <> :work

@@ -30,8 +30,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SentChanges {
 
-    private static final String SENT_BY_WORK =
-            """
+    private static final String SENT_BY_WORK = """
             select no, command_id, sent_at, exit_code, answered, own from (
                 select c.no, c.command_id, c.exit_code, c.outcome,
                     coalesce((select min(r.attached_at) from reattachment r
@@ -43,8 +42,7 @@ public final class SentChanges {
                 from command c
                 where c.root_id = :root and c.node = :node and c.kind = 'act' and c.command_id like :id and %s) as sent
             where not own or outcome is null or outcome <> 'not started'
-            order by no"""
-                    .formatted(Transcript.OF_WORK);
+            order by no""".formatted(Transcript.OF_WORK);
 
     private final HeldJobs held;
     private final SqlClient database;

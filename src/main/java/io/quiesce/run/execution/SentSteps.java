@@ -38,8 +38,7 @@ public final class SentSteps {
     private record Place(String id, String instanceId, String element) {}
 
     public SentPaths findByRun(String runId) {
-        String sql =
-                """
+        String sql = """
                 select distinct w.instance_id, w.step, c.kind from command c join work w on w.id = c.work_id
                 where c.root_id = ? and (c.outcome is null or c.outcome <> 'not started')""";
         Map<String, Place> places = findPlaces(runId);
@@ -56,8 +55,7 @@ public final class SentSteps {
 
     /** A step that has both failed and succeeded is listed twice. */
     public List<EndedStep> findEnded(String runId) {
-        String sql =
-                """
+        String sql = """
                 select distinct instance_id, step, bean, outcome like '%"failure":{%' from work
                 where root_id = ? and state = 'CLOSED' and outcome is not null""";
         Map<String, Place> places = findPlaces(runId);

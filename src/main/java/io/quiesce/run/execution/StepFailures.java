@@ -16,8 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class StepFailures {
 
-    private static final String UNRESOLVED =
-            """
+    private static final String UNRESOLVED = """
             select w.bean, w.outcome, w.created_at, w.ended_at from work w
             where w.root_id = ? and w.state = 'CLOSED' and w.outcome like '%"failure":{%'
               and not exists (
@@ -68,9 +67,10 @@ public final class StepFailures {
     }
 
     private Stream<FailedStep> unresolved(String runId) {
-        return database.sql(UNRESOLVED, runId).list(FailedWork.class).stream().flatMap(work -> Stream.ofNullable(
-                        StoredOutcome.read(work.outcome()).failure())
-                .map(failure -> new FailedStep(runId, work.bean(), work.createdAt(), work.endedAt(), failure)));
+        return database.sql(UNRESOLVED, runId).list(FailedWork.class).stream()
+                .flatMap(work -> Stream.ofNullable(
+                                StoredOutcome.read(work.outcome()).failure())
+                        .map(failure -> new FailedStep(runId, work.bean(), work.createdAt(), work.endedAt(), failure)));
     }
 
     /** Compares field by field, because the variable of an earlier release lacks the newer fields. */

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param shown JSON values for forms
  * @param failure null unless the step failed
  */
-record StoredOutcome(Map<String, Object> variables, Map<String, JsonNode> shown, @Nullable Failure failure) {
+record StoredOutcome(
+        Map<String, Object> variables,
+        Map<String, JsonNode> shown,
+        @Nullable Failure failure) {
 
     static StoredOutcome of(Outcome.Done done, @Nullable Failure failure) {
         Map<String, JsonNode> shown = new TreeMap<>();

@@ -111,8 +111,9 @@ final class Tokens {
             String waiting = item.activityInstanceId();
             stuck.set(rows.markStuck(item.id(), from, text));
             if (stuck.get() && waiting != null) {
-                execution(item.instanceId(), waiting).ifPresent(execution -> runtime.getObject()
-                        .createIncident(INCIDENT, execution, item.id(), text));
+                execution(item.instanceId(), waiting)
+                        .ifPresent(
+                                execution -> runtime.getObject().createIncident(INCIDENT, execution, item.id(), text));
             }
         });
         return stuck.get();

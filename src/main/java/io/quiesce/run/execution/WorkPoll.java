@@ -24,13 +24,11 @@ final class WorkPoll {
      * The first column must cover each row that {@link Workers#poll} acts on. It counts, because for {@code exists}
      * PostgreSQL may expect an early hit and read the whole history of steps.
      */
-    private static final String PENDING =
-            """
+    private static final String PENDING = """
             select (select count(*) from work where state in ('QUEUED', 'RUNNING', 'ENDED')) > 0
                     or (select count(*) from work where owner = ? and state = 'CANCELLED') > 0
                     or exists (select 1 from %1$s j where owner is not null),
-                exists (select 1 from %1$s j where is_runnable and (due_at is null or due_at <= ?))"""
-                    .formatted(EngineViews.JOBS);
+                exists (select 1 from %1$s j where is_runnable and (due_at is null or due_at <= ?))""".formatted(EngineViews.JOBS);
 
     private record Pending(boolean work, boolean jobs) {}
 

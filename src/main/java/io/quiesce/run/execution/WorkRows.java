@@ -32,8 +32,7 @@ final class WorkRows {
     /** One round of a work item. */
     record WorkRound(String id, int round) {}
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select id, root_id as run_id, instance_id, activity_instance_id, runbook, step, bean, person, inputs,
                 state, round, tries, created_at, outcome from work\s""";
 
@@ -54,8 +53,7 @@ final class WorkRows {
 
     void insert(WorkItem item) {
         Instant created = item.createdAt();
-        String sql =
-                """
+        String sql = """
                 insert into work (id, root_id, instance_id, activity_instance_id, runbook, step, bean,
                     person, inputs, state, due_at, round, created_at)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, 'QUEUED', ?, 0, ?)""";
@@ -76,8 +74,7 @@ final class WorkRows {
 
     /** Claims a queued row. Returns false if it is no longer queued or this engine has been replaced. */
     boolean claim(String id) {
-        String sql =
-                """
+        String sql = """
                 update work set state = 'RUNNING', owner = ?, heartbeat = current_timestamp
                 where id = ? and state = 'QUEUED'""";
         return unlessReplaced(sql, owner, id).update() == 1;
@@ -97,8 +94,7 @@ final class WorkRows {
 
     /** Stores the outcome. Returns false if the work was cancelled or taken over meanwhile. */
     boolean end(String id, String outcome) {
-        String sql =
-                """
+        String sql = """
                 update work set state = 'ENDED', outcome = ?, ended_at = ?, heartbeat = current_timestamp
                 where id = ? and state = 'RUNNING' and owner = ?""";
         return unlessReplaced(sql, outcome, now(), id, owner).update() == 1;
@@ -110,8 +106,7 @@ final class WorkRows {
      * @param tries the number of consecutive transient failures so far
      */
     boolean postpone(String id, Duration after, int tries) {
-        String sql =
-                """
+        String sql = """
                 update work set state = 'QUEUED', owner = null, due_at = ?, round = round + 1, tries = ?
                 where id = ? and state = 'RUNNING' and owner = ?""";
         return unlessReplaced(sql, now().plus(after), tries, id, owner).update() == 1;
@@ -125,8 +120,7 @@ final class WorkRows {
 
     /** Marks the work as stuck. Returns false if it has left the given state or another engine runs it. */
     boolean markStuck(String id, WorkState from, String problem) {
-        String sql =
-                """
+        String sql = """
                 update work set state = 'STUCK', problem = ?
                 where id = ? and state = ? and (state = 'ENDED' or owner = ?)""";
         return database.update(sql, cut(problem), id, from, owner) == 1;
@@ -140,8 +134,7 @@ final class WorkRows {
 
     /** Resets a stuck row to ENDED if it has an outcome, or else to QUEUED. Returns false if it is not stuck. */
     boolean unstick(String id) {
-        String sql =
-                """
+        String sql = """
                 update work set state = case when outcome is null then 'QUEUED' else 'ENDED' end,
                     problem = null, owner = null, due_at = ?, heartbeat = current_timestamp
                 where id = ? and state = 'STUCK'""";
@@ -154,8 +147,7 @@ final class WorkRows {
 
     /** Cancels the run's stuck work outside its diagram, such as a clean-up. Returns whether there was any. */
     boolean cancelStuckBeside(String runId) {
-        String sql =
-                """
+        String sql = """
                 update work set state = 'CANCELLED', ended_at = ?
                 where root_id = ? and activity_instance_id is null and state = 'STUCK'""";
         return database.update(sql, now(), runId) > 0;
@@ -174,12 +166,10 @@ final class WorkRows {
 
     /** Returns this bean's unfinished work that runs alongside a user task. */
     List<String> findOpenBeside(String instanceId, String question, String bean) {
-        String sql =
-                """
+        String sql = """
                 select id from work
                 where instance_id = ? and step = ? and bean = ? and activity_instance_id is null
-                  and state in %s"""
-                        .formatted(OPEN);
+                  and state in %s""".formatted(OPEN);
         return ids(sql, instanceId, question, bean);
     }
 
@@ -190,21 +180,17 @@ final class WorkRows {
 
     /** Whether the run has unfinished work for this bean outside its diagram. Stuck work counts as unfinished. */
     boolean hasOpenForRun(String runId, String bean) {
-        String sql =
-                """
+        String sql = """
                 select count(*) from work
-                where root_id = ? and bean = ? and activity_instance_id is null and state in %s"""
-                        .formatted(OPEN);
+                where root_id = ? and bean = ? and activity_instance_id is null and state in %s""".formatted(OPEN);
         return countsAny(database.sql(sql, runId, bean));
     }
 
     /** Returns the runs that are active in Camunda or have unfinished work, such as the clean-up after a deletion. */
     Set<String> findActiveRuns(Set<String> runIds) {
-        String sql =
-                """
+        String sql = """
                 select run from %s r where run in (:roots)
-                union select root_id from work where root_id in (:roots) and state in %s"""
-                        .formatted(EngineViews.ACTIVE_RUNS, OPEN);
+                union select root_id from work where root_id in (:roots) and state in %s""".formatted(EngineViews.ACTIVE_RUNS, OPEN);
         return database.sql(sql).param("roots", runIds).set(String.class);
     }
 
@@ -250,8 +236,7 @@ final class WorkRows {
 
     /** Requeues work that this engine has stopped running. Returns false if the row has changed meanwhile. */
     boolean requeue(WorkRound running) {
-        String sql =
-                """
+        String sql = """
                 update work set state = 'QUEUED', owner = null, due_at = ?
                 where id = ? and round = ? and owner = ? and state = 'RUNNING'""";
         return unlessReplaced(sql, now(), running.id(), running.round(), owner).update() == 1;
@@ -259,11 +244,9 @@ final class WorkRows {
 
     /** Requeues the running work of other engines that have been silent for longer than the given time. */
     int takeOver(Duration silence) {
-        String sql =
-                """
+        String sql = """
                 update work set state = 'QUEUED', owner = null, due_at = ?
-                where state = 'RUNNING' and owner <> ? and heartbeat < %s"""
-                        .formatted(EngineRows.ago(silence));
+                where state = 'RUNNING' and owner <> ? and heartbeat < %s""".formatted(EngineRows.ago(silence));
         return unlessReplaced(sql, now(), owner).update();
     }
 
@@ -273,11 +256,9 @@ final class WorkRows {
      */
     boolean isBlockedElsewhere(WorkItem item, Duration silence) {
         String states = item.movesToken() ? "('CANCELLED')" : "('RUNNING', 'CANCELLED')";
-        String sql =
-                """
+        String sql = """
                 select count(*) from work w join engine e on e.name = w.owner
-                where w.root_id = ? and w.id <> ? and w.owner <> ? and w.state in %s and e.heartbeat >= %s"""
-                        .formatted(states, EngineRows.ago(silence));
+                where w.root_id = ? and w.id <> ? and w.owner <> ? and w.state in %s and e.heartbeat >= %s""".formatted(states, EngineRows.ago(silence));
         return countsAny(database.sql(sql, item.runId(), item.id(), owner));
     }
 

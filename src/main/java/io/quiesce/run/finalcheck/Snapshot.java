@@ -53,8 +53,10 @@ public record Snapshot(List<Services> services, List<CheckResult> checks, List<C
                 .forEach(some -> byKind.merge(some.kind(), some, Services::plus));
         return new Snapshot(
                 List.copyOf(byKind.values()),
-                Stream.concat(checks.stream(), other.checks.stream().filter(check -> find(check)
-                                .isEmpty()))
+                Stream.concat(
+                                checks.stream(),
+                                other.checks.stream()
+                                        .filter(check -> find(check).isEmpty()))
                         .toList(),
                 Stream.concat(alarms.stream(), other.alarms.stream()).distinct().toList());
     }

@@ -25,8 +25,7 @@ public final class BmcIdentities {
             row.getString("system_uuid"),
             new VerifiedBmc(row.getString("changed_address"), row.getString("changed_uuid")));
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select cluster, node, node_address, machine_id, system_uuid, changed_address, changed_uuid from
                 controller\s""";
 

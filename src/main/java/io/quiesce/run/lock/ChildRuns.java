@@ -27,8 +27,7 @@ public final class ChildRuns {
      * A child counts as ended only once its cluster lock is released. A lock in the state {@code unknown} is the
      * exception: its clean-up is over, and it only waits for an administrator.
      */
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select c.child_id, c.parent_id, c.turn, c.cluster, c.definition_id, c.planned_id, c.planned_hash,
                 c.only_noted, c.started_at, c.outcome, c.good,
                 case when l.state <> 'unknown' then null else coalesce(c.ended_at, r.ended_at) end as over_at
@@ -51,8 +50,7 @@ public final class ChildRuns {
      * @throws org.springframework.dao.DuplicateKeyException if the turn has a child already
      */
     public void announce(String parentId, String turn, String variables, @Nullable PlannedChild planned) {
-        String sql =
-                """
+        String sql = """
                 insert into child_run (parent_id, turn, variables, started_at, planned_id, planned_hash, only_noted)
                 values (?, ?, ?, ?, ?, ?, ?)""";
         database.update(

@@ -36,8 +36,7 @@ public final class LeftOutRows {
 
     /** Returns when each host was left out of this run or of one of its children. */
     public Map<Target, Instant> findByRun(String runId) {
-        String sql =
-                """
+        String sql = """
                 select cluster, node, left_out_at from left_out_host
                 where root_id = ? or root_id in (select child_id from child_run where parent_id = ?)""";
         return database.sql(sql, runId, runId).toMap(Target.class, Instant.class);

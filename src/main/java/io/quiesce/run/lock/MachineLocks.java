@@ -68,8 +68,7 @@ public final class MachineLocks {
     }
 
     private boolean worksWithoutLock(String runId) {
-        String sql =
-                """
+        String sql = """
                 select (select count(*) from read_only_run where root_id = :run)
                     + (select count(*) from waiting_run where root_id = :run and not has_lock)""";
         return jdbc.sql(sql).param("run", runId).query(Long.class).single() > 0;
@@ -124,8 +123,7 @@ public final class MachineLocks {
     }
 
     private void lock(Key key, String runId) {
-        String sql =
-                """
+        String sql = """
                 insert into machine_lock (machine_id, host_name, root_id)
                 select ?, ?, root_id from lease where root_id = ?""";
         jdbc.sql(sql).params(key.id(), key.name(), runId).update();

@@ -46,8 +46,7 @@ public final class NodeBoots {
         if (seen.bootId().isEmpty()) {
             return;
         }
-        String sql =
-                """
+        String sql = """
                 insert into node_boot (root_id, node, boot_id, reboot_requested)
                 select root_id, ?, ?, false from lease l
                 where root_id = ? and not exists (select 1 from node_boot where root_id = l.root_id and node = ?)""";
@@ -60,8 +59,7 @@ public final class NodeBoots {
 
     /** Stores a new boot id. This clears the request to reboot, so a further reboot counts as unexpected. */
     public void replace(String runId, SeenMachine seen) {
-        String sql =
-                """
+        String sql = """
                 update node_boot set boot_id = ?, reboot_requested = false
                 where root_id = ? and node = ? and boot_id <> ?""";
         update(sql, seen.bootId(), runId, seen.node(), seen.bootId());

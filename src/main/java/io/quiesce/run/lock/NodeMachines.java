@@ -66,8 +66,7 @@ public final class NodeMachines {
 
     /** Returns the nodes that a run saw in another boot than the approved plan of this or another run has. */
     public List<String> findRebooted(String approvedId, String runId) {
-        String sql =
-                """
+        String sql = """
                 select m.node from machine m join machine a on a.node = m.node
                 where a.root_id = ? and m.root_id = ? and m.boot_id <> coalesce(a.approved_boot, a.boot_id)
                 order by m.node""";
@@ -76,14 +75,11 @@ public final class NodeMachines {
 
     /** Marks the machines that the run saw last as approved. */
     public void approve(String runId) {
-        transcript.write(() -> database.update(
-                """
+        transcript.write(() -> database.update("""
                 update machine set
                     machine_id = coalesce(seen_id, machine_id), own_name = coalesce(seen_name, own_name),
                     approved_boot = boot_id, approved_at = ?
-                where root_id = ?""",
-                Instant.now(clock),
-                runId));
+                where root_id = ?""", Instant.now(clock), runId));
     }
 
     /** Gives an approved machine the host name that a person has accepted for it. */
@@ -108,13 +104,11 @@ public final class NodeMachines {
 
     /** Returns the most recently approved machine of each node, across all runs. */
     public Map<String, NodeMachine> findLastApproved(String cluster) {
-        return byNode(
-                """
+        return byNode("""
                 select node, machine_id as id, own_name as name from (
                     select node, machine_id, own_name, rank() over (partition by node order by approved_at desc) as age
                     from machine m where cluster = ? and approved_at is not null) ranked
-                where age = 1""",
-                cluster);
+                where age = 1""", cluster);
     }
 
     private Map<String, NodeMachine> byNode(String sql, String parameter) {

@@ -12,8 +12,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class NodeReboots {
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select root_id as run_id, node, state, patched, kernel_before, boot_before, awaits_init, requested_at,
                 kernel_after, boot_after, closed_by from node_reboot\s""";
 
@@ -53,8 +52,9 @@ public final class NodeReboots {
     /** Returns empty if none was stored, as in a run of an earlier release. */
     public Optional<List<String>> findBaseline(String runId, String node, Baseline kind) {
         String sql = "select %s from node_reboot where root_id = ? and node = ? and %<s is not null".formatted(kind);
-        return database.sql(sql, runId, node).optional(String.class).map(text -> text.lines()
-                .toList());
+        return database.sql(sql, runId, node)
+                .optional(String.class)
+                .map(text -> text.lines().toList());
     }
 
     /** Returns the reboots of these runs, by node name. A plan-only run has them as planned. */
@@ -106,8 +106,7 @@ public final class NodeReboots {
 
     /** Call it on the step's own thread, where an engine that has lost the step cannot write. */
     public void save(NodeReboot reboot) {
-        String sql =
-                """
+        String sql = """
                 update node_reboot set state = ?, patched = ?, kernel_before = ?, boot_before = ?, awaits_init = ?,
                     requested_at = ?, kernel_after = ?, boot_after = ?, closed_by = ?
                 where root_id = ? and node = ?""";
@@ -131,8 +130,7 @@ public final class NodeReboots {
     }
 
     private void insert(NodeReboot reboot) {
-        String sql =
-                """
+        String sql = """
                 insert into node_reboot (state, patched, kernel_before, boot_before, awaits_init, requested_at,
                     kernel_after, boot_after, closed_by, root_id, node)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";

@@ -31,8 +31,7 @@ public final class ReadOnlyRuns {
     }
 
     public void begin(ClusterLock lock, ReadOnlyRun.Kind kind, boolean routine) {
-        String sql =
-                """
+        String sql = """
                 insert into read_only_run
                     (root_id, cluster, runbook, person, reason, settings, taken_at, kind, routine, why)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, '')""";
@@ -89,8 +88,7 @@ public final class ReadOnlyRuns {
 
     /** Returns the ids of the ended routine runs, except for children and the latest ones of each cluster and runbook. */
     public List<String> findSurplus(int latest) {
-        String sql =
-                """
+        String sql = """
                 select root_id from (
                     select root_id, row_number() over (partition by cluster, runbook order by ended_at desc) as place
                     from read_only_run r where routine and ended_at is not null

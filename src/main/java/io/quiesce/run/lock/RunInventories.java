@@ -33,8 +33,7 @@ public final class RunInventories {
 
     /** Gives this inventory to the runs that an earlier release has started. */
     public void saveWhereMissing(InventoryCopy copy) {
-        String sql =
-                """
+        String sql = """
                 insert into run_inventory (root_id, version, content, logins)
                 select root_id, cast(? as varchar(64)), cast(? as text), cast(? as text) from lease l
                 where site_run is null and not exists (select 1 from run_inventory where root_id = l.root_id)""";
@@ -44,8 +43,7 @@ public final class RunInventories {
     /** Returns the version of each locked cluster and site, by name. Of a series and its child, the series counts. */
     public Map<String, String> findVersions() {
         Map<String, String> versions = new LinkedHashMap<>();
-        String sql =
-                """
+        String sql = """
                 select l.cluster, i.version
                 from lease l join run_inventory i on i.root_id = coalesce(l.site_run, l.root_id)
                 order by case when l.lender is null then 0 else 1 end""";

@@ -27,8 +27,7 @@ public final class WaitingRuns {
     }
 
     public void add(ClusterLock lock, Instant notBefore, Instant missedAt) {
-        String sql =
-                """
+        String sql = """
                 insert into waiting_run (root_id, cluster, runbook, person, reason, settings, taken_at, not_before, missed_at)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?)""";
         database.update(

@@ -72,7 +72,9 @@ public record DrawnRow(
             String repeat,
             String parallel,
             @Nullable PlannedPower power,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PlannedScript script) {
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            PlannedScript script) {
 
         /** Earlier releases listed changes only, and stored no details. */
         static final Details NONE =
@@ -233,13 +235,12 @@ public record DrawnRow(
         addIfGiven(more, "repeats: ", ExpressionWords.loop(details.repeat()));
         addIfGiven(more, "in parallel: ", details.parallel());
         more.addAll(details.settings());
-        String prefix =
-                switch (kind()) {
-                    case read -> "read-only: ";
-                    case wait -> "wait on: ";
-                    case check -> details.part() == Part.COMMAND ? "check: " : details.part().prefix;
-                    case change -> "";
-                };
+        String prefix = switch (kind()) {
+            case read -> "read-only: ";
+            case wait -> "wait on: ";
+            case check -> details.part() == Part.COMMAND ? "check: " : details.part().prefix;
+            case change -> "";
+        };
         return prefix + shownLine() + (more.isEmpty() ? "" : " (%s)".formatted(String.join("; ", more)));
     }
 

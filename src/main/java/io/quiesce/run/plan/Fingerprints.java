@@ -30,9 +30,10 @@ final class Fingerprints {
                 "findings", findings.stream().map(Fingerprints::facts).sorted().toList());
         for (RecordedCheck check : checks) {
             text.add(check.id()).add(check.line()).add(Json.write(check.order()));
-            check.results().forEach(result -> text.add(result.subject())
-                    .add(String.valueOf(result.objectsCut()))
-                    .list(result.status().name(), result.objectNames()));
+            check.results()
+                    .forEach(result -> text.add(result.subject())
+                            .add(String.valueOf(result.objectsCut()))
+                            .list(result.status().name(), result.objectNames()));
         }
         return text.sha256();
     }

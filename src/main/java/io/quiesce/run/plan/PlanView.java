@@ -32,7 +32,11 @@ public record PlanView(
 
     /** A virtual machine. State and autostart are known only before a shutdown. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Guest(String node, String name, @Nullable String state, @Nullable String autostart) {}
+    public record Guest(
+            String node,
+            String name,
+            @Nullable String state,
+            @Nullable String autostart) {}
 
     /** One holder of an open volume. */
     public record HeldVolume(String volume, String holder, String kind) {}

@@ -43,20 +43,13 @@ public final class Plans {
     private void replace(String runId, String cluster, String hash, String body, String preflight) {
         Instant now = Instant.now(clock);
         // one statement, since an engine can be killed between two
-        int replaced = database.update(
-                """
+        int replaced = database.update("""
                 update plan set
                     agreed_body = case when approved_by is null then agreed_body else body end,
                     agreed_by = case when approved_by is null then agreed_by else approved_by end,
                     approved_by = null, approved_at = null,
                     cluster = ?, hash = ?, body = ?, made_at = ?, survey = ?
-                where root_id = ?""",
-                cluster,
-                hash,
-                body,
-                now,
-                preflight,
-                runId);
+                where root_id = ?""", cluster, hash, body, now, preflight, runId);
         if (replaced == 0) {
             database.update(
                     "insert into plan (root_id, cluster, hash, body, made_at, survey) values (?, ?, ?, ?, ?, ?)",

@@ -25,12 +25,11 @@ public record ShownFinding(
 
     public static ShownFinding of(Finding finding) {
         boolean notChecked = finding.notChecked() && finding.severity() == FindingSeverity.INFORMS;
-        String importance =
-                switch (finding.severity()) {
-                    case BLOCKS -> "Must be fixed first";
-                    case NEEDS_CONSENT -> "You accept this";
-                    case INFORMS -> notChecked ? "Not checked" : "Note";
-                };
+        String importance = switch (finding.severity()) {
+            case BLOCKS -> "Must be fixed first";
+            case NEEDS_CONSENT -> "You accept this";
+            case INFORMS -> notChecked ? "Not checked" : "Note";
+        };
         String severity = finding.severity().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return new ShownFinding(severity, importance, finding.subject(), finding.text(), finding.code(), notChecked);
     }

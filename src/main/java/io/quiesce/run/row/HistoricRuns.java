@@ -24,8 +24,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 final class HistoricRuns {
 
-    private static final String ROOTS =
-            """
+    private static final String ROOTS = """
             select p.*, c.parent_id, r.kind, r.routine, r.answer, a.person as aborted_by, a.reason as abort_reason,
                    f.kind as failure,
                 c.parent_id is not null and (s.cluster is null or c.cluster is null or s.cluster = c.cluster) as is_turn
@@ -45,7 +44,10 @@ final class HistoricRuns {
 
     private record End(String id, String name) {}
 
-    private record Result(RunState state, @Nullable String outcome, @Nullable String ending) {}
+    private record Result(
+            RunState state,
+            @Nullable String outcome,
+            @Nullable String ending) {}
 
     List<String> allIds() {
         return jdbc.sql("select ID_ from ACT_HI_PROCINST where SUPER_PROCESS_INSTANCE_ID_ is null")
@@ -146,17 +148,13 @@ final class HistoricRuns {
 
     private Map<String, Map<String, String>> firstValues(String column, Collection<String> ids) {
         Map<String, Map<String, String>> values = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         select PROC_INST_ID_, NAME_, TEXT_ from ACT_HI_DETAIL
                         where %s in (:ids) and NAME_ in ('cluster', 'reason', 'node') and TEXT_ is not null
-                        order by TIME_, SEQUENCE_COUNTER_"""
-                                .formatted(column))
-                .param("ids", ids)
-                .query(row -> {
-                    values.computeIfAbsent(row.getString(1), id -> new HashMap<>())
-                            .putIfAbsent(row.getString(2), row.getString(3));
-                });
+                        order by TIME_, SEQUENCE_COUNTER_""".formatted(column)).param("ids", ids).query(row -> {
+            values.computeIfAbsent(row.getString(1), id -> new HashMap<>())
+                    .putIfAbsent(row.getString(2), row.getString(3));
+        });
         return values;
     }
 
@@ -175,17 +173,13 @@ final class HistoricRuns {
 
     private Map<String, End> ends(Collection<String> ids, String condition) {
         Map<String, End> ends = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         select p.ID_, a.ACT_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_PROCINST p
                         join ACT_HI_ACTINST a on a.PROC_INST_ID_ = p.ID_ and %s
                         where p.ID_ in (:ids) and a.ACT_TYPE_ like '%%EndEvent'
-                        order by a.START_TIME_, a.SEQUENCE_COUNTER_"""
-                                .formatted(condition))
-                .param("ids", ids)
-                .query(row -> {
-                    ends.put(row.getString(1), new End(row.getString(2), row.getString(3)));
-                });
+                        order by a.START_TIME_, a.SEQUENCE_COUNTER_""".formatted(condition)).param("ids", ids).query(row -> {
+            ends.put(row.getString(1), new End(row.getString(2), row.getString(3)));
+        });
         return ends;
     }
 }

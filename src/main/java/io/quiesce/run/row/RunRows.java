@@ -32,8 +32,7 @@ public final class RunRows {
     public static final String WITHOUT_PARENT = "(parent_id is null) is true";
 
     /** The ended runs that held the lock of a cluster, the latest first. */
-    private static final String ENDED =
-            """
+    private static final String ENDED = """
             select r.id, coalesce(r.place, ''), r.runbook, r.outcome, r.may_decide, n.root_id
             from run r left join plan n on n.root_id = r.id
             where %s and r.ended_at is not null and r.kind = 'MAINTENANCE' and not r.is_turn
@@ -42,8 +41,7 @@ public final class RunRows {
 
     private static final String MAY_DECIDE = "r.may_decide = true";
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select id, definition_id, runbook, place, cluster, node, person, reason, state, outcome, ending,
                 started_at, ended_at from run\s""";
 
@@ -78,13 +76,11 @@ public final class RunRows {
 
     /** Returns the maintenance runs that began on these clusters or sites since then, or on a site of theirs. */
     public List<RunRow> findStartedSince(Instant since, List<String> clusters) {
-        String sql =
-                """
+        String sql = """
                 select id from run r where started_at > :since and kind = 'MAINTENANCE' and %s
                 and (cluster in (:clusters)
                      or id in (select site_run from lease where cluster in (:clusters))
-                     or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))"""
-                        .formatted(WITHOUT_PARENT);
+                     or exists (select 1 from child_run c where c.parent_id = r.id and c.cluster in (:clusters)))""".formatted(WITHOUT_PARENT);
         List<String> ids = jdbc.sql(sql)
                 .param("since", SqlTimes.toParameter(since))
                 .param("clusters", clusters)

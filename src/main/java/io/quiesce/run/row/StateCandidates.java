@@ -17,7 +17,8 @@ public final class StateCandidates {
     static final int LATEST = 21;
 
     /** @param end null if the run was deleted */
-    public record Kind(String place, String runbook, @Nullable String end) {}
+    public record Kind(
+            String place, String runbook, @Nullable String end) {}
 
     private record Candidate(String id, boolean latestOfKind) {}
 

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param pauseBetween the least time between two turns
  * @param notAfter the time after which no turn begins; null if there is none
  */
-public record Pace(boolean pauseAfterFirst, Duration pauseBetween, @Nullable Instant notAfter) {
+public record Pace(
+        boolean pauseAfterFirst,
+        Duration pauseBetween,
+        @Nullable Instant notAfter) {
 
     public Pace {
         if (pauseBetween.isNegative()) {

@@ -33,8 +33,7 @@ public final class SeriesStore implements NeededRuns {
 
     private static final String SUBJECT = "a series";
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select root_id, cluster, runbook, planning, pace, begun_at, pause_requested_by, paused_at, paused_in,
                 paused_after_first from series\s""";
 
@@ -64,13 +63,14 @@ public final class SeriesStore implements NeededRuns {
 
     /** Returns the series with only its first waiting turns that are not {@link #markPlanned marked as planned}. */
     public Optional<Series> withTurnsToPlan(String runId, int limit) {
-        String sql = SELECT_TURNS
-                + """
+        String sql = SELECT_TURNS + """
             where root_id = ? and is_planned = false and state = 'WAITING'
             order by root_id, is_planned, place fetch first %d rows only""";
         return withoutTurns(runId)
-                .map(series -> withTurns(series, sql.formatted(limit), key -> children.findByTurn(runId, key)
-                        .orElse(null)));
+                .map(series -> withTurns(
+                        series,
+                        sql.formatted(limit),
+                        key -> children.findByTurn(runId, key).orElse(null)));
     }
 
     public void markPlanned(String runId, String turn) {
@@ -79,8 +79,7 @@ public final class SeriesStore implements NeededRuns {
 
     /** Returns the latest other series that began to run this runbook on the cluster. */
     public Optional<Series> findPrevious(String runId, String cluster, String runbook) {
-        String sql =
-                """
+        String sql = """
                 select root_id from series where cluster = ? and runbook = ? and root_id <> ? and begun_at is not null
                 order by begun_at desc fetch first 1 rows only""";
         return database.sql(sql, cluster, runbook, runId).optional(String.class).flatMap(this::find);
@@ -91,8 +90,7 @@ public final class SeriesStore implements NeededRuns {
      */
     @Override
     public Set<String> neededRunIds() {
-        String sql =
-                """
+        String sql = """
                 select root_id from series s where begun_at =
                     (select max(begun_at) from series where cluster = s.cluster and runbook = s.runbook)""";
         return database.sql(sql).set(String.class);
@@ -142,25 +140,17 @@ public final class SeriesStore implements NeededRuns {
     }
 
     public void pause(Series series, String workId) {
-        update(
-                """
+        update("""
                 update series set paused_at = ?, paused_in = ?, pause_requested_by = null, paused_after_first = ?
-                where root_id = ?""",
-                clock.instant(),
-                workId,
-                series.first(TurnState.DONE).isPresent(),
-                series.runId());
+                where root_id = ?""", clock.instant(), workId, series.first(TurnState.DONE).isPresent(), series.runId());
     }
 
     /** Begins a new attempt. Returns false if a person has just skipped the turn, or asked for a pause. */
     public boolean begin(String runId, String turn) {
-        return update(
-                """
+        return update("""
                 update series_turn t set state = 'RUNNING', attempt = attempt + 1, refusal = ''
                 where root_id = ? and name = ? and state = 'WAITING'
-                and exists (select 1 from series s where s.root_id = t.root_id and pause_requested_by is null)""",
-                runId,
-                turn);
+                and exists (select 1 from series s where s.root_id = t.root_id and pause_requested_by is null)""", runId, turn);
     }
 
     /** Ends a turn that has begun and needs no child run, because its cluster is off. */
@@ -183,26 +173,16 @@ public final class SeriesStore implements NeededRuns {
 
     /** Returns false if the turn has moved on since it was read. */
     public boolean skip(String runId, TurnProgress turn, String person) {
-        return update(
-                """
+        return update("""
                 update series_turn set state = 'SKIPPED', skipped_by = ?, skipped_at = ?
-                where root_id = ? and name = ? and attempt = ? and state <> 'SKIPPED'""",
-                person,
-                clock.instant(),
-                runId,
-                turn.name(),
-                turn.attempt());
+                where root_id = ? and name = ? and attempt = ? and state <> 'SKIPPED'""", person, clock.instant(), runId, turn.name(), turn.attempt());
     }
 
     /** Returns false if the turn has moved on since it was read. */
     public boolean requeue(String runId, TurnProgress turn) {
-        return update(
-                """
+        return update("""
                 update series_turn set state = 'WAITING', skipped_by = null, skipped_at = null
-                where root_id = ? and name = ? and attempt = ? and state <> 'WAITING'""",
-                runId,
-                turn.name(),
-                turn.attempt());
+                where root_id = ? and name = ? and attempt = ? and state <> 'WAITING'""", runId, turn.name(), turn.attempt());
     }
 
     private boolean update(String sql, Object... values) {

@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param remark why it goes last, such as {@code active MGR}; usually empty
  * @param tier null unless the turn is a cluster. Its name and its only "node" are then the name of that cluster
  */
-public record Turn(String name, List<String> nodes, String remark, @Nullable Tier tier) {
+public record Turn(
+        String name,
+        List<String> nodes,
+        String remark,
+        @Nullable Tier tier) {
 
     /**
      * The place of a cluster in its site. The turns of a tier run together.

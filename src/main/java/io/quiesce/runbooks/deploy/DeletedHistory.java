@@ -16,8 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class DeletedHistory {
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select instance_id, root_id as run_id, process_key, business_key, started_by, deleted_by, deleted_at
                 from deleted_history\s""";
 
@@ -33,17 +32,13 @@ public final class DeletedHistory {
 
     /** Must be called while the engine still has the instance. */
     void record(String instanceId, String person) {
-        int added = database.update(
-                """
+        int added = database.update("""
                 insert into deleted_history
                     (instance_id, root_id, process_key, business_key, started_by, deleted_by, deleted_at)
                 select ID_, coalesce(ROOT_PROC_INST_ID_, ID_), coalesce(PROC_DEF_KEY_, ''),
                     coalesce(BUSINESS_KEY_, ''), coalesce(START_USER_ID_, ''), ?, ?
                 from ACT_HI_PROCINST
-                where ID_ = ? and not exists (select 1 from deleted_history where instance_id = ID_)""",
-                person,
-                Instant.now(clock),
-                instanceId);
+                where ID_ = ? and not exists (select 1 from deleted_history where instance_id = ID_)""", person, Instant.now(clock), instanceId);
         // without a person it is the clean-up of old runs, which records an event of its own
         if (added > 0 && !person.isEmpty()) {
             database.sql(SELECT + "where instance_id = ? and instance_id = root_id", instanceId)
@@ -68,8 +63,7 @@ public final class DeletedHistory {
         Map<String, String> sentences = findByRun(runId).stream()
                 .collect(Collectors.toMap(DeletedInstance::instanceId, DeletedInstance::sentence));
         // earlier releases did not record a deletion
-        String sql =
-                """
+        String sql = """
                 select a.CALL_PROC_INST_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_ACTINST a
                 where a.ROOT_PROC_INST_ID_ = ? and a.CALL_PROC_INST_ID_ is not null
                 and not exists (select 1 from ACT_HI_PROCINST p where p.ID_ = a.CALL_PROC_INST_ID_)

@@ -52,8 +52,7 @@ final class DeployedRunbooks {
 
     /** Returns the id of the latest definition of each process that is named after the stack. */
     List<String> latestVersionsOf(String stack) {
-        String sql =
-                """
+        String sql = """
                 select id from %1$s d where process like ? and tenant is null
                 and version = (select max(version) from %1$s o where o.process = d.process and o.tenant is null)""";
         return database.sql(sql.formatted(EngineViews.DEFINITIONS), stack + "-%")
@@ -62,8 +61,7 @@ final class DeployedRunbooks {
 
     /** Returns the ids of the processes whose latest version people can start. */
     List<String> startableIds() {
-        String sql =
-                """
+        String sql = """
                 select process from %1$s d where is_startable and tenant is null
                 and version = (select max(version) from %1$s o where o.process = d.process and o.tenant is null)""";
         return database.sql(sql.formatted(EngineViews.DEFINITIONS)).list(String.class);

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param person null if Quiesce deploys from a folder
  */
-record NewDeployment(DeploymentWithDefinitions deployment, RunbookContent content, @Nullable String person) {
+record NewDeployment(
+        DeploymentWithDefinitions deployment,
+        RunbookContent content,
+        @Nullable String person) {
 
     /** Returns those of its versions that now wait for a release, because they replace a released edit. */
     List<Replacement> protect(ReleasedEdits released) {

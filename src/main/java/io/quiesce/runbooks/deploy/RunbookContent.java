@@ -78,12 +78,11 @@ public record RunbookContent(Map<String, FileText> files) {
     }
 
     private static String digest(String name, String text) {
-        Canonical content =
-                switch (FileKind.of(name, text)) {
-                    case DIAGRAM -> new Canonical("diagram").add(DiagramText.forParser(text));
-                    case FORM -> new Canonical("form").add(withoutLists(text));
-                    case OTHER -> new Canonical("file").add(name).add(text);
-                };
+        Canonical content = switch (FileKind.of(name, text)) {
+            case DIAGRAM -> new Canonical("diagram").add(DiagramText.forParser(text));
+            case FORM -> new Canonical("form").add(withoutLists(text));
+            case OTHER -> new Canonical("file").add(name).add(text);
+        };
         return content.sha256();
     }
 

@@ -38,10 +38,12 @@ public final class UploadDuplicates implements DeploymentHandler {
 
     private boolean isUpToDate(String deploymentId) {
         List<String> runbooks = new FileSet(history.findResources(deploymentId)).runbooks();
-        return runbooks.stream().allMatch(runbook -> history.findCurrent(runbook)
-                .filter(version -> version.deploymentId().equals(deploymentId))
-                .filter(version -> history.findFiles(version).stream().noneMatch(file -> isStale(file, runbooks)))
-                .isPresent());
+        return runbooks.stream()
+                .allMatch(runbook -> history.findCurrent(runbook)
+                        .filter(version -> version.deploymentId().equals(deploymentId))
+                        .filter(version ->
+                                history.findFiles(version).stream().noneMatch(file -> isStale(file, runbooks)))
+                        .isPresent());
     }
 
     private boolean isStale(DeployedFile deployed, List<String> runbooks) {

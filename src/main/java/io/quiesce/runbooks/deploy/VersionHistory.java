@@ -46,8 +46,7 @@ public final class VersionHistory {
 
     /** Returns the versions up to a number, the newest first. */
     public List<DeployedVersion> findUpTo(String runbook, int number, int limit) {
-        String sql =
-                """
+        String sql = """
                 select p.id as definition_id, p.process as runbook, coalesce(p.name, p.process) as name,
                     p.version as number, d.id as deployment_id, d.deployed_at,
                     coalesce(d.source, '') as source, coalesce(d.person, '') as person
@@ -96,13 +95,14 @@ public final class VersionHistory {
 
     /** Returns the purpose of a run's version. If that declares none, or was deleted, the runbook's id decides. */
     public RunbookPurpose findPurpose(RunRow run) {
-        return purposes.computeIfAbsent(run.definitionId(), id -> jdbc.sql(
-                        "select deployment from %s p where id = ?".formatted(EngineViews.DEFINITIONS))
-                .param(id)
-                .query(String.class)
-                .optional()
-                .flatMap(deployment -> new FileSet(findResources(deployment)).declaredPurpose(run.runbook()))
-                .orElseGet(() -> RunbookPurpose.guessFromId(run.runbook())));
+        return purposes.computeIfAbsent(
+                run.definitionId(),
+                id -> jdbc.sql("select deployment from %s p where id = ?".formatted(EngineViews.DEFINITIONS))
+                        .param(id)
+                        .query(String.class)
+                        .optional()
+                        .flatMap(deployment -> new FileSet(findResources(deployment)).declaredPurpose(run.runbook()))
+                        .orElseGet(() -> RunbookPurpose.guessFromId(run.runbook())));
     }
 
     Map<String, FileText> findResources(String deploymentId) {
@@ -132,8 +132,7 @@ public final class VersionHistory {
      * counts as the user's own, so it is never replaced by mistake.
      */
     private boolean wasShipped(RunbookFile file) {
-        String sql =
-                """
+        String sql = """
                 select content from %s r
                 where name = ? and deployment in (select id from %s d where source = ? and person is null)""";
         String name = (file.kind() == FileKind.FORM ? "forms/" : ScriptFiles.PLACE) + file.path();

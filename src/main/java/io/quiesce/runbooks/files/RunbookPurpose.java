@@ -16,9 +16,10 @@ public enum RunbookPurpose {
 
     /** Returns empty if the process declares none, or an unknown one. */
     public static Optional<RunbookPurpose> declaredBy(Process process) {
-        return ExtensionProperty.findNonBlank(process, PROPERTY).flatMap(value -> Stream.of(values())
-                .filter(purpose -> purpose.name().equalsIgnoreCase(value.strip()))
-                .findFirst());
+        return ExtensionProperty.findNonBlank(process, PROPERTY)
+                .flatMap(value -> Stream.of(values())
+                        .filter(purpose -> purpose.name().equalsIgnoreCase(value.strip()))
+                        .findFirst());
     }
 
     /** The rule for a runbook that declares no purpose, such as a copy from release 1.3.0 or earlier. */

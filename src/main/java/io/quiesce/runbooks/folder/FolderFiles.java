@@ -173,7 +173,8 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
 
     /** Returns the digest of each file by its path, to detect changes. */
     public Map<String, String> digests() {
-        return contents.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
-                .digest()));
+        return contents.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().digest()));
     }
 }

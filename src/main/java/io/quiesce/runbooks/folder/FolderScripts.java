@@ -55,8 +55,9 @@ final class FolderScripts {
     /** Returns the folder's own stacks, and the shipped stacks from which one of its diagrams was generated. */
     List<ScriptStack> stacks() {
         return Stream.concat(
-                        ScriptStack.among(shipped, List.of()).stream().filter(stack -> ownStacks.stream()
-                                .noneMatch(other -> other.name().equals(stack.name()))),
+                        ScriptStack.among(shipped, List.of()).stream()
+                                .filter(stack -> ownStacks.stream()
+                                        .noneMatch(other -> other.name().equals(stack.name()))),
                         ownStacks.stream())
                 .toList();
     }

@@ -70,9 +70,10 @@ final class InlinedPhases {
         List<CallActivity> parts = all(model, CallActivity.class)
                 .filter(call -> ExtensionProperty.findNonBlank(call, PART_OF).equals(Optional.of(phase)))
                 .toList();
-        CallActivity kept =
-                Collections.max(parts, Comparator.comparing(call -> Diagram.extensions(call, CamundaIn.class)
-                        .count()));
+        CallActivity kept = Collections.max(
+                parts,
+                Comparator.comparing(
+                        call -> Diagram.extensions(call, CamundaIn.class).count()));
         List<CallActivity> others =
                 parts.stream().filter(call -> !call.equals(kept)).toList();
         if (others.stream().anyMatch(InlinedPhases::branches)) {

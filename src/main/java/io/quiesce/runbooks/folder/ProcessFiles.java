@@ -27,9 +27,10 @@ public record ProcessFiles(Map<String, String> diagrams, Set<String> processes, 
     /** @param diagrams the XML of each diagram, by file name */
     public static ProcessFiles among(Map<String, String> diagrams, Path folder) {
         Map<String, Set<String>> filesOf = new TreeMap<>();
-        diagrams.forEach((file, text) -> Outline.of(text).map(Outline::id).ifPresent(id -> filesOf.computeIfAbsent(
-                        id, any -> new TreeSet<>())
-                .add(file)));
+        diagrams.forEach((file, text) -> Outline.of(text)
+                .map(Outline::id)
+                .ifPresent(id ->
+                        filesOf.computeIfAbsent(id, any -> new TreeSet<>()).add(file)));
         Map<String, String> deployable = new TreeMap<>(diagrams);
         List<FolderRefusal> faults = new ArrayList<>();
         filesOf.forEach((id, files) -> {

@@ -104,8 +104,9 @@ public record TaskForm(String text, Form form) {
     public Map<String, Set<String>> printedColumns() {
         Map<String, Set<String>> columns = new TreeMap<>();
         for (JsonNode component : alwaysVisible()) {
-            rowsPath(component).ifPresent(rows -> columns.computeIfAbsent(rows, any -> new TreeSet<>())
-                    .addAll(component.path("columns").findValuesAsText("key")));
+            rowsPath(component)
+                    .ifPresent(rows -> columns.computeIfAbsent(rows, any -> new TreeSet<>())
+                            .addAll(component.path("columns").findValuesAsText("key")));
         }
         return columns;
     }

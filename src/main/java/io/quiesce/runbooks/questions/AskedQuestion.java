@@ -58,9 +58,11 @@ public final class AskedQuestion {
                 .anyMatch(other -> choices(other).flatMap(Choices::declared).isPresent());
         return new UndeclaredQuestion(
                         activity.getId(), (String) activity.getProperty(FORM), Set.copyOf(choices.allowed()))
-                .guess(!declaresOthers, bean -> diagram.stream()
-                        .anyMatch(other -> other.getActivityBehavior() instanceof StepBehavior step
-                                && step.bean().equals(bean)));
+                .guess(
+                        !declaresOthers,
+                        bean -> diagram.stream()
+                                .anyMatch(other -> other.getActivityBehavior() instanceof StepBehavior step
+                                        && step.bean().equals(bean)));
     }
 
     private static Stream<ActivityImpl> activities(ScopeImpl scope) {

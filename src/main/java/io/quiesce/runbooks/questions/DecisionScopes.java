@@ -70,10 +70,11 @@ final class DecisionScopes {
      * names the list's step but no objects.
      */
     DecisionScope scopeOfPlainChoice(TaskEntity task) {
-        return failure(task).orElseGet(() -> shownList(task)
-                .flatMap(shown -> stored(task, shown.variable()))
-                .map(list -> new DecisionScope(list.step(), Set.of()))
-                .orElse(DecisionScope.NONE));
+        return failure(task)
+                .orElseGet(() -> shownList(task)
+                        .flatMap(shown -> stored(task, shown.variable()))
+                        .map(list -> new DecisionScope(list.step(), Set.of()))
+                        .orElse(DecisionScope.NONE));
     }
 
     Covered coveredByForce(TaskEntity task, String choice) {

@@ -53,9 +53,10 @@ public final class PlanAtApproval {
     }
 
     private Optional<QuestionPlan> findByTask(TaskEntity task) {
-        return runOfApproval(task).flatMap(runId -> views.findOrRebuild(runId)
-                .map(view -> new QuestionPlan(
-                        view.shortened(), "/runs/%s/plan".formatted(runId), formRepeats(task), starts(runId))));
+        return runOfApproval(task)
+                .flatMap(runId -> views.findOrRebuild(runId)
+                        .map(view -> new QuestionPlan(
+                                view.shortened(), "/runs/%s/plan".formatted(runId), formRepeats(task), starts(runId))));
     }
 
     /** A plan that is approved after its time starts at once. */

@@ -25,14 +25,12 @@ public final class QuestionHelp {
 
     /** Returns the path of the section on this server. */
     public static String path(Question question, String formId, String taskId) {
-        String ofType =
-                switch (question) {
-                    case APPROVE_PLAN, CONFIRM_FORCE, RESOLVE_FAILURE, RESOLVE_SERVICES, REVIEW_DIFFERENCES ->
-                        question.value();
-                    case DECIDE_RABBITMQ -> "decide-about-rabbitmq";
-                    case LONG_WAIT -> "decide-on-long-wait";
-                    case CUSTOM -> "custom-questions";
-                };
+        String ofType = switch (question) {
+            case APPROVE_PLAN, CONFIRM_FORCE, RESOLVE_FAILURE, RESOLVE_SERVICES, REVIEW_DIFFERENCES -> question.value();
+            case DECIDE_RABBITMQ -> "decide-about-rabbitmq";
+            case LONG_WAIT -> "decide-on-long-wait";
+            case CUSTOM -> "custom-questions";
+        };
         return "/manual/questions#" + SECTIONS.getOrDefault(formId, SECTIONS.getOrDefault(taskId, ofType));
     }
 }

@@ -50,9 +50,10 @@ final class SecondApprover {
      * given together with a second person, covers the plan.
      */
     Optional<String> refusal(String runId, Respondent person) {
-        return whyNot(runId, person).filter(any -> twoPersonApprovals(runId, person)
-                .flatMap(approval -> approval.covering(runId).stream())
-                .noneMatch(grant -> grant.person().equals(person.name())));
+        return whyNot(runId, person)
+                .filter(any -> twoPersonApprovals(runId, person)
+                        .flatMap(approval -> approval.covering(runId).stream())
+                        .noneMatch(grant -> grant.person().equals(person.name())));
     }
 
     /** Whether the rule accepts this person's standing approval, which is known to cover the run's plan. */

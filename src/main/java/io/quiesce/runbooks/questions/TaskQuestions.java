@@ -84,9 +84,12 @@ public final class TaskQuestions {
 
     /** Returns a sentence on who cannot approve at this task; an empty one if it is no approval, or excludes nobody. */
     public String whoCannotApprove(String taskId) {
-        return readOpenTask(engine.getObject(), taskId, (task, context) -> AskedQuestion.choices(task)
-                        .filter(choices -> choices.allowed().contains(DrawnQuestion.APPROVE))
-                        .map(choices -> secondApprover.sentence(TaskRun.runId(task))))
+        return readOpenTask(
+                        engine.getObject(),
+                        taskId,
+                        (task, context) -> AskedQuestion.choices(task)
+                                .filter(choices -> choices.allowed().contains(DrawnQuestion.APPROVE))
+                                .map(choices -> secondApprover.sentence(TaskRun.runId(task))))
                 .orElse("");
     }
 

@@ -6,7 +6,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /** How long a plan-only run and a status run may take before they are ended. */
 @ConfigurationProperties("quiesce.read-only")
-record ReadOnlySettings(@DefaultValue("30m") Duration planTimeout, @DefaultValue("5m") Duration statusTimeout) {
+record ReadOnlySettings(
+        @DefaultValue("30m") Duration planTimeout,
+        @DefaultValue("5m") Duration statusTimeout) {
 
     ReadOnlySettings {
         require("plan-timeout", planTimeout);

@@ -65,8 +65,9 @@ record RefusedRequest(RequestTarget target, String id, String why) {
     private static boolean isToRead(AuthorizationException noRight) {
         List<MissingAuthorization> missing = noRight.getMissingAuthorizations();
         return !missing.isEmpty()
-                && missing.stream().allMatch(one -> String.valueOf(one.getViolatedPermissionName())
-                        .startsWith("READ"));
+                && missing.stream()
+                        .allMatch(one ->
+                                String.valueOf(one.getViolatedPermissionName()).startsWith("READ"));
     }
 
     private static String sentence(RuntimeException problem) {

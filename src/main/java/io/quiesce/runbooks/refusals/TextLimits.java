@@ -35,8 +35,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 public final class TextLimits extends CommandInterceptor implements CommandContextListener {
 
-    private static final String LENGTHS =
-            """
+    private static final String LENGTHS = """
             select table_name, column_name, character_maximum_length from information_schema.columns
             where table_schema = current_schema and lower(table_name) like 'act%'
             and character_maximum_length is not null""";

@@ -26,8 +26,7 @@ final class ReplacementRows {
 
     /** Returns empty once an administrator has deleted the replaced version: otherwise no version might start. */
     Optional<Row> find(String definitionId) {
-        String sql =
-                """
+        String sql = """
                 select r.definition_id, r.replaced_id, r.digest
                 from runbook_replacement r join %s p on p.id = r.replaced_id
                 where r.definition_id = ?""";

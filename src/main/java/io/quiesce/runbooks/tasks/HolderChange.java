@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param before the previous assignee; null if there was none
  * @param after the new assignee; null if there is none
  */
-record HolderChange(String person, String task, @Nullable String before, @Nullable String after) {
+record HolderChange(
+        String person,
+        String task,
+        @Nullable String before,
+        @Nullable String after) {
 
     /** Returns the note for the transcript; empty if a person only takes a free task or gives back their own. */
     Optional<String> note() {

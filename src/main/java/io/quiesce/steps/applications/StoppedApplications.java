@@ -147,8 +147,9 @@ public final class StoppedApplications {
     }
 
     private Stream<OpenChange> stopped(StepContext context, Application application) {
-        return stopped(context.lock().cluster()).stream().map(Entry::change).filter(change -> change.name()
-                .equals(application.name()));
+        return stopped(context.lock().cluster()).stream()
+                .map(Entry::change)
+                .filter(change -> change.name().equals(application.name()));
     }
 
     private List<Entry> stopped(String cluster) {

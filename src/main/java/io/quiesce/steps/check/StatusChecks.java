@@ -102,8 +102,9 @@ public final class StatusChecks {
     public List<CheckResult> findInPlan(String runId, Cluster cluster) {
         List<DrawnAction> actions = checksOf(cluster);
         return results.findChecks(runId).stream()
-                .filter(check -> actions.stream().anyMatch(action -> action.input("command")
-                        .equals(check.order().command())))
+                .filter(check -> actions.stream()
+                        .anyMatch(action ->
+                                action.input("command").equals(check.order().command())))
                 .flatMap(check -> check.results().stream())
                 .toList();
     }

@@ -70,8 +70,9 @@ final class FailedTurns {
             transcript.write(() -> control.repeat(child));
             return Optional.of(Outcome.again(Duration.ZERO));
         }
-        Optional<Decision> chosen = skippedPatches.findChoice(child).filter(any -> open.stream()
-                .allMatch(change -> change.is(OpenChange.FAILED_PATCH)));
+        Optional<Decision> chosen = skippedPatches
+                .findChoice(child)
+                .filter(any -> open.stream().allMatch(change -> change.is(OpenChange.FAILED_PATCH)));
         if (chosen.isEmpty()) {
             return Optional.of(ask(step, failed, child, open));
         }

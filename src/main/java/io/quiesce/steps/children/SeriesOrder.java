@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param tiers null unless the turns are the clusters of a site. Then {@code runbook} is a suffix: for example,
  *     {@code shutdown} runs {@code ceph-shutdown} on a Ceph cluster
  */
-record SeriesOrder(String runbook, String nodes, String lastByCheck, @Nullable Tiers tiers) {
+record SeriesOrder(
+        String runbook,
+        String nodes,
+        String lastByCheck,
+        @Nullable Tiers tiers) {
 
     /** The order in which a site's tiers take their turns. */
     enum Tiers {

@@ -86,8 +86,9 @@ final class SiteRound {
         return turn.state() == TurnState.RUNNING
                 && Optional.ofNullable(turn.child())
                         .flatMap(child -> locks.findHeldByRun(child.id()))
-                        .flatMap(lock -> inventory.cluster(turn.name()).filter(cluster -> new RunScope(lock, cluster)
-                                .leavesOutAll("all")))
+                        .flatMap(lock -> inventory
+                                .cluster(turn.name())
+                                .filter(cluster -> new RunScope(lock, cluster).leavesOutAll("all")))
                         .isPresent();
     }
 
@@ -116,8 +117,9 @@ final class SiteRound {
             return Optional.empty();
         }
         Map<String, Duration> durations = new HashMap<>();
-        series.turns().forEach(turn -> times.find(turn.name(), turn.turn().runbook(""))
-                .ifPresent(took -> durations.put(turn.name(), took)));
+        series.turns()
+                .forEach(turn -> times.find(turn.name(), turn.turn().runbook(""))
+                        .ifPresent(took -> durations.put(turn.name(), took)));
         Optional<Instant> ends = battery.onBatterySince(series.cluster())
                 .flatMap(failure -> context.cluster().battery().map(failure::plus));
         return Optional.of(new BatteryDeadline(ends.orElse(null), durations));

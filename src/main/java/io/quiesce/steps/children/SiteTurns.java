@@ -168,9 +168,10 @@ final class SiteTurns {
     Map<String, String> settingsFor(String runbook, ClusterLock site) {
         Map<String, String> settings = new HashMap<>(site.settings());
         settings.remove(LeaveOut.SETTING);
-        settings.keySet().removeIf(name -> runbooks.startOf(runbook)
-                .filter(start -> start.takes(name))
-                .isEmpty());
+        settings.keySet()
+                .removeIf(name -> runbooks.startOf(runbook)
+                        .filter(start -> start.takes(name))
+                        .isEmpty());
         return settings;
     }
 

@@ -184,10 +184,11 @@ final class ApprovalInForce implements ApprovalTerm {
         List<Target> hosts =
                 Target.listOf(context.lock().cluster(), context.cluster().nodeNames());
         Map<String, List<String>> byState = new TreeMap<>();
-        presence.ask(hosts, context.runner()).forEach((host, seen) -> byState.computeIfAbsent(
-                        seen.answers() ? "Answering now" : seen.isProvedOff() ? "Off" : "Silent",
-                        any -> new ArrayList<>())
-                .add(host.node()));
+        presence.ask(hosts, context.runner())
+                .forEach((host, seen) -> byState.computeIfAbsent(
+                                seen.answers() ? "Answering now" : seen.isProvedOff() ? "Off" : "Silent",
+                                any -> new ArrayList<>())
+                        .add(host.node()));
         return byState.entrySet().stream()
                 .map(state -> "%s: %s.".formatted(state.getKey(), Naming.firstFew(state.getValue(), MAX_NAMED)))
                 .collect(Collectors.joining(" "));

@@ -30,8 +30,9 @@ record Repair(RunScope scope, List<DrawnAction> actions) {
                                 .anyMatch(action -> scope.remainingNodes(action.input("nodes"))
                                         .contains(change.node()));
             case OpenChange.DRAWN ->
-                actions.stream().anyMatch(action -> ChangeProperties.clears(action.properties())
-                        .contains(change.phrase()));
+                actions.stream()
+                        .anyMatch(action ->
+                                ChangeProperties.clears(action.properties()).contains(change.phrase()));
             default ->
                 change.remedy() != null
                         && Originals.isOriginalOrCopy(

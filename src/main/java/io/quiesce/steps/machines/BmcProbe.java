@@ -43,8 +43,7 @@ final class BmcProbe {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /** Only root may read the UUID. */
-    private static final String READ_IDENTITY = ExpectedMachine.READ_ID
-            + """
+    private static final String READ_IDENTITY = ExpectedMachine.READ_ID + """
             uuid=$(cat /sys/class/dmi/id/product_uuid 2>/dev/null || dmidecode -s system-uuid 2>/dev/null)
             printf '%s\\n' "$id" "$uuid"
             """;

@@ -38,8 +38,7 @@ final class HostProbe {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final String WHAT = "a host";
 
-    private static final String PROBES =
-            """
+    private static final String PROBES = """
             section name uname -n
             section id printf '%s\\n' "$id"
             section os-id printf '%s\\n' "$(cat /etc/machine-id 2>/dev/null)"

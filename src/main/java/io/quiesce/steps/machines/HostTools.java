@@ -31,15 +31,13 @@ public final class HostTools {
     public static final String MISSING =
             "missing() { for name; do command -v \"$name\" >/dev/null || echo \"$name\"; done; }\n";
 
-    private static final String PROBE = MISSING
-            + """
+    private static final String PROBE = MISSING + """
             section missing missing env setsid ps awk mkdir rm mv cat dd head wc sha256sum sleep
             listed() { ps axeww -o pid=,ppid=,sid=,stat=,command= >/dev/null; }
             section ps listed
             """;
 
-    private static final String TRY_WRITING =
-            """
+    private static final String TRY_WRITING = """
             room() {
               umask 077; mkdir -p .quiesce && dd if=/dev/zero of=".quiesce/try.$$" bs=4096 count=1 2>&1; rc=$?
               rm -f ".quiesce/try.$$"; return $rc
@@ -47,8 +45,7 @@ public final class HostTools {
             section room room
             """;
 
-    private static final String READ_RIGHTS =
-            """
+    private static final String READ_RIGHTS = """
             room() {
               if [ -e .quiesce ]; then [ -d .quiesce ] && [ -w .quiesce ]; else [ -w . ]; fi && return
               echo 'not writable'; return 1

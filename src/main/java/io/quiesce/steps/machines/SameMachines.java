@@ -186,10 +186,12 @@ final class SameMachines implements MachineCheck {
         }
 
         private CommandResult afterProbe(Target target, Command command, Function<SeenMachine, CommandResult> then) {
-            return afterProof(target, seen -> heldByAnotherRun(seen)
-                    .or(() -> unexpectedReboot(target, seen, command.kind() == Command.Kind.LAST_ACT))
-                    .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
-                    .orElseGet(() -> then.apply(seen)));
+            return afterProof(
+                    target,
+                    seen -> heldByAnotherRun(seen)
+                            .or(() -> unexpectedReboot(target, seen, command.kind() == Command.Kind.LAST_ACT))
+                            .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
+                            .orElseGet(() -> then.apply(seen)));
         }
 
         private CommandResult afterProof(Target target, Function<SeenMachine, CommandResult> then) {

@@ -52,8 +52,9 @@ public final class ShutdownNodes {
 
     /** Returns none if the stack has no shutdown. Other nodes, such as clients, stay on. */
     public List<Target> findTargets(Cluster cluster, boolean backendToo) {
-        return Target.listOf(cluster.name(), find(cluster, backendToo, drawn -> drawn.outline()
-                .actions()));
+        return Target.listOf(
+                cluster.name(),
+                find(cluster, backendToo, drawn -> drawn.outline().actions()));
     }
 
     /** Like {@link #findTargets}, but ignores how an editor has changed a shipped shutdown. */

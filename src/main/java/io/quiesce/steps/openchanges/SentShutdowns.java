@@ -155,7 +155,8 @@ public final class SentShutdowns {
         }
         return entry.since().plus(IGNORED_AFTER).isBefore(context.now())
                 && !boot.isStopping()
-                && sent.commands().stream().allMatch(id -> RunningJob.isRunning(target, id, context.runner())
-                        .equals(new Reading.Read<>(false)));
+                && sent.commands().stream()
+                        .allMatch(id -> RunningJob.isRunning(target, id, context.runner())
+                                .equals(new Reading.Read<>(false)));
     }
 }

@@ -196,8 +196,10 @@ public final class DrawnPlanner {
     }
 
     private void addDownload(DrawnAction action) {
-        List<PlannedLine> lines = InventoryLines.groupByLine(nodesOf(action), node -> Optional.of(RebootSettings.AUTO)
-                .filter(any -> RebootOption.downloadsFirst(scope.lock().settings(), scope.cluster(), node)));
+        List<PlannedLine> lines = InventoryLines.groupByLine(
+                nodesOf(action),
+                node -> Optional.of(RebootSettings.AUTO)
+                        .filter(any -> RebootOption.downloadsFirst(scope.lock().settings(), scope.cluster(), node)));
         if (!lines.isEmpty()) {
             addCommand(action, new Sent("download the patch: " + words(action, lines), lines, true), null);
         }

@@ -17,9 +17,10 @@ final class InventoryLines {
     /** Returns each line once, with the nodes that have it. */
     static List<PlannedLine> groupByLine(List<String> nodes, Function<String, Optional<String>> lineOf) {
         Map<String, List<String>> nodesByLine = new LinkedHashMap<>();
-        nodes.forEach(node -> lineOf.apply(node).ifPresent(line -> nodesByLine
-                .computeIfAbsent(line, any -> new ArrayList<>())
-                .add(node)));
+        nodes.forEach(node -> lineOf.apply(node)
+                .ifPresent(line -> nodesByLine
+                        .computeIfAbsent(line, any -> new ArrayList<>())
+                        .add(node)));
         return nodesByLine.entrySet().stream()
                 .map(line -> PlannedLine.withoutGaps(line.getValue(), line.getKey()))
                 .toList();

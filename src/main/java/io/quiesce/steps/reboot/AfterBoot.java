@@ -68,9 +68,11 @@ final class AfterBoot {
         NodeProblems unread = new NodeProblems();
         UnexpectedChanges unexpectedChanges = new UnexpectedChanges(decisions, runId);
         context.fanOut()
-                .runOnEach(rebooted, target -> Optional.ofNullable(justRead.get(target))
-                        .<Reading<Boot>>map(Reading.Read::new)
-                        .orElseGet(() -> Boot.read(target, context.runner())))
+                .runOnEach(
+                        rebooted,
+                        target -> Optional.ofNullable(justRead.get(target))
+                                .<Reading<Boot>>map(Reading.Read::new)
+                                .orElseGet(() -> Boot.read(target, context.runner())))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<Boot> silent) {
                         unread.add(target, NO_ANSWER, "it has rebooted, but does not answer now: " + silent.why());

@@ -223,12 +223,13 @@ final class RebootHosts implements Step {
         private void followEarlierRequests(Map<Target, Boot> due) {
             List<Target> requested =
                     due.keySet().stream().filter(target -> !isPlanned(target)).toList();
-            each(requested, this::earlierRequest).forEach((target, latest) -> latest.filter(
-                            change -> change.isOwn() || !hasChangedNothing(change.result()))
-                    .ifPresent(change -> {
-                        due.remove(target);
-                        answered(target, change.result());
-                    }));
+            each(requested, this::earlierRequest)
+                    .forEach((target, latest) -> latest.filter(
+                                    change -> change.isOwn() || !hasChangedNothing(change.result()))
+                            .ifPresent(change -> {
+                                due.remove(target);
+                                answered(target, change.result());
+                            }));
         }
 
         /** Returns the last reboot request. A recorded refusal counts even if the node can no longer report it. */

@@ -46,10 +46,13 @@ public final class RebootNeeded {
         Cluster cluster = context.cluster();
         return targets.isEmpty()
                 ? Map.of()
-                : context.fanOut().runOnEach(targets, target -> RebootOption.ONLY_IF_NEEDED
-                        .commandOf(cluster, target.node())
-                        .map(line -> RebootNeed.ask(target, line, context.runner()))
-                        .orElseGet(RebootNeeded::withoutCommand));
+                : context.fanOut()
+                        .runOnEach(
+                                targets,
+                                target -> RebootOption.ONLY_IF_NEEDED
+                                        .commandOf(cluster, target.node())
+                                        .map(line -> RebootNeed.ask(target, line, context.runner()))
+                                        .orElseGet(RebootNeeded::withoutCommand));
     }
 
     private static Reading<RebootNeed> withoutCommand() {

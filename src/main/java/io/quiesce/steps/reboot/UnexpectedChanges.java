@@ -44,7 +44,9 @@ final class UnexpectedChanges {
 
     /** Returns empty if there is nothing to ask. */
     Optional<Outcome> outcome(String step, String accepting) {
-        return problems.outcome(step, accepting, failure -> failure.withObjects(objects)
-                .withSentence("Retry checks again. Skip accepts this."));
+        return problems.outcome(
+                step,
+                accepting,
+                failure -> failure.withObjects(objects).withSentence("Retry checks again. Skip accepts this."));
     }
 }

@@ -39,9 +39,10 @@ public final class ApplicationFindings {
         Map<String, Set<String>> nodes = new TreeMap<>();
         for (Finding finding : findings) {
             if (is(code, finding)) {
-                finding.values().getOrDefault("application", List.of()).forEach(name -> nodes.computeIfAbsent(
-                                name, any -> new TreeSet<>())
-                        .addAll(finding.values().getOrDefault("nodes", List.of())));
+                finding.values()
+                        .getOrDefault("application", List.of())
+                        .forEach(name -> nodes.computeIfAbsent(name, any -> new TreeSet<>())
+                                .addAll(finding.values().getOrDefault("nodes", List.of())));
             }
         }
         return nodes;

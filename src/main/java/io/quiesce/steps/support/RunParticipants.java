@@ -55,35 +55,31 @@ public final class RunParticipants {
 
     /** Returns the names that this part of the run skips, in a new set. */
     public Set<String> exemptFrom(RunPart part) {
-        Set<String> exempt =
-                switch (part) {
-                    case COMMANDS -> absentFor(NOT_UP);
-                    case POWER_ON -> absentFor(SKIPPED_AT_POWER_ON);
-                    case APPLICATION_START -> absentFor(NOT_UP, SKIPPED_AT_APPLICATION_START);
-                    case APPLICATION_STOP -> absentFor(SKIPPED_AT_APPLICATION_STOP);
-                    case REBOOT -> absentFor(SKIPPED_AT_REBOOT);
-                    case SHUTDOWN -> absentFor(KEPT_ON, SKIPPED_AT_SHUTDOWN);
-                    case GUEST_STOP -> absentFor(SKIPPED_AT_GUEST_STOP);
-                    case FLUSH ->
-                        absentFor(
-                                SKIPPED_AT_FLUSH,
-                                SKIPPED_AT_SNAPSHOT_DELETION,
-                                SKIPPED_AT_POWER_OFF,
-                                SKIPPED_AFTER_POWER_OFF);
-                    // a node that is only kept on must still have its guests stopped and its volumes flushed
-                    case POWER_OFF_CHECKS ->
-                        absentFor(
-                                SKIPPED_AT_GUEST_STOP,
-                                SKIPPED_AT_FLUSH,
-                                SKIPPED_AT_SNAPSHOT_DELETION,
-                                SKIPPED_AT_POWER_OFF,
-                                SKIPPED_AFTER_POWER_OFF,
-                                SKIPPED_AT_SHUTDOWN);
-                    // a skip may name a node whose turn comes later. Its checks are waived, so it must stay on
-                    case POWER_OFF -> absentFor(KEPT_ON, SKIPPED_AT_POWER_OFF);
-                    case SINGLE_POWER_OFF -> absentFor(KEPT_ON);
-                    case CLUSTER_SERVICES -> absentFor(Absence.values());
-                };
+        Set<String> exempt = switch (part) {
+            case COMMANDS -> absentFor(NOT_UP);
+            case POWER_ON -> absentFor(SKIPPED_AT_POWER_ON);
+            case APPLICATION_START -> absentFor(NOT_UP, SKIPPED_AT_APPLICATION_START);
+            case APPLICATION_STOP -> absentFor(SKIPPED_AT_APPLICATION_STOP);
+            case REBOOT -> absentFor(SKIPPED_AT_REBOOT);
+            case SHUTDOWN -> absentFor(KEPT_ON, SKIPPED_AT_SHUTDOWN);
+            case GUEST_STOP -> absentFor(SKIPPED_AT_GUEST_STOP);
+            case FLUSH ->
+                absentFor(
+                        SKIPPED_AT_FLUSH, SKIPPED_AT_SNAPSHOT_DELETION, SKIPPED_AT_POWER_OFF, SKIPPED_AFTER_POWER_OFF);
+            // a node that is only kept on must still have its guests stopped and its volumes flushed
+            case POWER_OFF_CHECKS ->
+                absentFor(
+                        SKIPPED_AT_GUEST_STOP,
+                        SKIPPED_AT_FLUSH,
+                        SKIPPED_AT_SNAPSHOT_DELETION,
+                        SKIPPED_AT_POWER_OFF,
+                        SKIPPED_AFTER_POWER_OFF,
+                        SKIPPED_AT_SHUTDOWN);
+            // a skip may name a node whose turn comes later. Its checks are waived, so it must stay on
+            case POWER_OFF -> absentFor(KEPT_ON, SKIPPED_AT_POWER_OFF);
+            case SINGLE_POWER_OFF -> absentFor(KEPT_ON);
+            case CLUSTER_SERVICES -> absentFor(Absence.values());
+        };
         exempt.addAll(leftOut());
         return exempt;
     }

@@ -21,8 +21,7 @@ record RunsByReason(Map<String, List<String>> byWord) {
     /** The events of this many runs are read whole, however old they are. A large series has a run for each node. */
     private static final int FEW = 500;
 
-    private static final String NEWEST =
-            """
+    private static final String NEWEST = """
             (select no, run_id from audit_event
             where %s and comment_text like :digits and comment_text ilike :word escape '!'
             order by kind desc, no desc limit %s)""";

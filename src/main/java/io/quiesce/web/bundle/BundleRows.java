@@ -53,14 +53,12 @@ final class BundleRows {
 
     /** The nodes that these clusters have ever had, and what the nodes called themselves. */
     List<String> hosts(Collection<String> clusters) {
-        return texts(
-                """
+        return texts("""
                 select node from seen_node where cluster in (:ids)
                 union select node from machine where cluster in (:ids)
                 union select own_name from machine where cluster in (:ids)
                 union select seen_name from machine where cluster in (:ids) and seen_name is not null
-                order by 1""",
-                clusters);
+                order by 1""", clusters);
     }
 
     List<String> nodes(List<String> runs) {
@@ -88,11 +86,9 @@ final class BundleRows {
 
     /** The newest first. */
     List<WorkStep> steps(List<String> runs) {
-        String sql =
-                """
+        String sql = """
                 select root_id, step, state, problem, case when outcome like '%%"failure":{%%' then outcome end, id from work
-                where root_id in (:ids) order by created_at desc fetch first %d rows only"""
-                        .formatted(MAX_ROWS);
+                where root_id in (:ids) order by created_at desc fetch first %d rows only""".formatted(MAX_ROWS);
         return database.sql(sql)
                 .param("ids", runs)
                 .list((row, index) -> new WorkStep(
@@ -130,8 +126,7 @@ final class BundleRows {
     }
 
     void forEachSource(List<String> runs, Consumer<CommandSource> action) {
-        String sql =
-                """
+        String sql = """
                 select no, root_id, work_id, command_id, node, by_user, script_sha256,
                     case when script_sha256 is null then '' else line end as script_line
                 from command where root_id in (:ids)""";
@@ -148,14 +143,11 @@ final class BundleRows {
     }
 
     BundledCommand command(long number) {
-        CommandRow row = database.sql(
-                        """
+        CommandRow row = database.sql("""
                         select root_id, work_id, command_id, step, node, kind, line, sent_at, outcome, exit_code,
                             coalesce(detail, '') as detail, coalesce(o.bytes, 0) as bytes
                         from command c left join command_output o on o.command_no = c.no and o.stream = 'out'
-                        where c.no = ?""",
-                        number)
-                .single(CommandRow.class);
+                        where c.no = ?""", number).single(CommandRow.class);
         String out = wholeLines(evidence.output(row.rootId(), number, "out").orElse(""), MAX_OUTPUT);
         String err = wholeLines(evidence.output(row.rootId(), number, "err").orElse(""), MAX_TEXT);
         return new BundledCommand(

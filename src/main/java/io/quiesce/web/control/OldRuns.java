@@ -93,8 +93,7 @@ final class OldRuns {
     private static final String OF_COMMANDS = "command_no in (select no from command where root_id = ?)";
 
     /** Spares the machine last approved for each node, because the next plan compares the node with it. */
-    private static final String OUTDATED_MACHINES =
-            """
+    private static final String OUTDATED_MACHINES = """
             root_id = ? and (approved_at is null or exists (
                 select 1 from machine later
                 where later.cluster = machine.cluster and later.node = machine.node
@@ -227,16 +226,12 @@ final class OldRuns {
                         before)
                 .list(String.class));
         // the history alone may have been deleted with a deployment
-        candidates.addAll(database.sql(
-                        """
+        candidates.addAll(database.sql("""
                         select w.root_id from work w
                         where not exists (select 1 from run r where r.id = w.root_id)
                         group by w.root_id
                         having max(w.created_at) < ?
-                        fetch first %d rows only"""
-                                .formatted(limit),
-                        before)
-                .list(String.class));
+                        fetch first %d rows only""".formatted(limit), before).list(String.class));
         return candidates;
     }
 
@@ -273,8 +268,7 @@ final class OldRuns {
     }
 
     private boolean isInUse(String run) {
-        String uses =
-                """
+        String uses = """
                 select (select count(*) from lease where root_id = :run)
                      + (select count(*) from run r join run parent on parent.id = r.parent_id
                         where r.id = :run and parent.ended_at is null)

@@ -61,16 +61,14 @@ final class CommandDetails {
 
     private Map<String, ListedOutput> outputs(List<Long> numbers, int characters) {
         Map<String, ListedOutput> outputs = new HashMap<>();
-        String sql =
-                """
+        String sql = """
                 select command_no, stream, substring(text from 1 for %1$s) as beginning,
                     case when char_length(text) > %1$s
                         and exists (select 1 from command c where c.no = command_no and c.kind <> 'read')
                         then right(text, least(%1$s + 1, char_length(text) - %1$s)) else '' end as ending,
                     char_length(text) as kept, bytes, sha256, repeats
                 from command_output
-                where command_no in (:numbers)"""
-                        .formatted(characters);
+                where command_no in (:numbers)""".formatted(characters);
         database.sql(sql).param("numbers", numbers).forEachRow(row -> {
             // an exported file cannot fetch the lines that an output repeats
             boolean offersRepeated = characters < ALL_CHARACTERS && row.getObject("repeats") != null;

@@ -86,8 +86,7 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
             conditions.add((effect == Effect.CHANGE ? "(%s)" : "not (%s)").formatted(Transcript.CHANGES));
         }
         if (!text.isEmpty()) {
-            conditions.add(
-                    """
+            conditions.add("""
                     (lower(line) like :text escape '!' or lower(coalesce(detail, '')) like :text escape '!'
                         or exists (select 1 from command_output o
                             where o.command_no = no and lower(o.text) like :text escape '!'))""");

@@ -43,17 +43,14 @@ public final class Evidence {
     static final int FIRST_CHARACTERS = 4096;
 
     /** Order these by {@code root_id} first, as the index does. Otherwise H2 reads the whole run for each portion. */
-    private static final String COMMANDS =
-            """
+    private static final String COMMANDS = """
             select no, step, node, kind, line, input, person, sent_at, ended_at, outcome, exit_code,
                 coalesce(detail, '') as detail, (%s) as is_change, name, sentence, script_sha256, cancelled,
                 (select w.instance_id from work w where w.id = c.work_id) as instance_id,
                 (select t.bytes from script_text t where t.sha256 = c.script_sha256) as script_bytes
-            from command c"""
-                    .formatted(Transcript.CHANGES);
+            from command c""".formatted(Transcript.CHANGES);
 
-    private static final String SIZES =
-            """
+    private static final String SIZES = """
             select octet_length(input) + (select coalesce(sum(o.bytes), 0) from command_output o where o.command_no = c.no)
             from command c""";
 
@@ -122,12 +119,10 @@ public final class Evidence {
     private record ChartSample(Instant at, long left, long total, String unit) {}
 
     private List<ChartSample> samples(String runId, String drain, int limit) {
-        String sql =
-                """
+        String sql = """
                 select taken_at as at, remaining as "left", total, unit from sample
                 where root_id = ? and drain = ?
-                order by no desc fetch first %s rows only"""
-                        .formatted(limit);
+                order by no desc fetch first %s rows only""".formatted(limit);
         return database.sql(sql, runId, drain).list(ChartSample.class);
     }
 
@@ -227,15 +222,13 @@ public final class Evidence {
 
     /** Counts command outcomes per node and step. The tallies are ordered by their first command. */
     public List<CommandTally> grid(String runId, UnaryOperator<String> names) {
-        String sql =
-                """
+        String sql = """
                 select node, step, sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end),
                     sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end)
                 from command
                 where root_id = ?
                 group by node, step
-                order by min(no)"""
-                        .formatted(FINE, ANSWERED, UNKNOWN, UNDERWAY);
+                order by min(no)""".formatted(FINE, ANSWERED, UNKNOWN, UNDERWAY);
         return database.sql(sql, runId)
                 .list((row, index) -> new CommandTally(
                         row.getString(1),
@@ -300,8 +293,7 @@ public final class Evidence {
 
     /** Returns the whole stored text of one output stream; empty unless the run or a child has such an output. */
     public Optional<String> output(String runId, long number, String stream) {
-        String sql =
-                """
+        String sql = """
                 select o.text, earlier.text as repeated from command c
                 join command_output o on o.command_no = c.no
                 left join command_output earlier on earlier.command_no = o.repeats and earlier.stream = o.stream
@@ -314,8 +306,7 @@ public final class Evidence {
 
     /** Returns a command's standard input, or the text of its script; empty if it had neither. */
     public Optional<String> input(String runId, long number) {
-        String sql =
-                """
+        String sql = """
                 select coalesce(t.text, c.input) from command c
                 left join script_text t on t.sha256 = c.script_sha256
                 where c.no = ? and (c.input <> '' or t.sha256 is not null) and\s""";
@@ -325,8 +316,7 @@ public final class Evidence {
     /** Returns the distinct standard inputs and scripts of a run's commands. */
     public List<ExportedInput> inputs(String runId) {
         // appending '' makes PostgreSQL decompress each input once, and not for each comparison
-        String sql =
-                """
+        String sql = """
                 select distinct input || '' from command where root_id = :root and input <> ''
                 union all
                 select text from script_text
@@ -338,21 +328,18 @@ public final class Evidence {
 
     /** Returns the latest decisions, the newest first. */
     public List<ListedDecision> decisions(String runId, int limit, UnaryOperator<String> names) {
-        String sql =
-                """
+        String sql = """
                 select no, decided_at, task, person, choice, comment_text,
                     coalesce(nullif(choice_label, ''), choice) as label
                 from decision
                 where root_id = ?
-                order by no desc fetch first %s rows only"""
-                        .formatted(limit);
+                order by no desc fetch first %s rows only""".formatted(limit);
         return database.sql(sql, runId).list((row, index) -> decision(row, names));
     }
 
     /** Returns the decisions of a run and of its children for its log, the oldest first. */
     List<RunDecision> decisionsForLog(String runId) {
-        String sql =
-                """
+        String sql = """
                 select no, decided_at, turn, person, coalesce(nullif(choice_label, ''), choice) as label,
                     coalesce(t.NAME_, '') as question, coalesce(comment_text, '') as comment_text
                 from (select id, '' as turn from run where id = :root
@@ -375,15 +362,13 @@ public final class Evidence {
 
     /** Returns the latest decisions in the children of a series, the newest first. A standing approval has no task. */
     public List<ChildDecision> decisionsOfChildren(String runId, int limit, UnaryOperator<String> names) {
-        String sql =
-                """
+        String sql = """
                 select root_id, no, decided_at, task, person, choice, comment_text,
                     coalesce(nullif(choice_label, ''), choice) as label
                 from child_run k join decision d on d.root_id = k.child_id
                 where k.parent_id = ?
                     and (d.task_id = '' or exists (select 1 from ACT_HI_TASKINST t where t.ID_ = d.task_id))
-                order by no desc fetch first %s rows only"""
-                        .formatted(limit);
+                order by no desc fetch first %s rows only""".formatted(limit);
         return database.sql(sql, runId)
                 .list((row, index) -> new ChildDecision(row.getString("root_id"), decision(row, names)));
     }
@@ -405,8 +390,7 @@ public final class Evidence {
      * has only probed is left out.
      */
     public List<ChildChange> changesOfChildren(String runId, UnaryOperator<String> names) {
-        String sql =
-                """
+        String sql = """
                 select c.root_id, min(c.sent_at) as sent_at, c.node, c.step,
                        max(c.sentence), max(substring(o.text, 1, 4000))
                 from child_run k join command c on c.root_id = k.child_id
@@ -414,8 +398,7 @@ public final class Evidence {
                 where k.parent_id = ? and k.planned_id is not null and %s
                   and (c.kind <> 'stop' or exists (
                     select 1 from command a where a.root_id = c.root_id and a.node = c.node and a.kind = 'act'))
-                group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc"""
-                        .formatted(Transcript.CHANGES);
+                group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc""".formatted(Transcript.CHANGES);
         return database.sql(sql, runId)
                 .list((row, index) -> new ChildChange(
                         row.getString(1),
@@ -437,8 +420,7 @@ public final class Evidence {
     private Optional<LeftOut> leftOut(String runId, Decision decision, Treatment way) {
         String taskId = decision.confirmation().map(Confirmation::taskId).orElse(decision.taskId());
         String person = decision.confirmedBy().orElse(decision.person());
-        String sql =
-                """
+        String sql = """
                 select t.PROC_INST_ID_ as instance, t.TASK_DEF_KEY_ as task, p.START_TIME_ as since,
                     d.decided_at as at, d.question is not null as typed
                 from decision d
@@ -468,8 +450,7 @@ public final class Evidence {
         }
         boolean isBySet =
                 way == Treatment.forced && answer.typed() && !decision.step().isEmpty();
-        String sql =
-                """
+        String sql = """
                 select remaining, unit from sample
                 where root_id = ? and taken_at between ? and ?
                 order by no desc fetch first 1 rows only""";
@@ -513,12 +494,10 @@ public final class Evidence {
 
     /** Returns the latest notes, the newest first. */
     public List<ListedNote> notes(String runId, int limit) {
-        String sql =
-                """
+        String sql = """
                 select noted_at as at, text from note
                 where root_id = ?
-                order by no desc fetch first %s rows only"""
-                        .formatted(limit);
+                order by no desc fetch first %s rows only""".formatted(limit);
         return database.sql(sql, runId).list(ListedNote.class);
     }
 

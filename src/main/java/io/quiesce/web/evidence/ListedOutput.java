@@ -11,7 +11,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * @param end the last lines of a change's output, if {@code text} lacks them; otherwise empty
  */
 record ListedOutput(
-        String text, long bytes, boolean cut, String sha256, @JsonInclude(JsonInclude.Include.NON_EMPTY) String end) {
+        String text,
+        long bytes,
+        boolean cut,
+        String sha256,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String end) {
 
     /** Returns the whole lines at the end of a text that fit into this many characters, or else that many characters. */
     static String lastLines(String text, int characters) {

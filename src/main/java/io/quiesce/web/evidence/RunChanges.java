@@ -25,8 +25,7 @@ public final class RunChanges {
     /** A page ends with the change that takes it past this size. */
     private static final int PAGE_CHARACTERS = 2 << 20;
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             select no, root_id as run, node, coalesce(nullif(name, ''), sentence, line) as name, sent_at, ended_at,
                 case when cancelled then 'cancelled' when outcome is not null then outcome
                     when exists (select 1 from run r where r.id = c.root_id and r.ended_at is null) then 'running'
@@ -35,8 +34,7 @@ public final class RunChanges {
             from command c
             where root_id in (:runs) and %s and kind <> 'stop' and (:node = '' or node = :node)
               and (no > :after or no in (:also))
-            order by no fetch first %d rows only"""
-                    .formatted(Transcript.CHANGES, PAGE_ROWS + 1);
+            order by no fetch first %d rows only""".formatted(Transcript.CHANGES, PAGE_ROWS + 1);
 
     private final SqlClient database;
     private final LiveOutput live;

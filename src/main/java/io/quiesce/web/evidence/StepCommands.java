@@ -16,8 +16,7 @@ public final class StepCommands {
 
     private static final int PAGE_ROWS = 50;
 
-    private static final String REPEATS =
-            """
+    private static final String REPEATS = """
             select min(no) as first_no, max(no) as last_no, count(*) as times, sum(count(*)) over () as total
             from command c
             where root_id = :root%s and work_id in (

@@ -42,8 +42,7 @@ public final class ActivityQueries {
     private static final int MAX_SPANS_EACH = 20;
 
     /** End events never count as cancelled. Catching an escalation cancels one, but the run did reach it. */
-    private static final String VISITS =
-            """
+    private static final String VISITS = """
             select PROC_INST_ID_ as instance, ACT_ID_ as id, coalesce(ACT_NAME_, '') as name, ACT_TYPE_ as type,
                 CALL_PROC_INST_ID_ as called, count(*) - count(END_TIME_) as open,
                 count(END_TIME_) - sum(case when ACT_INST_STATE_ = 2 and ACT_TYPE_ not like '%EndEvent' then 1 else 0 end)
@@ -53,8 +52,7 @@ public final class ActivityQueries {
             group by PROC_INST_ID_, ACT_ID_, ACT_NAME_, ACT_TYPE_, CALL_PROC_INST_ID_
             order by min(START_TIME_)""";
 
-    private static final String SPANS =
-            """
+    private static final String SPANS = """
             select PROC_INST_ID_, ACT_ID_, max(coalesce(ACT_NAME_, ACT_ID_)), ACT_TYPE_, min(START_TIME_) as started_at, max(END_TIME_) as ended_at,
                    count(*), count(END_TIME_), sum(case when ACT_INST_STATE_ = 2 then 1 else 0 end),
                 coalesce(sum(DURATION_), 0)
@@ -64,11 +62,9 @@ public final class ActivityQueries {
                 where ROOT_PROC_INST_ID_ = :root and (ACT_TYPE_ in ('serviceTask', 'userTask', 'callActivity')
                     or (ACT_TYPE_ like '%%EndEvent' and ID_ in (select activity_instance_id from work where root_id = :root)))) V
             group by PROC_INST_ID_, ACT_ID_, ACT_TYPE_, case when TIMES_ <= %s then ID_ else '' end
-            order by min(START_TIME_)"""
-                    .formatted(MAX_SPANS_EACH);
+            order by min(START_TIME_)""".formatted(MAX_SPANS_EACH);
 
-    private static final String OPEN_TASKS =
-            """
+    private static final String OPEN_TASKS = """
             select T.ID_, T.PROC_INST_ID_, T.TASK_DEF_KEY_,
                 coalesce(T.NAME_, T.TASK_DEF_KEY_) as LABEL, T.CREATE_TIME_, T.ASSIGNEE_, L.GROUP_ID_
             from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
@@ -88,7 +84,13 @@ public final class ActivityQueries {
      * @param called the instance that it called; null for everything but a call activity
      */
     private record ActivityVisit(
-            String instance, String id, String name, String type, @Nullable String called, long open, long completed) {
+            String instance,
+            String id,
+            String name,
+            String type,
+            @Nullable String called,
+            long open,
+            long completed) {
 
         /** False for containers such as sub-processes. Their tokens are shown at the activities inside. */
         boolean isPlace() {
@@ -200,39 +202,30 @@ public final class ActivityQueries {
 
     /** Maps each process instance's id to the nodes it acted on. Instances that only read have no entry. */
     private Map<String, List<String>> changedNodes(String runId) {
-        return byInstance(
-                runId,
-                """
+        return byInstance(runId, """
                 select w.instance_id, c.node from command c join work w on w.id = c.work_id
                 where c.root_id = :root and %s
-                group by w.instance_id, c.node order by min(c.no)"""
-                        .formatted(Transcript.CHANGES),
-                (row, index) -> row.getString(2));
+                group by w.instance_id, c.node order by min(c.no)""".formatted(Transcript.CHANGES), (row, index) -> row.getString(2));
     }
 
     /** Maps each process instance's id to the steps of Quiesce that have run in it without sending a command. */
     public Map<String, List<String>> idleSteps(String runId) {
-        return byInstance(
-                runId,
-                """
+        return byInstance(runId, """
                 select instance_id, step from work where root_id = :root and instance_id is not null
                 except
                 select w.instance_id, w.step from command c join work w on w.id = c.work_id where c.root_id = :root
-                order by 1, 2""",
-                (row, index) -> row.getString(2));
+                order by 1, 2""", (row, index) -> row.getString(2));
     }
 
     /** Returns when an ended run and its children waited for an answer, or for the time of a scheduled start. */
     public List<Period> waitsForPeople(String runId) {
-        String sql =
-                """
+        String sql = """
                 select START_TIME_ as began, END_TIME_ as ended from ACT_HI_TASKINST
                 where END_TIME_ is not null and ROOT_PROC_INST_ID_ = :root
                 union all
                 select T.START_TIME_, T.END_TIME_ from child_run k join ACT_HI_TASKINST T on T.ROOT_PROC_INST_ID_ = k.child_id
                 where T.END_TIME_ is not null and k.parent_id = :root""";
-        String scheduled =
-                """
+        String scheduled = """
                 select created_at as began, ended_at as ended from work
                 where root_id = :root and bean = 'renewOldPlan' and ended_at is not null""";
         return Stream.of(sql, scheduled)
@@ -251,8 +244,7 @@ public final class ActivityQueries {
                 runId,
                 """
                 select J.PROCESS_INSTANCE_ID_, D.ACT_ID_ from ACT_RU_JOB J join ACT_RU_JOBDEF D on D.ID_ = J.JOB_DEF_ID_
-                where J.HANDLER_TYPE_ = 'async-continuation' and J.PROCESS_INSTANCE_ID_ in %s"""
-                        .formatted(INSTANCES),
+                where J.HANDLER_TYPE_ = 'async-continuation' and J.PROCESS_INSTANCE_ID_ in %s""".formatted(INSTANCES),
                 (row, index) -> row.getString(2).replace("#multiInstanceBody", ""));
     }
 
@@ -275,12 +267,9 @@ public final class ActivityQueries {
 
     /** The sequence flows taken, by process instance. */
     private Map<String, List<FlowCount>> flows(String runId) {
-        return byInstance(
-                runId,
-                """
+        return byInstance(runId, """
                 select instance_id, flow, count(*) from path where root_id = :root
-                group by instance_id, flow order by min(no)""",
-                (row, index) -> new FlowCount(row.getString(2), row.getLong(3)));
+                group by instance_id, flow order by min(no)""", (row, index) -> new FlowCount(row.getString(2), row.getLong(3)));
     }
 
     /** Returns the periods in which steps, tasks and called processes were active, ordered by start. */
@@ -309,12 +298,10 @@ public final class ActivityQueries {
 
     /** Returns when the run's current wait times out and asks a person; empty if no such timer is running. */
     public Optional<Instant> timeoutOfWait(String runId) {
-        String sql =
-                """
+        String sql = """
                 select J.DUEDATE_ from ACT_RU_JOB J join ACT_RU_JOBDEF D on D.ID_ = J.JOB_DEF_ID_
                 where D.ACT_ID_ = 'Timer_DrainLimit' and J.DUEDATE_ is not null and J.PROCESS_INSTANCE_ID_ in %s
-                order by J.DUEDATE_ fetch first 1 rows only"""
-                        .formatted(INSTANCES);
+                order by J.DUEDATE_ fetch first 1 rows only""".formatted(INSTANCES);
         return jdbc.sql(sql)
                 .param("root", runId)
                 .query((row, index) -> SqlTimes.read(row, "DUEDATE_"))
@@ -327,8 +314,7 @@ public final class ActivityQueries {
 
     /** Whether the run's own process waits for a message just now. */
     public boolean waitsFor(String message, String runId) {
-        String sql =
-                """
+        String sql = """
                 select count(*) from ACT_RU_EVENT_SUBSCR
                 where PROC_INST_ID_ = ? and EVENT_TYPE_ = 'message' and EVENT_NAME_ = ?""";
         return jdbc.sql(sql).params(runId, message).query(Long.class).single() > 0;
@@ -336,8 +322,7 @@ public final class ActivityQueries {
 
     /** Whether the run's abort handler has started. */
     public boolean isAborting(String runId) {
-        String sql =
-                """
+        String sql = """
                 select count(*) from ACT_HI_ACTINST
                 where PROC_INST_ID_ = :root and ACT_TYPE_ = 'messageStartEvent' and PARENT_ACT_INST_ID_ <> :root""";
         return jdbc.sql(sql).param("root", runId).query(Long.class).single() > 0;
@@ -352,8 +337,7 @@ public final class ActivityQueries {
                     coalesce(I.INCIDENT_MSG_, ''), I.INCIDENT_TIMESTAMP_
                 from ACT_RU_INCIDENT I join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_
                 where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_) and E.ROOT_PROC_INST_ID_ = :root
-                order by I.INCIDENT_TIMESTAMP_ desc fetch first %s rows only"""
-                        .formatted(MAX_INCIDENTS),
+                order by I.INCIDENT_TIMESTAMP_ desc fetch first %s rows only""".formatted(MAX_INCIDENTS),
                 (row, index) -> new RunIncident(
                         row.getString(2).replace("#multiInstanceBody", ""),
                         row.getString(3),

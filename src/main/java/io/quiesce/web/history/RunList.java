@@ -105,8 +105,7 @@ public final class RunList {
 
     /** Returns the runs that are over and that no seal names, the latest first. Routine runs are not sealed. */
     public List<String> unsealed(int limit) {
-        String sql =
-                """
+        String sql = """
                 select p.id from run p
                 where p.ended_at is not null and not p.routine
                   and not exists (select 1 from sealed_run s where s.run_id = p.id)

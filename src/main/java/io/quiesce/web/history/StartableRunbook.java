@@ -22,7 +22,8 @@ public record StartableRunbook(
      * @param node empty for the whole cluster
      */
     public String label(String cluster, String node) {
-        return action.label(cluster, node).or(() -> action.label(cluster, "")).orElseGet(() -> "%s (%s)"
-                .formatted(name, node.isEmpty() ? cluster : node));
+        return action.label(cluster, node)
+                .or(() -> action.label(cluster, ""))
+                .orElseGet(() -> "%s (%s)".formatted(name, node.isEmpty() ? cluster : node));
     }
 }

@@ -29,13 +29,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class StartableRunbooks {
 
-    private static final String LATEST =
-            """
+    private static final String LATEST = """
             select id, process, coalesce(name, process) from %1$s d
             where is_startable and tenant is null and (process, version) in
                 (select process, max(version) from %1$s o where tenant is null group by process)
-            order by id"""
-                    .formatted(EngineViews.DEFINITIONS);
+            order by id""".formatted(EngineViews.DEFINITIONS);
 
     private record Definition(String id, String key, String name) {}
 
@@ -54,10 +52,12 @@ public final class StartableRunbooks {
 
     /** Returns the runbooks that can be started in Tasklist, sorted by name. */
     public List<StartableRunbook> runbooks() {
-        return Visitor.bypassingRights(identity, () -> definitions().stream()
-                .map(definition -> byDefinition.computeIfAbsent(definition.id(), any -> runbook(definition)))
-                .sorted(Comparator.comparing(StartableRunbook::name))
-                .toList());
+        return Visitor.bypassingRights(
+                identity,
+                () -> definitions().stream()
+                        .map(definition -> byDefinition.computeIfAbsent(definition.id(), any -> runbook(definition)))
+                        .sorted(Comparator.comparing(StartableRunbook::name))
+                        .toList());
     }
 
     private List<Definition> definitions() {

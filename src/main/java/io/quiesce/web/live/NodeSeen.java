@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at when the node was last probed; null if never
  */
-public record NodeSeen(String name, NodePresence presence, @Nullable Instant at) {
+public record NodeSeen(
+        String name, NodePresence presence, @Nullable Instant at) {
 
     public static long count(List<NodeSeen> nodes, NodePresence presence) {
         return nodes.stream().filter(node -> node.presence() == presence).count();

@@ -57,10 +57,11 @@ final class PlanVerdicts {
 
     /** Returns empty if the run has no plan, or if its plan is approved. */
     Optional<PlanVerdict> findByRun(RunFacts run, List<NodeSeen> nodes, List<StartableRunbook> runbooks) {
-        return plans.find(run.id()).filter(plan -> plan.approvedBy() == null).flatMap(plan -> views.findOrRebuild(
-                        run.id())
-                .map(StoredView::whole)
-                .map(view -> answer(run, plan, view, nodes, runbooks)));
+        return plans.find(run.id())
+                .filter(plan -> plan.approvedBy() == null)
+                .flatMap(plan -> views.findOrRebuild(run.id())
+                        .map(StoredView::whole)
+                        .map(view -> answer(run, plan, view, nodes, runbooks)));
     }
 
     private PlanVerdict answer(
@@ -108,11 +109,14 @@ final class PlanVerdicts {
     }
 
     private static Optional<String> nodeOff(List<OfferedRemedy> remedies, List<NodeSeen> nodes) {
-        return remedies.stream().filter(OfferedRemedy::blocks).findFirst().flatMap(remedy -> nodes.stream()
-                .filter(node -> node.presence() == NodePresence.DOWN)
-                .map(NodeSeen::name)
-                .filter(remedy.button().node()::equals)
-                .findFirst());
+        return remedies.stream()
+                .filter(OfferedRemedy::blocks)
+                .findFirst()
+                .flatMap(remedy -> nodes.stream()
+                        .filter(node -> node.presence() == NodePresence.DOWN)
+                        .map(NodeSeen::name)
+                        .filter(remedy.button().node()::equals)
+                        .findFirst());
     }
 
     private static List<String> nodesOf(List<PlannedAction> actions, PlannedPower power) {

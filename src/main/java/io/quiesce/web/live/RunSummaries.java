@@ -64,7 +64,10 @@ final class RunSummaries {
      * @param failure null unless a failure has kept the ended run from doing all its work
      */
     record RunPageHeader(
-            RunSummary summary, ClusterView cluster, @Nullable PlanVerdict plan, @Nullable ShownFailure failure) {
+            RunSummary summary,
+            ClusterView cluster,
+            @Nullable PlanVerdict plan,
+            @Nullable ShownFailure failure) {
 
         RunPageHeader(RunSummary summary, ClusterView cluster, @Nullable PlanVerdict plan) {
             this(summary, cluster, plan, null);

@@ -35,7 +35,12 @@ import org.jspecify.annotations.Nullable;
  * @param next the runbook to offer next; null if there is none
  */
 public record RunSummary(
-        Tone tone, String word, String sentence, String headline, Todo todo, @Nullable NextRunbook next) {
+        Tone tone,
+        String word,
+        String sentence,
+        String headline,
+        Todo todo,
+        @Nullable NextRunbook next) {
 
     private static final String BROKEN = "%s: a step is stuck, and the run cannot continue.";
     private static final String TRY_AGAIN = "Fix the cause of the error, then choose Try again.";
@@ -243,12 +248,11 @@ public record RunSummary(
     private static RunSummary ofEnded(RunFacts run, RunbookEnds ends) {
         Tone tone = run.tone(ends.findReachedBy(run));
         String sentence = "%s: %s.".formatted(run.place(), Objects.requireNonNullElse(run.ending(), "ended"));
-        Todo todo =
-                switch (tone) {
-                    case remarks -> Todo.of(outstandingAdvice(run.owed()));
-                    case bad -> Todo.of("The decisions and the last step show the reason.");
-                    default -> Todo.NONE;
-                };
+        Todo todo = switch (tone) {
+            case remarks -> Todo.of(outstandingAdvice(run.owed()));
+            case bad -> Todo.of("The decisions and the last step show the reason.");
+            default -> Todo.NONE;
+        };
         return new RunSummary(tone, sentence, todo);
     }
 

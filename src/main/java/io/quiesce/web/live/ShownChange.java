@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param repair starts the runbook that puts it back; null if none is known, and for a command that still runs
  */
 public record ShownChange(
-        String node, String kind, String phrase, String run, Instant since, @Nullable StartButton repair) {
+        String node,
+        String kind,
+        String phrase,
+        String run,
+        Instant since,
+        @Nullable StartButton repair) {
 
     static final String WAIT_OR_REBOOT = "Wait until the node has gone down, or reboot it.";
 

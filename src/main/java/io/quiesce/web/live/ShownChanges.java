@@ -98,9 +98,10 @@ public final class ShownChanges {
         if (change.isRunningCommand() || change.mayTakeNodeDown()) {
             return Optional.empty();
         }
-        return Optional.ofNullable(change.remedy()).or(() -> Optional.ofNullable(maker)
-                .flatMap(ends::findReachedBy)
-                .flatMap(RunbookEnd::next)
-                .map(next -> new Remedy(next, change.node().isEmpty() ? null : change.node())));
+        return Optional.ofNullable(change.remedy())
+                .or(() -> Optional.ofNullable(maker)
+                        .flatMap(ends::findReachedBy)
+                        .flatMap(RunbookEnd::next)
+                        .map(next -> new Remedy(next, change.node().isEmpty() ? null : change.node())));
     }
 }

@@ -84,13 +84,12 @@ public final class StateWords {
 
     /** Such as {@code ceph-lab is down}, without a full stop. */
     public static String verdict(ClusterState state) {
-        String verdict =
-                switch (state.service()) {
-                    case SERVES_DATA -> "%s is healthy";
-                    case DEGRADED -> "%s is degraded";
-                    case SERVES_NO_DATA -> state.shutDown() ? "%s is off, as planned" : "%s is down";
-                    case UNKNOWN -> "The state of %s is unknown";
-                };
+        String verdict = switch (state.service()) {
+            case SERVES_DATA -> "%s is healthy";
+            case DEGRADED -> "%s is degraded";
+            case SERVES_NO_DATA -> state.shutDown() ? "%s is off, as planned" : "%s is down";
+            case UNKNOWN -> "The state of %s is unknown";
+        };
         return verdict.formatted(state.cluster());
     }
 

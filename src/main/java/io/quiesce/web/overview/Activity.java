@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param sign null if the text needs nobody's attention
  * @param runId the run to link to; null if there is none, or the cluster's button opens it
  */
-record Activity(@Nullable StatusIcon sign, String text, String detail, @Nullable String runId) {
+record Activity(
+        @Nullable StatusIcon sign,
+        String text,
+        String detail,
+        @Nullable String runId) {
 
     /** The worst answer first. */
     private static final List<Answer> GRAVITY = List.of(Answer.BLOCKED, Answer.UNKNOWN, Answer.WARNINGS, Answer.READY);
@@ -81,13 +85,12 @@ record Activity(@Nullable StatusIcon sign, String text, String detail, @Nullable
             ClusterNow cluster, Readiness readiness, List<StartableRunbook> runbooks, PageTime time) {
         String what = subject(cluster, readiness, runbooks);
         String capitalized = Character.toUpperCase(what.charAt(0)) + what.substring(1);
-        String text =
-                switch (readiness.answer()) {
-                    case READY -> "Ready for " + what;
-                    case WARNINGS -> capitalized + " would have warnings";
-                    case BLOCKED -> capitalized + " would be blocked";
-                    case UNKNOWN -> "Readiness for " + what + " is unknown";
-                };
+        String text = switch (readiness.answer()) {
+            case READY -> "Ready for " + what;
+            case WARNINGS -> capitalized + " would have warnings";
+            case BLOCKED -> capitalized + " would be blocked";
+            case UNKNOWN -> "Readiness for " + what + " is unknown";
+        };
         // a colour only where the state does not show the problem already
         boolean isNews =
                 readiness.answer() == Answer.BLOCKED && !cluster.state().sign().isTrouble();

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param asks whether the run waits for a person
  * @param kept why the lock outlasts its run; null if it does not
  */
-record ClusterLockHolder(ClusterLock lock, @Nullable RunFacts holder, boolean asks, @Nullable RetainedLockReason kept) {
+record ClusterLockHolder(
+        ClusterLock lock,
+        @Nullable RunFacts holder,
+        boolean asks,
+        @Nullable RetainedLockReason kept) {
 
     Tone tone() {
         if (kept != null) {

@@ -50,11 +50,9 @@ public final class LongestWaits {
 
     /** Questions that wait for a person's answer. */
     ListHead<AskingRun> questions(int limit) {
-        List<TaskOfRun> oldest = jdbc.sql(
-                        """
+        List<TaskOfRun> oldest = jdbc.sql("""
                         select run, id %s
-                        order by since, id fetch first %s rows only"""
-                                .formatted(OPEN_TASKS, limit))
+                        order by since, id fetch first %s rows only""".formatted(OPEN_TASKS, limit))
                 .query((row, index) -> new TaskOfRun(row.getString(1), row.getString(2)))
                 .list();
         Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(TaskOfRun::runId));
@@ -92,11 +90,9 @@ public final class LongestWaits {
 
     /** Returns the steps that have an incident and need a person. */
     ListHead<RunWithIncident> stuck(int limit) {
-        List<IncidentOfRun> oldest = jdbc.sql(
-                        """
+        List<IncidentOfRun> oldest = jdbc.sql("""
                         select run, definition_id, element, kind, message, since %s
-                        order by since, id fetch first %s rows only"""
-                                .formatted(INCIDENTS, limit))
+                        order by since, id fetch first %s rows only""".formatted(INCIDENTS, limit))
                 .query(LongestWaits::incident)
                 .list();
         Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(IncidentOfRun::runId));

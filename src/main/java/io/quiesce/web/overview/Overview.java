@@ -143,7 +143,8 @@ public final class Overview {
     }
 
     /** @param approver null while its plan is being made or waits for an answer */
-    public record ScheduledRun(RunFacts run, String time, @Nullable String approver, String obstacle) {}
+    public record ScheduledRun(
+            RunFacts run, String time, @Nullable String approver, String obstacle) {}
 
     /** The content of the page of questions. */
     public record OpenQuestions(PageTime time, ListHead<AskingRun> waiting) {}

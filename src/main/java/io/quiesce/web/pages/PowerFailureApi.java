@@ -67,7 +67,12 @@ final class PowerFailureApi {
      * @param outlook null unless it is approved and has been checked
      * @param warnings what may keep a report from arriving
      */
-    record Ready(String cluster, boolean approved, String text, @Nullable Outlook outlook, List<String> warnings) {}
+    record Ready(
+            String cluster,
+            boolean approved,
+            String text,
+            @Nullable Outlook outlook,
+            List<String> warnings) {}
 
     /** Lets a person who sets up a daemon test its access. Changes nothing. */
     @GetMapping("/power-failure")

@@ -85,8 +85,9 @@ final class EngineMistakes implements ExceptionMapper<Throwable> {
             return Optional.of(RequestRefused.wrong(String.valueOf(cause.getMessage())));
         }
         boolean isInRequest = cause instanceof NullPointerException
-                && Stream.of(cause.getStackTrace()).limit(1).anyMatch(frame -> frame.getClassName()
-                        .startsWith("org.camunda.bpm.engine.rest."));
+                && Stream.of(cause.getStackTrace())
+                        .limit(1)
+                        .anyMatch(frame -> frame.getClassName().startsWith("org.camunda.bpm.engine.rest."));
         return isInRequest
                 ? Optional.of(
                         RequestRefused.wrong("The body lacks a field that Camunda's REST API requires for this route."))
@@ -98,12 +99,11 @@ final class EngineMistakes implements ExceptionMapper<Throwable> {
         if (!invalid.matches()) {
             return Optional.empty();
         }
-        String expected =
-                switch (invalid.group(1)) {
-                    case "User" -> "a letter or digit, followed by letters, digits and . _ @ + -";
-                    case "Group" -> "a letter or digit, followed by letters, digits and . _ -";
-                    default -> "letters and digits";
-                };
+        String expected = switch (invalid.group(1)) {
+            case "User" -> "a letter or digit, followed by letters, digits and . _ @ + -";
+            case "Group" -> "a letter or digit, followed by letters, digits and . _ -";
+            default -> "letters and digits";
+        };
         return Optional.of(RequestRefused.unexpected("id", invalid.group(2), expected));
     }
 }

@@ -30,27 +30,54 @@ record EngineObject(Kind kind, String id) {
             Map.entry("user-members", USER),
             Map.entry("group", GROUP),
             Map.entry("group-members", GROUP),
-            Map.entry("tenant", new Kind("tenant", (engine, id) -> engine.getIdentityService()
-                    .createTenantQuery()
-                    .tenantId(id))),
-            Map.entry("task", new Kind("open task", (engine, id) -> engine.getTaskService()
-                    .createTaskQuery()
-                    .taskId(id))),
-            Map.entry("execution", new Kind("execution", (engine, id) -> engine.getRuntimeService()
-                    .createExecutionQuery()
-                    .executionId(id))),
-            Map.entry("process-instance", new Kind("active process instance", (engine, id) -> engine.getRuntimeService()
-                    .createProcessInstanceQuery()
-                    .processInstanceId(id))),
-            Map.entry("process-definition", new Kind("process definition", (engine, id) -> engine.getRepositoryService()
-                    .createProcessDefinitionQuery()
-                    .processDefinitionId(id))),
-            Map.entry("deployment", new Kind("deployment", (engine, id) -> engine.getRepositoryService()
-                    .createDeploymentQuery()
-                    .deploymentId(id))),
-            Map.entry("job", new Kind("job", (engine, id) -> engine.getManagementService()
-                    .createJobQuery()
-                    .jobId(id))));
+            Map.entry(
+                    "tenant",
+                    new Kind(
+                            "tenant",
+                            (engine, id) -> engine.getIdentityService()
+                                    .createTenantQuery()
+                                    .tenantId(id))),
+            Map.entry(
+                    "task",
+                    new Kind(
+                            "open task",
+                            (engine, id) ->
+                                    engine.getTaskService().createTaskQuery().taskId(id))),
+            Map.entry(
+                    "execution",
+                    new Kind(
+                            "execution",
+                            (engine, id) -> engine.getRuntimeService()
+                                    .createExecutionQuery()
+                                    .executionId(id))),
+            Map.entry(
+                    "process-instance",
+                    new Kind(
+                            "active process instance",
+                            (engine, id) -> engine.getRuntimeService()
+                                    .createProcessInstanceQuery()
+                                    .processInstanceId(id))),
+            Map.entry(
+                    "process-definition",
+                    new Kind(
+                            "process definition",
+                            (engine, id) -> engine.getRepositoryService()
+                                    .createProcessDefinitionQuery()
+                                    .processDefinitionId(id))),
+            Map.entry(
+                    "deployment",
+                    new Kind(
+                            "deployment",
+                            (engine, id) -> engine.getRepositoryService()
+                                    .createDeploymentQuery()
+                                    .deploymentId(id))),
+            Map.entry(
+                    "job",
+                    new Kind(
+                            "job",
+                            (engine, id) -> engine.getManagementService()
+                                    .createJobQuery()
+                                    .jobId(id))));
 
     /** @param variables the values of the route's variables. Its other segments, such as {@code create}, are no ids */
     static List<EngineObject> namedIn(List<String> segments, Set<String> variables) {

@@ -132,9 +132,10 @@ final class StartApi {
 
     /** Returns empty if only Tasklist can show the form. */
     private Optional<List<FormField>> fields(String runbook, String cluster) {
-        return forms.read(runbook, cluster, Map.of()).map(form -> form.fields().stream()
-                .map(StartField::field)
-                .filter(field -> !field.key().equals(PLAN_ONLY))
-                .toList());
+        return forms.read(runbook, cluster, Map.of())
+                .map(form -> form.fields().stream()
+                        .map(StartField::field)
+                        .filter(field -> !field.key().equals(PLAN_ONLY))
+                        .toList());
     }
 }

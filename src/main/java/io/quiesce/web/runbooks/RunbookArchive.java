@@ -23,8 +23,7 @@ import java.util.zip.ZipOutputStream;
  */
 record RunbookArchive(DeployedVersion version, List<DeployedFile> files, FileSet shipped) {
 
-    private static final String README =
-            """
+    private static final String README = """
             %s, version %s
 
             1. Open the diagram in Camunda Modeler. The templates are in .camunda.

@@ -17,11 +17,9 @@ public final class ClusterHistory {
 
     static final String ANY_CLUSTER = "";
 
-    private static final String IDLE =
-            """
+    private static final String IDLE = """
             select n.root_id from plan n where n.root_id in (:ids) and n.approved_by is null
-                and not exists (select 1 from command c where c.root_id = n.root_id and %s)"""
-                    .formatted(Transcript.CHANGES);
+                and not exists (select 1 from command c where c.root_id = n.root_id and %s)""".formatted(Transcript.CHANGES);
 
     private final JdbcClient jdbc;
     private final RunRows runs;

@@ -15,19 +15,16 @@ import java.util.List;
 /** Translates the filters of a search into SQL. Words and nodes are left to {@link RunsByWord}. */
 final class RunConditions {
 
-    private static final String PERSON_TOOK_PART =
-            """
+    private static final String PERSON_TOOK_PART = """
             (p.person = ? or p.id in (select e.root_id from decision e where e.person = ?)
                 or p.id in (select k.parent_id from child_run k join decision e on e.root_id = k.child_id where e.person = ?)
                 or p.id in (select w.root_id from run_word w where w.word = ?))""";
 
     /** With a node, the change must have gone to that node. */
-    private static final String CHANGED_SOMETHING =
-            """
+    private static final String CHANGED_SOMETHING = """
             (exists (select 1 from command c where c.root_id = p.id and %1$s and (? = '' or c.node = ?))
                 or exists (select 1 from child_run k join command c on c.root_id = k.child_id
-                    where k.parent_id = p.id and %1$s and (? = '' or c.node = ?)))"""
-                    .formatted(Transcript.CHANGES);
+                    where k.parent_id = p.id and %1$s and (? = '' or c.node = ?)))""".formatted(Transcript.CHANGES);
 
     private final List<String> conditions = new ArrayList<>(List.of("true"));
     private final List<Object> parameters = new ArrayList<>();

@@ -95,19 +95,16 @@ public final class RunSearch {
 
     /** Returns the ids of the most recently ended runs, the latest first. Routine runs and children are left out. */
     public List<String> recentlyEndedIds(int limit) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         select id from run where ended_at is not null and not routine and %s
-                        order by ended_at desc, id fetch first %s rows only"""
-                                .formatted(RunRows.WITHOUT_PARENT, limit))
+                        order by ended_at desc, id fetch first %s rows only""".formatted(RunRows.WITHOUT_PARENT, limit))
                 .query(String.class)
                 .list();
     }
 
     /** Returns the ids of a runbook's ended runs on one cluster that started before this time, the latest first. */
     public List<String> latestEnded(String runbook, String cluster, Instant before, int limit) {
-        String sql =
-                """
+        String sql = """
                 select id from run
                 where runbook = ? and started_at < ? and cluster = ? and state = 'ended' and kind = 'MAINTENANCE'
                 order by runbook, started_at desc fetch first ? rows only""";
@@ -119,8 +116,7 @@ public final class RunSearch {
 
     /** Maps each runbook to its latest run that has ended. Plan-only runs do not count. */
     public Map<String, RunFacts> lastByRunbook(List<String> runbooks) {
-        String sql =
-                """
+        String sql = """
                 select id from run where runbook = ? and ended_at is not null and kind <> 'PLAN_ONLY'
                 order by runbook, started_at desc fetch first 1 rows only""";
         List<String> ids = runbooks.stream()
@@ -161,15 +157,14 @@ public final class RunSearch {
     }
 
     private static String order(RunQuery query) {
-        String column =
-                switch (query.order()) {
-                    case STARTED -> "p.started_at";
-                    case ENDED -> "p.ended_at";
-                    case TOOK -> "p.took_millis";
-                    case RUNBOOK -> "p.runbook";
-                    case WHERE -> "p.place";
-                    case PERSON -> "p.person";
-                };
+        String column = switch (query.order()) {
+            case STARTED -> "p.started_at";
+            case ENDED -> "p.ended_at";
+            case TOOK -> "p.took_millis";
+            case RUNBOOK -> "p.runbook";
+            case WHERE -> "p.place";
+            case PERSON -> "p.person";
+        };
         String sorting = column + (query.descending() ? " desc" : " asc");
         return query.order() == RunQuery.Order.STARTED
                 ? sorting + ", p.id"

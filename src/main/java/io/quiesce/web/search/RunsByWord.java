@@ -27,8 +27,7 @@ public final class RunsByWord {
     private static final int BATCH_SIZE = 200;
 
     /** Avoids "exists": PostgreSQL would read all runs that have the word, again for each batch. */
-    private static final String HAS_WORD =
-            """
+    private static final String HAS_WORD = """
             (select 1 from run_word w
             where w.root_id = p.id and w.word >= :from%1$s and w.word < :to%1$s
             fetch first 1 rows only) = 1""";

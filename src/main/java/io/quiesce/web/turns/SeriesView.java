@@ -48,10 +48,18 @@ public record SeriesView(
 
     /** @param notAfter null if a turn may begin at any time */
     public record Options(
-            boolean patch, boolean pauseAfterFirst, long pauseBetweenMillis, @Nullable Instant notAfter) {}
+            boolean patch,
+            boolean pauseAfterFirst,
+            long pauseBetweenMillis,
+            @Nullable Instant notAfter) {}
 
     /** @param outcome the id of its end; empty while it is active, and if it was deleted */
-    public record Child(String run, String turn, Instant started, @Nullable Instant ended, String outcome) {}
+    public record Child(
+            String run,
+            String turn,
+            Instant started,
+            @Nullable Instant ended,
+            String outcome) {}
 
     public List<TurnRow> turns(TurnState state) {
         return turns.stream().filter(turn -> turn.state() == state).toList();

@@ -170,9 +170,11 @@ public final class SeriesViews {
         Map<List<String>, Kernel> kernels = new HashMap<>();
         known.forEach(reboot -> kernels.put(List.of(reboot.runId(), reboot.node()), Kernel.of(reboot)));
         Map<String, String> racks = new HashMap<>();
-        inventory.cluster(series.cluster()).ifPresent(cluster -> cluster.nodes()
-                .forEach(node ->
-                        racks.put(node.name(), String.join(", ", node.facts().getOrDefault("rack", List.of())))));
+        inventory
+                .cluster(series.cluster())
+                .ifPresent(cluster -> cluster.nodes()
+                        .forEach(node -> racks.put(
+                                node.name(), String.join(", ", node.facts().getOrDefault("rack", List.of())))));
         Map<String, RunFacts> failed = runs.factsById(series.turns().stream()
                 .flatMap(turn -> Stream.ofNullable(turn.child()))
                 .filter(child -> child.endedAt() != null && !child.good())

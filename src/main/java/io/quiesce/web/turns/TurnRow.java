@@ -91,12 +91,11 @@ public record TurnRow(
 
     /** @param reached the index of the stage that a running turn is in */
     static List<Mark> marks(TurnState state, List<Stage> stages, int reached, List<Kernel> nodes) {
-        int passed =
-                switch (state) {
-                    case DONE -> stages.size();
-                    case RUNNING -> reached;
-                    default -> -1;
-                };
+        int passed = switch (state) {
+            case DONE -> stages.size();
+            case RUNNING -> reached;
+            default -> -1;
+        };
         boolean hasMarks = passed >= 0 || state == TurnState.WAITING;
         return IntStream.range(0, hasMarks ? stages.size() : 0)
                 .mapToObj(index ->

@@ -9,9 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AccountTraitsTest {
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
                     a name that is an address, ldap, kim,    kim@a.org, '',      oidc, kim@a.org, '',        '',      true
                     a name with a domain,      ldap, kim,    '',        '',      oidc, kim@a.org, '',        '',      true
                     one full name,             ldap, jsmith, '',        Jo Roe,  oidc, jo.roe,    '',        JO ROE,  true

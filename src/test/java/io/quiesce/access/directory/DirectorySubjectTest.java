@@ -31,9 +31,7 @@ class DirectorySubjectTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
                     a new person,                  ldap, 9, ' Nina ', '',                nina
                     a renamed person,              ldap, 1, olga,     '',                jane
                     a reused name,                 ldap, 9, JANE,     jane@example.org,  NAME_TAKEN

@@ -75,7 +75,8 @@ class LaneTest {
 
     private static void assertRefused(LaneSlots places, String caller, RequestRefused.Kind kind) {
         assertThatThrownBy(() -> places.take(caller, Duration.ZERO))
-                .isInstanceOfSatisfying(RequestRefused.class, refused -> assertThat(refused.kind())
-                        .isEqualTo(kind));
+                .isInstanceOfSatisfying(
+                        RequestRefused.class,
+                        refused -> assertThat(refused.kind()).isEqualTo(kind));
     }
 }

@@ -239,10 +239,7 @@ class LdapDirectoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '#',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '#', textBlock = """
                     ldap.url               # ''                      # ldap.url is not set
                     ldap.url               # https://dc1             # ldap.url is 'https://dc1'
                     ldap.url               # ldaps://dc1 ldap://dc2  # ldap.url is
@@ -267,7 +264,8 @@ class LdapDirectoryTest {
 
         assertThatThrownBy(this::client)
                 .extracting(NestedExceptionUtils::getMostSpecificCause)
-                .isInstanceOfSatisfying(InvalidSsoSettingException.class, wrong -> assertThat(wrong)
-                        .hasMessageStartingWith("quiesce." + message));
+                .isInstanceOfSatisfying(
+                        InvalidSsoSettingException.class,
+                        wrong -> assertThat(wrong).hasMessageStartingWith("quiesce." + message));
     }
 }

@@ -32,9 +32,7 @@ public final class Slapd {
         Path program = PROGRAMS.resolve("usr/sbin/slapd");
         assumeTrue(Files.isExecutable(program), "slapd is missing: run .ci/slapd");
         TestCertificate certificate = TestCertificate.of("127.0.0.1", folder);
-        Path configuration = Files.writeString(
-                folder.resolve("slapd.conf"),
-                """
+        Path configuration = Files.writeString(folder.resolve("slapd.conf"), """
                 include %1$s/etc/ldap/schema/core.schema
                 include %1$s/etc/ldap/schema/cosine.schema
                 include %1$s/etc/ldap/schema/inetorgperson.schema
@@ -52,15 +50,8 @@ public final class Slapd {
                 access to attrs=userPassword by tls_ssf=128 anonymous auth
                 access to * by users read
                 overlay ppolicy
-                """
-                        .formatted(
-                                PROGRAMS,
-                                certificate.file(),
-                                certificate.key(),
-                                folder,
-                                BASE,
-                                READER,
-                                READERS_PASSWORD));
+                """.formatted(
+                        PROGRAMS, certificate.file(), certificate.key(), folder, BASE, READER, READERS_PASSWORD));
         int ldapPort = FreePort.find();
         String url = "ldap://127.0.0.1:" + ldapPort;
         ProcessBuilder command = new ProcessBuilder(

@@ -69,9 +69,10 @@ class SlapdIT extends WithDirectory {
         eventually().until(() -> text(".q-who").equals("jane"));
         for (String application : new String[] {"tasklist", "cockpit", "admin"}) {
             open("/camunda/app/%s/default/".formatted(application));
-            eventually().until(() -> !browser.driver()
-                    .findElements(By.cssSelector("li.account"))
-                    .isEmpty());
+            eventually()
+                    .until(() -> !browser.driver()
+                            .findElements(By.cssSelector("li.account"))
+                            .isEmpty());
         }
 
         slapd.admin.delete(JANE);

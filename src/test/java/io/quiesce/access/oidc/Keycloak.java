@@ -24,8 +24,7 @@ public final class Keycloak {
 
     private static final Path PROGRAM = Path.of("target/keycloak/bin/kc.sh").toAbsolutePath();
 
-    private static final String REALM =
-            """
+    private static final String REALM = """
             {"realm": "it", "enabled": true, "revokeRefreshToken": true,
              "groups": [{"id": "admins", "name": "admins"}, {"id": "ops", "name": "ops"}],
              "users": [{"id": "jane", "username": "jane", "enabled": true, "email": "jane@example.org",
@@ -86,14 +85,10 @@ public final class Keycloak {
 
     /** Adds a member of the group {@code ops}. */
     public void add(String name, String mail, boolean isVerified) {
-        change(
-                HttpMethod.POST,
-                "/it/users",
-                """
+        change(HttpMethod.POST, "/it/users", """
                 {"username": "%s", "enabled": true, "email": "%s", "emailVerified": %s, "firstName": "Any", "lastName": "Body",
                  "groups": ["/ops"], "credentials": [{"type": "password", "value": "%s"}]}
-                """
-                        .formatted(name, mail, isVerified, PASSWORD));
+                """.formatted(name, mail, isVerified, PASSWORD));
     }
 
     /** Fills in the login page at this address, and returns where Keycloak sends the browser. */

@@ -154,9 +154,7 @@ class KeycloakIT {
                         const [route, until, done] = arguments;
                         fetch(route, { method: 'POST', headers: { 'Content-Type': 'application/json' },
                             body: JSON.stringify({ name: 'laptop', until }) })
-                          .then(answer => answer.json()).then(token => done(token.secret));""",
-                        Routes.TOKENS,
-                        LocalDate.now().plusDays(7).toString());
+                          .then(answer => answer.json()).then(token => done(token.secret));""", Routes.TOKENS, LocalDate.now().plusDays(7).toString());
     }
 
     private static int statusWith(String token) throws Exception {

@@ -291,7 +291,8 @@ class OidcProviderTest {
     private static void assertFails(ThrowingCallable call, Reason reason, String named) {
         assertThatThrownBy(call)
                 .hasMessageContaining(named)
-                .isInstanceOfSatisfying(OidcException.class, failure -> assertThat(failure.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        OidcException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(reason));
     }
 }

@@ -29,10 +29,7 @@ class OidcSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '#',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '#', textBlock = """
                     issuer             # ''                          # issuer is not set
                     issuer             # http://login.example.org    # issuer is 'http://login.example.org'
                     issuer             # login.example.org           # issuer is
@@ -51,8 +48,9 @@ class OidcSettingsTest {
         assertThatThrownBy(() -> new OidcConfiguration("https://localhost", settings(name, value))
                         .oidcProvider(settings(name, value), new SecretFetcher(Map.of())))
                 .extracting(NestedExceptionUtils::getMostSpecificCause)
-                .isInstanceOfSatisfying(InvalidSsoSettingException.class, wrong -> assertThat(wrong)
-                        .hasMessageStartingWith("quiesce.oidc." + message));
+                .isInstanceOfSatisfying(
+                        InvalidSsoSettingException.class,
+                        wrong -> assertThat(wrong).hasMessageStartingWith("quiesce.oidc." + message));
     }
 
     @ParameterizedTest

@@ -98,8 +98,10 @@ class TokensIT {
     }
 
     private static void assertRefused(HttpStatus status, ThrowingCallable request) {
-        assertThatThrownBy(request).isInstanceOfSatisfying(RequestRefused.class, refused -> assertThat(refused.status())
-                .isEqualTo(status.value()));
+        assertThatThrownBy(request)
+                .isInstanceOfSatisfying(
+                        RequestRefused.class,
+                        refused -> assertThat(refused.status()).isEqualTo(status.value()));
     }
 
     @Test

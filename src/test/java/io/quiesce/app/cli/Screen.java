@@ -81,13 +81,11 @@ public final class Screen {
     }
 
     public String svg() {
-        StringBuilder svg = new StringBuilder(
-                """
+        StringBuilder svg = new StringBuilder("""
                 <svg xmlns='http://www.w3.org/2000/svg' width='%1$d' height='%2$d' viewBox='0 0 %1$d %2$d' \
                 font-family='DejaVu Sans Mono, Menlo, Consolas, monospace' font-size='13' fill='#dde3ea'>
                 <rect width='100%%' height='100%%' rx='6' fill='#14181f'/>
-                """
-                        .formatted(COLUMNS * 8 + 24, lines.size() * 17 + 24));
+                """.formatted(COLUMNS * 8 + 24, lines.size() * 17 + 24));
         for (int row = 0; row < lines.size(); row++) {
             if (!lines.get(row).isEmpty()) {
                 svg.append("<text x='12' y='%d' xml:space='preserve'>%s</text>\n"

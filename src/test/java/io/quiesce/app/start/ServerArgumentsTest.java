@@ -88,8 +88,9 @@ class ServerArgumentsTest {
     void aMistakeIsRefusedWithTheRightSpelling(String typed, String advice) {
         assertThatThrownBy(() -> accepted(typed))
                 .hasMessageContaining(advice)
-                .isInstanceOfSatisfying(CliException.class, failure -> assertThat(failure.exitCode())
-                        .isEqualTo(Exit.USAGE));
+                .isInstanceOfSatisfying(
+                        CliException.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(Exit.USAGE));
     }
 
     @Test

@@ -30,8 +30,9 @@ class WireIT {
     @Test
     void asksThePowerControlOfTheInventory() {
         assertThat(new Power(wire).switchOn(NODE))
-                .isInstanceOfSatisfying(SwitchResult.SwitchRefused.class, it -> assertThat(it.why())
-                        .contains("n1 has no usable BMC"));
+                .isInstanceOfSatisfying(
+                        SwitchResult.SwitchRefused.class,
+                        it -> assertThat(it.why()).contains("n1 has no usable BMC"));
     }
 
     @Test

@@ -116,11 +116,9 @@ class GaugesIT {
         locks.take(new ClusterLock("test-ovs", draining, "oneStep", "olga", "a reason", Map.of(), Instant.now()));
         transcript.recordSample(draining, "flush", new Sample(Instant.now(), 5, 9, "volumes", "[]", ""));
         transcript.recordSample(draining, "flush", new Sample(Instant.now(), 4, 9, "volumes", "[]", ""));
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                 insert into readiness (cluster, runbook, node, by_timer, answer, reason, run_id, changed_by, checked_at)
-                values ('test-ovs', 'watched', 'n1', false, 'BLOCKED', '', '', '', current_timestamp)""")
-                .update();
+                values ('test-ovs', 'watched', 'n1', false, 'BLOCKED', '', '', '', current_timestamp)""").update();
         jdbc.sql("insert into cluster_state (status_run, cluster, checked_at, body) values ('s', 'test-ovs', now(), ?)")
                 .param(Json.write(new ClusterState(
                         "test-ovs",
@@ -144,17 +142,18 @@ class GaugesIT {
                 .params(draining, child)
                 .update();
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(scraped().lines())
-                .contains(
-                        "quiesce_runs{cluster=\"test-ovs\",runbook=\"watched\"} 2.0",
-                        "quiesce_questions{group=\"watchers\"} 3.0",
-                        "quiesce_drain_left{cluster=\"test-ovs\",unit=\"volumes\"} 4.0",
-                        "quiesce_readiness{answer=\"blocked\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 1.0",
-                        "quiesce_readiness{answer=\"ready\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 0.0",
-                        "quiesce_cluster_state{cluster=\"test-ovs\",state=\"unknown\"} 1.0",
-                        "quiesce_cluster_state_timestamp_seconds{cluster=\"test-ovs\"} 1000.0",
-                        "quiesce_hosts_needing_reboot{cluster=\"test-ovs\"} 1.0",
-                        "quiesce_engine_may_act 1.0"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(scraped().lines())
+                        .contains(
+                                "quiesce_runs{cluster=\"test-ovs\",runbook=\"watched\"} 2.0",
+                                "quiesce_questions{group=\"watchers\"} 3.0",
+                                "quiesce_drain_left{cluster=\"test-ovs\",unit=\"volumes\"} 4.0",
+                                "quiesce_readiness{answer=\"blocked\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 1.0",
+                                "quiesce_readiness{answer=\"ready\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 0.0",
+                                "quiesce_cluster_state{cluster=\"test-ovs\",state=\"unknown\"} 1.0",
+                                "quiesce_cluster_state_timestamp_seconds{cluster=\"test-ovs\"} 1000.0",
+                                "quiesce_hosts_needing_reboot{cluster=\"test-ovs\"} 1.0",
+                                "quiesce_engine_may_act 1.0"));
 
         String scraped = scraped();
         assertThat(scraped)

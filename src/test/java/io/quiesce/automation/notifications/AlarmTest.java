@@ -47,8 +47,9 @@ class AlarmTest {
         atHour(3).raise("d", "", "east", "Cannot begin", "");
 
         assertThat(waiting(NotificationChannel.MAIL))
-                .extracting(queued -> queued.notification().subject(), queued -> queued.notification()
-                        .stage())
+                .extracting(
+                        queued -> queued.notification().subject(),
+                        queued -> queued.notification().stage())
                 .containsExactly(
                         tuple("alarm-a", NotificationStage.FIRST),
                         tuple("alarm-a", NotificationStage.AGAIN),

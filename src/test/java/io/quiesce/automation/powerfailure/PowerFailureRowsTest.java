@@ -98,8 +98,7 @@ class PowerFailureRowsTest {
         DataSource database = TestRows.emptyDatabase();
         TestRows.migrate(database, "68");
         JdbcClient old = JdbcClient.create(database);
-        old.sql(
-                        """
+        old.sql("""
                         insert into power_failure (cluster, failed_at, reported_at)
                         values ('ended', now(), now()), ('running', now(), now()), ('yielding', now(), now());
                         insert into power_failure_run (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at)
@@ -107,8 +106,7 @@ class PowerFailureRowsTest {
                         insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at, state)
                         select cluster, cluster, root_id, 'hosts-shutdown', 'ups', '', '{}', now(), 'held'
                         from power_failure_run where cluster <> 'ended';
-                        insert into yielding_run values ('patching', 'yielding', 'ups', now())""")
-                .update();
+                        insert into yielding_run values ('patching', 'yielding', 'ups', now())""").update();
 
         TestRows.migrate(database, "81");
 

@@ -69,9 +69,10 @@ class ClusterStatusTest {
         status.request("c", "omar");
         AfterRun run = queue.findDueAfterRuns().get(0);
 
-        assertThat(queue.findRequests()).singleElement().satisfies(request -> assertThat(
-                        List.of(queue.take(request), queue.take(request)))
-                .containsExactly(true, false));
+        assertThat(queue.findRequests())
+                .singleElement()
+                .satisfies(request -> assertThat(List.of(queue.take(request), queue.take(request)))
+                        .containsExactly(true, false));
         assertThat(List.of(queue.take(run), queue.take(run))).containsExactly(true, false);
     }
 }

@@ -133,10 +133,7 @@ class SecretMaskTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Curl error (7) for https://deploy:s3cr3t@mirror/x | Curl error (7) for https://deploy:[masked]@mirror/x
             key = AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==    | key = AQ[masked]
             token ghp_0123456789abcdefghij expired            | token ghp_[masked] expired

@@ -91,8 +91,9 @@ public abstract class CommandRunnerContract {
 
         CommandResult result = runner().run(node, Command.readOnly(newId(), "echo hello; echo trouble >&2", PATIENT));
 
-        assertThat(result).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.reason())
-                .isEqualTo(trouble.reason()));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        NotStarted.class, not -> assertThat(not.reason()).isEqualTo(trouble.reason()));
     }
 
     @Test

@@ -20,8 +20,7 @@ class CommandsPageTest {
 
     private static final Path PAGE = Path.of("docs/reference/commands.md");
 
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             # Commands sent to hosts
 
             These are the programs that Quiesce's built-in steps run. Commands in diagrams and in the inventory's `applications` come on top;
@@ -32,8 +31,7 @@ class CommandsPageTest {
 
             | program | source | seen |
             |---|---|---|
-            """
-                    .formatted(Generated.COMMAND);
+            """.formatted(Generated.COMMAND);
 
     /** These classes only forward commands from other classes, from editors or from the inventory. */
     private static final Set<String> OF_OTHERS = Set.of(

@@ -189,8 +189,9 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
         assertThat(runner().run(node(), act)).isInstanceOf(TimedOut.class);
 
-        await().atMost(10, SECONDS).until(() -> read("read n < .quiesce/" + act.id() + "/out.cut")
-                .equals(new Exited(0, Output.EMPTY, Output.EMPTY)));
+        await().atMost(10, SECONDS)
+                .until(() -> read("read n < .quiesce/" + act.id() + "/out.cut")
+                        .equals(new Exited(0, Output.EMPTY, Output.EMPTY)));
         assertThat(runner().run(node(), new Command(act.id(), act.line(), "", Command.Kind.ACT, PATIENT)))
                 .isInstanceOfSatisfying(Exited.class, e -> {
                     assertThat(e.code()).isEqualTo(7);
@@ -337,8 +338,9 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         String deaf = "trap '' TERM; setsid sleep 41.333 & (trap '' TERM; sleep 41.333) & sleep 41.333";
         CommandResult result = runner().run(node(), Command.readOnly(newId(), deaf, Duration.ofMillis(800)));
 
-        assertThat(result).isInstanceOfSatisfying(TimedOut.class, late -> assertThat(late.left())
-                .isZero());
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        TimedOut.class, late -> assertThat(late.left()).isZero());
         assertThat(processes("41.333")).isEqualTo(Output.EMPTY);
     }
 
@@ -374,8 +376,9 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         String id = newId();
         Command act = Command.change(id, untilToldToGoOn(id) + "; echo done; exit 4", Duration.ofMillis(300));
 
-        assertThat(runner().run(node(), act)).isInstanceOfSatisfying(TimedOut.class, late -> assertThat(late.left())
-                .isEqualTo(-1));
+        assertThat(runner().run(node(), act))
+                .isInstanceOfSatisfying(
+                        TimedOut.class, late -> assertThat(late.left()).isEqualTo(-1));
         goOn(id);
         assertThat(runner().run(node(), new Command(act.id(), act.line(), "", Command.Kind.ACT, PATIENT)))
                 .isEqualTo(new Exited(4, Output.of("done\n"), Output.EMPTY));
@@ -416,8 +419,9 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         // kills the parent shell, which would have stored the exit code
         Command act = Command.change(newId(), "kill -KILL $PPID; sleep 0.2", PATIENT);
 
-        assertThat(runner().run(node(), act)).isInstanceOfSatisfying(ConnectionLost.class, e -> assertThat(e.why())
-                .contains("without an exit code"));
+        assertThat(runner().run(node(), act))
+                .isInstanceOfSatisfying(
+                        ConnectionLost.class, e -> assertThat(e.why()).contains("without an exit code"));
         assertThat(runner().run(node(), act)).isInstanceOf(ConnectionLost.class);
         runner().stop(node(), act.id());
         assertThat(kept()).doesNotContain(act.id());
@@ -580,8 +584,10 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         String id = newId();
         Command act = Command.change(id, untilToldToGoOn(id) + "; echo done", PATIENT);
 
-        assertThat(interrupted(read, () -> read("ps axww -o command= | awk '$1 == \"sleep\" && $2 == \"44.777\"'")
-                        .equals(printed("sleep 44.777\n"))))
+        assertThat(interrupted(
+                        read,
+                        () -> read("ps axww -o command= | awk '$1 == \"sleep\" && $2 == \"44.777\"'")
+                                .equals(printed("sleep 44.777\n"))))
                 .isInstanceOfSatisfying(
                         TimedOut.class, e -> assertThat(e.left()).isIn(0, -1));
         await().atMost(10, SECONDS).until(() -> processes("44.777").equals(Output.EMPTY));
@@ -595,8 +601,9 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     final void whoeverIsInterruptedBeforehandSendsNothing() throws Exception {
         Command act = Command.change(newId(), "true", PATIENT);
 
-        assertThat(interrupted(act, null)).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.reason())
-                .isEqualTo(Reason.CANCELLED));
+        assertThat(interrupted(act, null))
+                .isInstanceOfSatisfying(
+                        NotStarted.class, not -> assertThat(not.reason()).isEqualTo(Reason.CANCELLED));
         assertThat(kept()).doesNotContain(act.id());
     }
 

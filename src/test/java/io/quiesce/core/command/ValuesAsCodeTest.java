@@ -97,9 +97,7 @@ class ValuesAsCodeTest {
                 run() { eval "$1"; }; run {{v}}
                 echo {{v}} > /tmp/job; . /tmp/job
                 BASH_ENV={{v}} bash -c true
-                """
-                .lines()
-                .toList();
+                """.lines().toList();
     }
 
     @ParameterizedTest
@@ -137,9 +135,7 @@ class ValuesAsCodeTest {
                 case {{v}} in a|{{v}}) true;; {{v}}*) false;; esac
                 for pool in {{v}}; do rbd ls "$pool" > {{v}}; done
                 n=$(grep -c {{v}} file) && [ "$n" -gt {{v}} ]
-                """
-                .lines()
-                .toList();
+                """.lines().toList();
     }
 
     @ParameterizedTest

@@ -85,8 +85,9 @@ public abstract class WireContract {
             Trouble.SLOW);
 
     protected static final List<Case> CASES = Stream.of(Phase.values())
-            .flatMap(phase -> TROUBLES.stream().flatMap(trouble -> Stream.of(Command.Kind.READ, Command.Kind.ACT)
-                    .map(kind -> new Case(phase, trouble, kind))))
+            .flatMap(phase -> TROUBLES.stream()
+                    .flatMap(trouble ->
+                            Stream.of(Command.Kind.READ, Command.Kind.ACT).map(kind -> new Case(phase, trouble, kind))))
             .toList();
 
     private final ExecutorService threads = Executors.newFixedThreadPool(24);
@@ -159,8 +160,10 @@ public abstract class WireContract {
             case DELAYED, SLOW -> assertThat(all.first()).isEqualTo(RIGHT);
             default -> {
                 if (one.phase().isBeforeSent()) {
-                    assertThat(all.first()).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.reason())
-                            .isIn(Reason.SILENT, Reason.BROKEN));
+                    assertThat(all.first())
+                            .isInstanceOfSatisfying(
+                                    NotStarted.class,
+                                    not -> assertThat(not.reason()).isIn(Reason.SILENT, Reason.BROKEN));
                     assertThat(all.arrived()).as("it has arrived").isFalse();
                     assertThat(all.effects()).as("effects").isZero();
                 } else if (!mayStillBeHeard(one) || !all.first().equals(RIGHT)) {

@@ -9,9 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DatabaseOriginTest {
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
                     # database,                                          people, runs,  labAdministrator, file,  lab
                     a new one,                                           false,  false, false,            true,  true
                     a new PostgreSQL,                                    false,  false, false,            false, true

@@ -86,11 +86,9 @@ class H2FileTest {
 
     @Test
     void aFileThatIsMostlyUnusedShrinksAndKeepsItsPermissions() throws IOException {
-        jdbc().sql(
-                        """
+        jdbc().sql("""
                         create table large as select secure_rand(1000000) as bytes from system_range(1, 120);
-                        drop table large; insert into note values ('last')""")
-                .update();
+                        drop table large; insert into note values ('last')""").update();
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         assertThat(Files.size(file)).isGreaterThan(110L << 20);
 

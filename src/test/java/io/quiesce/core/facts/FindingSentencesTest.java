@@ -40,8 +40,10 @@ class FindingSentencesTest {
     /** An approval covers all that a finding names, so no sentence may drop a value. */
     @Test
     void everySentenceUsesAllItsValues() {
-        assertThat(CODES).isNotEmpty().allSatisfy(code -> assertThat(
-                        code.template().names())
-                .allSatisfy(name -> assertThat(code.template().sentence()).containsPattern("\\{" + name + "\\b")));
+        assertThat(CODES)
+                .isNotEmpty()
+                .allSatisfy(code -> assertThat(code.template().names())
+                        .allSatisfy(
+                                name -> assertThat(code.template().sentence()).containsPattern("\\{" + name + "\\b")));
     }
 }

@@ -18,8 +18,7 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
 
     @Test
     void refusesAFileWithManyFaultsNamingThemAllInOrder() {
-        InvalidInventoryException faults = refused(
-                """
+        InvalidInventoryException faults = refused("""
                 quiesce:
                   ssh: { usr: root, identity: [] }
                   clusters:
@@ -221,8 +220,7 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
 
     @Test
     void refusesAStackWhoseRunbooksCouldBeOfAnother() {
-        InventoryFault fault = onlyFault(
-                """
+        InventoryFault fault = onlyFault("""
                 quiesce:
                   clusters:
                     - { name: a, stack: site, nodes: [{ name: a, address: a }] }
@@ -263,9 +261,7 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
 
     @Test
     void refusesOneEndpointInTwoClusters() {
-        InventoryFault fault = onlyFault(
-                ONE_NODE
-                        + """
+        InventoryFault fault = onlyFault(ONE_NODE + """
                     - name: vx
                       stack: vxvm
                       nodes: [{ name: ovs-m1, address: 10.0.0.11, port: 22 }]
@@ -278,9 +274,7 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
 
     @Test
     void refusesAVPoolWithARelativeMountAndATakenName() {
-        InvalidInventoryException faults = refused(
-                ONE_NODE
-                        + """
+        InvalidInventoryException faults = refused(ONE_NODE + """
                       vpools:
                         - { name: vpool1, mount: mnt/vpool1, config: /x }
                         - { name: vpool1, mount: /mnt/vpool2, config: x }
@@ -296,8 +290,7 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
 
     @Test
     void refusesVpoolsOfAVxvmCluster() {
-        InventoryFault fault = onlyFault(
-                """
+        InventoryFault fault = onlyFault("""
                 quiesce:
                   clusters:
                     - { name: vx, stack: vxvm, nodes: [{ name: a, address: a }], vpools: [] }
@@ -329,8 +322,7 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
 
     @Test
     void refusesAnApplicationThatCannotBeSeenHaltedOrStarted() {
-        InvalidInventoryException faults = refusedApplications(
-                """
+        InvalidInventoryException faults = refusedApplications("""
                 - { name: a, running: "", halt: " ", start: [x] }
                 - { name: b, running: x, start: "two\\nlines" }
                 """);
@@ -349,8 +341,7 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
 
     @Test
     void refusesAnApplicationWithATakenNameOrASlipOfTheHand() {
-        InvalidInventoryException faults = refusedApplications(
-                """
+        InvalidInventoryException faults = refusedApplications("""
                 - { name: a, running: x, halt: x, start: x }
                 - { name: a, running: x, halt: x, start: x, stat: x }
                 """);
@@ -369,16 +360,14 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
     }
 
     private InvalidInventoryException refusedApplications(String list) {
-        return refused(
-                """
+        return refused("""
                 quiesce:
                   clusters:
                     - name: vx
                       stack: vxvm
                       nodes: [{ name: a, address: a }]
                       applications:
-                """
-                        + list.indent(8));
+                """ + list.indent(8));
     }
 
     @Test

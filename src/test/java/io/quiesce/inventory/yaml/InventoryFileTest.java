@@ -63,8 +63,7 @@ class InventoryFileTest extends InventoryFolder {
     void readsSettingsOfANodeBeforeThoseOfItsClusterBeforeThoseOfAll() throws IOException {
         Files.writeString(folder.resolve("cluster-key"), "a key");
 
-        Inventory inventory = read(
-                """
+        Inventory inventory = read("""
                 quiesce:
                   ssh: { user: ops, port: 2200, connect-timeout: 500ms, jump: "jumper@bastion", sudo: true }
                   clusters:
@@ -115,9 +114,7 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsVpoolsWithFilesAndUrls() {
-        Inventory inventory = read(
-                ONE_NODE
-                        + """
+        Inventory inventory = read(ONE_NODE + """
                       vpools:
                         - { name: vpool1, mount: /mnt/vpool1, config: /opt/vpool1.json }
                         - { name: vpool2, mount: /mnt/vpool2, config: "arakoon://config/vpool2?ini=/x" }
@@ -131,8 +128,7 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsApplicationsInTheOrderInWhichTheyAreHalted() {
-        Inventory inventory = read(
-                """
+        Inventory inventory = read("""
                 quiesce:
                   clusters:
                     - name: vx
@@ -157,8 +153,7 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsTheFactsOfACluster() {
-        Inventory inventory = read(
-                """
+        Inventory inventory = read("""
                 quiesce:
                   clusters:
                     - &first
@@ -186,8 +181,7 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsEveryKindOfPowerControlWithoutItsSecret() {
-        List<Node> nodes = readNodes(
-                """
+        List<Node> nodes = readNodes("""
                 - { name: a, address: a, power: { redfish: { url: "https://bmc-a", user: adm, password-file: a.pw, system: "1", certificate: ca.pem } } }
                 - { name: b, address: b, power: { redfish: { url: "http://127.0.0.1:8000", user: adm, password-env: BMC } } }
                 - { name: c, address: c, power: { ipmi: { address: 10.1.1.1, user: adm, password-file: a, cipher-suite: 3, privilege: operator, through: ops@mgmt } } }
@@ -253,8 +247,7 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void knowsTheAbilitiesOfEachPowerControl() {
-        List<Node> nodes = readNodes(
-                """
+        List<Node> nodes = readNodes("""
                 - { name: a, address: a, power: { redfish: { url: "https://bmc-a", user: adm, password-env: BMC } } }
                 - { name: b, address: b, power: { ipmi: { address: 10.1.1.1, user: adm, password-env: BMC } } }
                 - { name: c, address: c, power: { wake-on-lan: { mac: "52:54:00:12:34:5a" } } }
@@ -270,8 +263,7 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsMergedMapsAsIfTheyWereWritten() {
-        List<Node> nodes = readNodes(
-                """
+        List<Node> nodes = readNodes("""
                 - &first { name: a, address: a, user: ops, port: 2222 }
                 - { <<: *first, name: b, address: b }
                 """);
@@ -310,8 +302,7 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsAnyOtherWordAsAStackWhoseNodesHaveAnyRoles() {
-        Inventory inventory = read(
-                """
+        Inventory inventory = read("""
                 quiesce:
                   clusters:
                     - name: site
@@ -329,15 +320,13 @@ class InventoryFileTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"all", "node"})
     void takesNoKeywordOfASelectorForARole(String word) {
-        InventoryFault fault = onlyFault(
-                """
+        InventoryFault fault = onlyFault("""
                 quiesce:
                   clusters:
                     - name: site
                       stack: plain
                       nodes: [{ name: a, address: a, roles: [%s] }]
-                """
-                        .formatted(word));
+                """.formatted(word));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].roles[0]");
         assertThat(fault.expected()).contains("not 'all' or 'node'");
@@ -373,8 +362,7 @@ class InventoryFileTest extends InventoryFolder {
     }
 
     private List<Node> readNodes(String list) {
-        String cluster =
-                """
+        String cluster = """
                 quiesce:
                   clusters:
                     - name: vx

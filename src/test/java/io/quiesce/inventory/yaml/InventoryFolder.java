@@ -15,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Gives a test a folder for its inventory file, and a home with SSH keys. */
 public abstract class InventoryFolder {
 
-    public static final String ONE_NODE =
-            """
+    public static final String ONE_NODE = """
             quiesce:
               clusters:
                 - name: ovs-lab

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InventorySilenceTest {
 
     private static Cluster read(String ofCluster, String ofNode) {
-        String text =
-                """
+        String text = """
                 quiesce:
                   ssh: { user: root, identity: key, known-hosts: hosts }
                   clusters:
@@ -28,8 +27,7 @@ class InventorySilenceTest {
                       nodes:
                         - { name: web-1, address: 192.0.2.1 }
                         - { name: web-2, address: "2001:db8::2", %s }
-                """
-                        .formatted(ofCluster, ofNode);
+                """.formatted(ofCluster, ofNode);
         return InventoryFile.parse(text, Path.of("inventory.yml"), List.of(), Path.of("/"))
                 .require("web");
     }

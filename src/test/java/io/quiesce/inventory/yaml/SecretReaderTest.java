@@ -31,8 +31,7 @@ class SecretReaderTest extends InventoryFolder {
                         - { name: a, address: a, power: { ipmi: { address: x, user: u, password-file: none } } }
                         - { name: b, address: b, power: { ipmi: { address: y, user: u, password-file: none } } }
                         - { name: c, address: c, power: { redfish: { url: "https://z", user: u, password-command: exit 1 } } }
-                """
-                .formatted(secrets);
+                """.formatted(secrets);
     }
 
     @Test
@@ -51,8 +50,10 @@ class SecretReaderTest extends InventoryFolder {
         SecretFetcher fetcher = new SecretFetcher(Map.of("TOKEN", "zq-token"));
 
         assertThat(SecretProblem.findAll(inventory, fetcher, false))
-                .extracting(SecretProblem::nodes, SecretProblem::name, problem -> problem.cause()
-                        .fault())
+                .extracting(
+                        SecretProblem::nodes,
+                        SecretProblem::name,
+                        problem -> problem.cause().fault())
                 .containsExactly(tuple(List.of("a", "b"), "", Fault.MISSING), tuple(List.of(), "KEY_2", Fault.MISSING));
         assertThat(folder.resolve("ran")).doesNotExist();
         assertThat(SecretProblem.findAll(inventory, fetcher, true))
@@ -61,10 +62,7 @@ class SecretReaderTest extends InventoryFolder {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             hunter22 | secrets
             { db: hunter22 } | secrets.db
             { db: { env: hunter22! } } | secrets.db.env

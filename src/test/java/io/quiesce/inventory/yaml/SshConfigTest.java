@@ -26,8 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The SSH settings of an inventory, with and without an ssh_config. */
 class SshConfigTest extends InventoryFolder {
 
-    private static final String TRICKY =
-            """
+    private static final String TRICKY = """
             # before the first Host line
             ConnectTimeout=1m
             Host web1 web2
@@ -120,8 +119,7 @@ class SshConfigTest extends InventoryFolder {
 
     @Test
     void takesDebiansDefaultsAndWhatPeopleUsuallyAdd() throws IOException {
-        Node node = node(
-                """
+        Node node = node("""
                 \uFEFFInclude ssh_config.d/*.conf
                 Host github.com
                     ProxyCommand nc -x proxy %h %p
@@ -144,8 +142,7 @@ class SshConfigTest extends InventoryFolder {
                     PreferredAuthentications publickey,password
                     ProxyCommand none
                     ProxyJump too-late
-                """,
-                "n");
+                """, "n");
 
         assertThat(node.ssh().user()).isEqualTo(System.getProperty("user.name"));
         assertThat(node.ssh().jump()).isEmpty();
@@ -158,10 +155,7 @@ class SshConfigTest extends InventoryFolder {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     ProxyCommand sshpass -p secret ssh -W %h:%p gate | ProxyCommand
                     BindAddress 10.0.0.9 | BindAddress
                     KexAlgorithms mlkem768x25519-sha256,sntrup761x25519-sha512 | KexAlgorithms
@@ -252,8 +246,7 @@ class SshConfigTest extends InventoryFolder {
 
     @Test
     void onlyTheFirstHostOfAChainFollowsItsOwnProxyJump() throws IOException {
-        Node node = node(
-                """
+        Node node = node("""
                 Host n
                   ProxyJump one,ssh://bob@two:2022
                   HostKeyAlias the-node
@@ -263,8 +256,7 @@ class SshConfigTest extends InventoryFolder {
                   ProxyJump zero
                 Host *
                   User ann
-                """,
-                "n");
+                """, "n");
 
         assertThat(chain(node))
                 .extracting(JumpHost::user, JumpHost::host, JumpHost::port, SshConfigTest::identities)
@@ -385,8 +377,7 @@ class SshConfigTest extends InventoryFolder {
                       stack: hosts
                       nodes:
                         - { name: n, %s }
-                """
-                .formatted(ssh, node);
+                """.formatted(ssh, node);
     }
 
     private static List<JumpHost> chain(Node node) {

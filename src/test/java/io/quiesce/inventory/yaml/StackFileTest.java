@@ -45,10 +45,7 @@ class StackFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             package: [db]             | unknown key
             packages: db              | a list of packages
             packages: [db, 'db; ls']  | packages[1]

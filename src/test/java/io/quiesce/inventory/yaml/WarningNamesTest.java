@@ -26,10 +26,7 @@ class WarningNamesTest extends InventoryFolder {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             tolerated: SLOW_OPS                   | tolerated     | a list of names
             tolerated: ["*"]                      | tolerated[0]  | the name of a warning
             tolerated: [PG_DAMAGED (HEALTH_ERR)]  | tolerated[0]  | the name of a warning

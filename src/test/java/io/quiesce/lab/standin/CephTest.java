@@ -227,8 +227,7 @@ class CephTest {
     }
 
     /** Recorded on a real Ceph, without the numbers for object, client, cookie and nonce. */
-    private static final String WATCHER =
-            """
+    private static final String WATCHER = """
             [
                 {
                     "namespace": "",

@@ -20,8 +20,7 @@ class ConfigStoreTest {
     private static final String NO_MASTER = "Could not determine the Arakoon master node";
     private static final String INI = "/opt/OpenvStorage/config/arakoon_cacc.ini";
     private static final String MODEL = "PYTHONPATH=/opt/OpenvStorage:/opt/OpenvStorage/webapps python2.7 -";
-    private static final String LIST =
-            """
+    private static final String LIST = """
             import json
             from ovs.dal.lists.storagerouterlist import StorageRouterList as L
             from ovs.dal.lists.vpoollist import VPoolList as V

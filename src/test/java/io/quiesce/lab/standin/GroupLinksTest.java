@@ -22,9 +22,7 @@ class GroupLinksTest {
 
     /** The parent billing runs on vf-2. Its child books runs beside it under an online local link, else on vf-1. */
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
                     online local soft,  -offline books -sys vf-2,   true
                     online local soft,  -switch books -to vf-3,     false
                     online local soft,  -switch billing -to vf-3,   false

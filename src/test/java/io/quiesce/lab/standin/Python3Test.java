@@ -62,8 +62,7 @@ class Python3Test {
 
     @Test
     void hasTheFilesAndTheNameOfItsNode() {
-        Answer answer = python(
-                """
+        Answer answer = python("""
                 import pathlib, shutil, socket, tempfile
                 with tempfile.TemporaryDirectory() as folder:
                     shutil.copy('/etc/hostname', folder + '/name')

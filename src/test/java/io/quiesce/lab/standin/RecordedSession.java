@@ -51,9 +51,10 @@ final class RecordedSession {
 
     private static String lines(String text, boolean ofErr) {
         StringBuilder found = new StringBuilder();
-        text.lines().filter(line -> line.startsWith("stderr: ") == ofErr).forEach(line -> found.append(
-                        ofErr ? line.substring("stderr: ".length()) : line)
-                .append('\n'));
+        text.lines()
+                .filter(line -> line.startsWith("stderr: ") == ofErr)
+                .forEach(line -> found.append(ofErr ? line.substring("stderr: ".length()) : line)
+                        .append('\n'));
         return found.toString();
     }
 }

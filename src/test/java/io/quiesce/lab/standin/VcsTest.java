@@ -22,8 +22,9 @@ class VcsTest {
 
     @Test
     void showsSystemsAndGroups() {
-        assertThat(lab.output("vx-1", "hastatus -sum").lines().map(line -> line.strip()
-                        .replaceAll(" +", " ")))
+        assertThat(lab.output("vx-1", "hastatus -sum")
+                        .lines()
+                        .map(line -> line.strip().replaceAll(" +", " ")))
                 .contains(
                         "-- SYSTEM STATE",
                         "-- System State Frozen",

@@ -40,10 +40,11 @@ class HostIndexTest {
 
     @BeforeEach
     void startARun() {
-        List.of("e1", "e10", "e2", "off").forEach(node -> jdbc.sql(
-                        "insert into seen_node (cluster, node, presence, seen_at) values ('ovs', ?, 'DOWN', current_timestamp)")
-                .param(node)
-                .update());
+        List.of("e1", "e10", "e2", "off")
+                .forEach(node -> jdbc.sql(
+                                "insert into seen_node (cluster, node, presence, seen_at) values ('ovs', ?, 'DOWN', current_timestamp)")
+                        .param(node)
+                        .update());
         start("run", "");
     }
 
@@ -170,8 +171,7 @@ class HostIndexTest {
     @Test
     void anImportedApprovalTakesItsHostsFromTheRecord() {
         new AuditRows(jdbc).insertImported(Instant.EPOCH, event(AuditKind.PLAN_APPROVED));
-        String sql =
-                """
+        String sql = """
                 insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line, input, sent_at)
                 values ('c', 'run', 'w', 's', 'olga', 'ovs', ?, ?, 'true', '', current_timestamp)""";
         jdbc.sql(sql).params("e1", "read").update();

@@ -182,7 +182,8 @@ final class Alterations {
         lines.set(at, before.replace("olga", "user" + random.nextInt(1_000_000)));
         put(SealedFiles.events(no), lines, "");
         files.compute(
-                SealedFiles.seal(no), (name, text) -> text.replace(hash(before + "\n"), hash(lines.get(at) + "\n"))
+                SealedFiles.seal(no),
+                (name, text) -> text.replace(hash(before + "\n"), hash(lines.get(at) + "\n"))
                         .replace(hash(original.get(SealedFiles.events(no))), hash(files.get(SealedFiles.events(no)))));
         for (int later = no + 1; later <= seals; later++) {
             String previous = SealedFiles.seal(later - 1);

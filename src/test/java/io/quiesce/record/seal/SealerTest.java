@@ -37,8 +37,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Sealing, and what the verification finds after somebody has written to the database. */
 class SealerTest {
 
-    private static final String COPY =
-            """
+    private static final String COPY = """
             insert into audit_event (no, happened_at, kind, category, person, second_person, cluster, node, run_id,
                 runbook, comment_text, forced, imported, text, details)
             select %d, happened_at, kind, category, person, second_person, cluster, node, run_id,

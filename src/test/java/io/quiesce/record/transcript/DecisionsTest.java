@@ -60,8 +60,7 @@ class DecisionsTest {
     }
 
     private void work(String id, String bean) {
-        String sql =
-                """
+        String sql = """
                 insert into work (id, root_id, instance_id, runbook, step, bean, person, inputs, state, due_at, round,
                     created_at)
                 values (?, 'run', 'phase', 'r', 's', ?, 'p', '{}', 'RUNNING', current_timestamp, 0, current_timestamp)""";

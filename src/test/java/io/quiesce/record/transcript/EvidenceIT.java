@@ -63,9 +63,10 @@ class EvidenceIT {
         runner("before").run(NODE, look());
 
         assertThat(nodes.lines()).hasSize(1);
-        assertThat(lines("before")).singleElement().satisfies(line -> assertThat(line)
-                .containsEntry("OUTCOME", "exited")
-                .containsEntry("EXIT_CODE", 3));
+        assertThat(lines("before"))
+                .singleElement()
+                .satisfies(line ->
+                        assertThat(line).containsEntry("OUTCOME", "exited").containsEntry("EXIT_CODE", 3));
     }
 
     @Test
@@ -77,8 +78,9 @@ class EvidenceIT {
             status.setRollbackOnly();
         });
 
-        assertThat(lines("rolled back")).singleElement().satisfies(line -> assertThat(line)
-                .containsEntry("OUTCOME", "exited"));
+        assertThat(lines("rolled back"))
+                .singleElement()
+                .satisfies(line -> assertThat(line).containsEntry("OUTCOME", "exited"));
     }
 
     @Test
@@ -140,8 +142,9 @@ class EvidenceIT {
 
         endWork("cancelled", "CANCELLED");
 
-        assertThat(forgettableActs("cancelled")).singleElement().satisfies(act -> assertThat(act.id())
-                .endsWith(".n1.act"));
+        assertThat(forgettableActs("cancelled"))
+                .singleElement()
+                .satisfies(act -> assertThat(act.id()).endsWith(".n1.act"));
     }
 
     @Test
@@ -276,8 +279,9 @@ class EvidenceIT {
         runner("zero").run(NODE, look());
         transcript.note("zero", "left \0 behind");
 
-        assertThat(lines("zero")).hasSize(2).allSatisfy(line -> assertThat(line)
-                .containsEntry("DETAIL", "it said \uFFFD"));
+        assertThat(lines("zero"))
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line).containsEntry("DETAIL", "it said \uFFFD"));
         assertThat(text(jdbc, "select text from note where root_id = 'zero'")).isEqualTo("left \uFFFD behind");
     }
 

@@ -22,9 +22,7 @@ class OutputDeltaTest {
 
     @Test
     void saysWhichLinesOfWhichCommandAreLeftOut() {
-        assertThat(OutputDelta.shortened(volumes("left: 17"), VOLUMES, 4711))
-                .contains(
-                        """
+        assertThat(OutputDelta.shortened(volumes("left: 17"), VOLUMES, 4711)).contains("""
                         … lines 1 to 2 as in command no. 4711
                         volume 3 of vp1, left: 17
                         … lines 4 to 41 as in command no. 4711""");

@@ -52,13 +52,11 @@ class StopPrefixTest {
     }
 
     private void openActFollowedBy(String node, String kind, String line) {
-        String command =
-                """
+        String command = """
                 insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line, input,
                     sent_at, outcome, exit_code)
                 values (?, ?, 'work', 'step', 'olga', 'lab', ?, ?, ?, '', current_timestamp, ?, ?)""";
-        String output =
-                """
+        String output = """
                 insert into command_output (command_no, stream, text, bytes, sha256)
                 values ((select max(no) from command), 'out', ?, 2, '')""";
         jdbc.sql(command)

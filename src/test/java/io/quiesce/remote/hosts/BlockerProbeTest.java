@@ -51,9 +51,7 @@ class BlockerProbeTest {
 
     @Test
     void theHolderOfALockIsNamedOnceWhateverItIsCalled() {
-        host.file(
-                "/proc/locks",
-                """
+        host.file("/proc/locks", """
                 1: POSIX  ADVISORY  WRITE 4199999 08:01:1311 0 EOF
                 1: -> POSIX  ADVISORY  WRITE 4199998 08:01:1311 0 EOF
                 2: POSIX  ADVISORY  WRITE 4199999 08:01:1312 0 EOF

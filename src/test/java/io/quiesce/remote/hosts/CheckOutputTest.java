@@ -50,9 +50,7 @@ class CheckOutputTest {
 
     @Test
     void readsTheFields() {
-        CheckResult result = read(
-                2,
-                """
+        CheckResult result = read(2, """
                 \u001b[31m2 disks are down.\u001b[0m
                 object: osd.3: down on p2: since noon
                 object: 10.0.0.1:0/42

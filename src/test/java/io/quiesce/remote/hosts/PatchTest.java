@@ -37,11 +37,7 @@ class PatchTest {
     }
 
     private SimulatedHost debian(String dryRun) {
-        return host("debian")
-                .file("/dry", dryRun)
-                .program(
-                        "apt-get",
-                        """
+        return host("debian").file("/dry", dryRun).program("apt-get", """
                 case $* in *update) ;; -s*) cat /dry ;; *) echo "$DEBIAN_FRONTEND $*" >>$root/log ;; esac""");
     }
 
@@ -80,25 +76,17 @@ class PatchTest {
     }
 
     private static SimulatedHost withFree(SimulatedHost host, int usrKiB, int bootKiB) {
-        return host.program("wc", "exec /usr/bin/wc \"$@\"")
-                .program(
-                        "df",
-                        """
+        return host.program("wc", "exec /usr/bin/wc \"$@\"").program("df", """
                 case $2 in /usr) free=%d ;; *) free=%d ;; esac
-                printf '%%s\\n' 'Filesystem 1024-blocks Used Available Capacity Mounted on' "/dev/sda1 9 9 $free 9%% $2\""""
-                                .formatted(usrKiB, bootKiB));
+                printf '%%s\\n' 'Filesystem 1024-blocks Used Available Capacity Mounted on' "/dev/sda1 9 9 $free 9%% $2\"""".formatted(usrKiB, bootKiB));
     }
 
     @ParameterizedTest
     @CsvSource({"3537 kB, 3500, 0", "3537 kB, 3400, 1", "1.5 GB, 1000000, 1", "409 MB, 400000, 0"})
     void aptDownloadsWithoutInstallingAndChecksTheSpace(String growth, int freeKiB, int code) {
-        SimulatedHost host = withFree(debian(""), freeKiB, 0)
-                .program(
-                        "apt-get",
-                        """
+        SimulatedHost host = withFree(debian(""), freeKiB, 0).program("apt-get", """
                 case $* in *--print-uris*) echo 'After this operation, %s of additional disk space will be used.' ;;
-                -s*) ;; *) echo "$*" >>$root/log ;; esac"""
-                                .formatted(growth));
+                -s*) ;; *) echo "$*" >>$root/log ;; esac""".formatted(growth));
 
         assertThat(download(host).code()).isEqualTo(code);
         assertThat(host.read("/log").lines())
@@ -158,9 +146,7 @@ class PatchTest {
     @Test
     void dnfCountsWhatIsReplacedButNotWhatIsSkipped() {
         SimulatedHost host = host("rhel").program("apt-get", "exit 1").program("dnf", "cat /dry; exit 1");
-        host.file(
-                "/dry",
-                """
+        host.file("/dry", """
                 Dependencies resolved.
                  Package      Architecture   Version   Repository   Size
                 Upgrading:
@@ -183,22 +169,15 @@ class PatchTest {
     @ParameterizedTest
     @CsvSource({"0, 0, 1", "102, 0, 1", "103, 0, 2", "7, 7, 1", "107, 107, 1"})
     void zypperSucceedsIfItAsksForARebootAndRunsAgainAfterItsOwnUpdate(int first, int code, int updates) {
-        SimulatedHost host = host("sles")
-                .program(
-                        "zypper",
-                        """
-                case $* in *update) [ -s $root/log ] && code=0 || code=%d; echo update >>$root/log; exit $code ;; esac"""
-                                .formatted(first));
+        SimulatedHost host = host("sles").program("zypper", """
+                case $* in *update) [ -s $root/log ] && code=0 || code=%d; echo update >>$root/log; exit $code ;; esac""".formatted(first));
 
         assertThat(patch(host).code()).isEqualTo(code);
         assertThat(host.read("/log").lines()).hasSize(updates);
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             rhel | dnf    | 0   | 107 | Error in POSTTRANS scriptlet in rpm package kernel-core
             rhel | dnf    | 1   | 107 | >>> Non-critical error in %post scriptlet: shop-0:2-1.noarch
             sles | zypper | 102 | 107 | warning: %post(shop-2-1.noarch) scriptlet failed, exit status 1
@@ -226,10 +205,7 @@ class PatchTest {
 
     @Test
     void onlyInstalledPackagesOfTheStackAreCompared() {
-        SimulatedHost host = debian("")
-                .program(
-                        "dpkg-query",
-                        """
+        SimulatedHost host = debian("").program("dpkg-query", """
                 printf '%s\\n' 'ceph-osd 2 hold ok installed' 'ceph-mon 1 deinstall ok config-files' 'shop 2 install ok installed'""");
 
         List<String> now = Patch.installed(NODE, STACK, host).orElseThrow();
@@ -276,11 +252,7 @@ class PatchTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '#',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '#', quoteCharacter = '"', textBlock = """
             exit 0                                          # true
             cat /var/run/reboot-required                    # false
             exit 2                                          #
@@ -318,10 +290,7 @@ class PatchTest {
         SimulatedHost host = host("debian").program("uname", "echo n1").program("id", "echo 1000");
         assertThat(Boot.read(NODE, host).orElseThrow().lacks()).containsExactlyInAnyOrder(Boot.Lack.values());
 
-        host.program("id", "echo 0")
-                .program(
-                        "systemctl",
-                        """
+        host.program("id", "echo 0").program("systemctl", """
                 case $1 in is-*) echo degraded; exit 1 ;; *) echo 'data.mount loaded failed failed /data' ;; esac""");
         Boot boot = Boot.read(NODE, host).orElseThrow();
 

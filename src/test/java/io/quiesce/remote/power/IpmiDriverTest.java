@@ -48,10 +48,12 @@ class IpmiDriverTest {
     @ParameterizedTest
     @ValueSource(strings = {"ipmi-guid-rfc", "ipmi-guid-smbios", "ipmi-guid-ipmi"})
     void readsTheUuidInWhicheverOrderTheControllerSendsIt(String recorded) {
-        assertThat(ask(PowerRequest.UUID, exited(recorded))).isInstanceOfSatisfying(Exited.class, it -> assertThat(
-                        SystemUuid.findIn(it.out().text()))
-                .isPresent()
-                .isEqualTo(SystemUuid.findIn("9f1c2d3e-4a5b-4c6d-8e7f-a0b1c2d3e4f5")));
+        assertThat(ask(PowerRequest.UUID, exited(recorded)))
+                .isInstanceOfSatisfying(
+                        Exited.class,
+                        it -> assertThat(SystemUuid.findIn(it.out().text()))
+                                .isPresent()
+                                .isEqualTo(SystemUuid.findIn("9f1c2d3e-4a5b-4c6d-8e7f-a0b1c2d3e4f5")));
     }
 
     @Test
@@ -90,8 +92,10 @@ class IpmiDriverTest {
     })
     void anUnexpectedAnswerLeavesTheOutcomeUnknown(PowerRequest request, String recorded) {
         assertThat(ask(request, exited(recorded)))
-                .isInstanceOfSatisfying(ConnectionLost.class, it -> assertThat(it.why())
-                        .contains(exited(recorded).out().text().strip()));
+                .isInstanceOfSatisfying(
+                        ConnectionLost.class,
+                        it -> assertThat(it.why())
+                                .contains(exited(recorded).out().text().strip()));
     }
 
     @ParameterizedTest
@@ -135,8 +139,9 @@ class IpmiDriverTest {
     void afterAnyOtherFailureARequestMayHaveBeenHeard(String printed) {
         Exited failed = new Exited(1, Output.EMPTY, Output.of(printed));
 
-        assertThat(ask(PowerRequest.ON, failed)).isInstanceOfSatisfying(ConnectionLost.class, it -> assertThat(it.why())
-                .contains("ended with 1", printed));
+        assertThat(ask(PowerRequest.ON, failed))
+                .isInstanceOfSatisfying(
+                        ConnectionLost.class, it -> assertThat(it.why()).contains("ended with 1", printed));
         assertThat(Power.state(ask(PowerRequest.STATE, failed))).isInstanceOf(PowerState.PowerUnknown.class);
     }
 

@@ -58,8 +58,9 @@ class MagicPacketTest {
     @Test
     void saysThatNoPacketCouldBeSent() {
         assertThat(power("nowhere.invalid").switchOn(N1))
-                .isInstanceOfSatisfying(NotSent.class, it -> assertThat(it.why())
-                        .contains("no magic packet could be sent to nowhere.invalid"));
+                .isInstanceOfSatisfying(
+                        NotSent.class,
+                        it -> assertThat(it.why()).contains("no magic packet could be sent to nowhere.invalid"));
     }
 
     private Power power(String broadcast) {

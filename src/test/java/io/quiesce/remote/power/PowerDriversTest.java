@@ -108,9 +108,7 @@ class PowerDriversTest {
 
     @Test
     void takesNoSystemFromTheFirstPageOfMany() {
-        bmc.answers(
-                SYSTEMS,
-                """
+        bmc.answers(SYSTEMS, """
                 {"Members": [{"@odata.id": "/redfish/v1/Systems/1"}], "Members@odata.nextLink": "/redfish/v1/Systems?$skip=1"}
                 """);
 

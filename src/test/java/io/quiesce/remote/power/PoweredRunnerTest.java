@@ -106,8 +106,9 @@ final class PoweredRunnerTest extends CommandRunnerContract {
         var result = runner.run(N1, Command.power("a", "power on", PATIENT));
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(result).isInstanceOfSatisfying(NotStarted.class, it -> assertThat(it.reason())
-                .isEqualTo(Reason.CANCELLED));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        NotStarted.class, it -> assertThat(it.reason()).isEqualTo(Reason.CANCELLED));
     }
 
     @Test

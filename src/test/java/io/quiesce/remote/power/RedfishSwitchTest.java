@@ -184,12 +184,7 @@ class RedfishSwitchTest {
     @ParameterizedTest
     @ValueSource(ints = {400, 403, 404, 405, 409, 503})
     void aResetThatTheControllerRejectsIsARefusal(int status) {
-        bmc.takesResets(
-                "1",
-                exchange -> SimulatedBmc.json(
-                        exchange,
-                        status,
-                        """
+        bmc.takesResets("1", exchange -> SimulatedBmc.json(exchange, status, """
                 {"error": {"message": "See @Message.ExtendedInfo", "@Message.ExtendedInfo":
                  [{"MessageId": "iLO.2.14.InvalidOperationForSystemState"}]}}
                 """));
@@ -205,8 +200,10 @@ class RedfishSwitchTest {
     void afterAnErrorOfTheControllerNobodyKnowsWhatItDid(int status) {
         bmc.takesResets("1", exchange -> exchange.sendResponseHeaders(status, -1));
 
-        assertThat(power().forceOff(N1)).isInstanceOfSatisfying(Unclear.class, it -> assertThat(it.why())
-                .endsWith("answered %d to %s".formatted(status, RESET)));
+        assertThat(power().forceOff(N1))
+                .isInstanceOfSatisfying(
+                        Unclear.class,
+                        it -> assertThat(it.why()).endsWith("answered %d to %s".formatted(status, RESET)));
         assertThat(bmc.resets).hasSize(1);
     }
 

@@ -48,8 +48,7 @@ public final class SimulatedIpmitool {
                 cat '%s'/$name.stdout
                 cat '%s'/$name.stderr >&2
                 exit $(cat '%s'/$name.rc)
-                """
-                .formatted(folder, outputs(), outputs(), outputs());
+                """.formatted(folder, outputs(), outputs(), outputs());
     }
 
     private static Path outputs() {

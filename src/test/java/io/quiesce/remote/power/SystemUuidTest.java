@@ -112,13 +112,11 @@ class SystemUuidTest {
 
     @Test
     void isFoundBehindRemarksOfTheProgram() {
-        String said =
-                """
+        String said = """
                 # SMBIOS implementations newer than version 3.2.0 are not
                 # fully supported by this version of dmidecode.
                 %s
-                """
-                        .formatted(SPELLED);
+                """.formatted(SPELLED);
 
         assertThat(List.of(said, "System GUID  : " + SPELLED + "\nTimestamp    : 01/13/1970 21:42:59\n"))
                 .allSatisfy(text -> assertThat(uuid(text)).isPresent().isEqualTo(uuid(SPELLED)));

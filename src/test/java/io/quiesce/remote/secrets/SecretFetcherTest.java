@@ -58,11 +58,7 @@ class SecretFetcherTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '#',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
             no-such-program-zq # MISSING
             echo zq-leak; echo zq-leak >&2; exit 2 # FAILED
             echo # EMPTY

@@ -49,8 +49,9 @@ class ExecBench {
                     long between = System.nanoTime();
                     int exit = exec(client);
                     long end = System.nanoTime();
-                    assertThat(result).isInstanceOfSatisfying(Exited.class, it -> assertThat(it.code())
-                            .isZero());
+                    assertThat(result)
+                            .isInstanceOfSatisfying(
+                                    Exited.class, it -> assertThat(it.code()).isZero());
                     assertThat(exit).isZero();
                     if (round >= WARM_UP) {
                         tuned.add(between - begin);
@@ -61,20 +62,14 @@ class ExecBench {
         }
 
         double ratio = median(plain) / median(tuned);
-        System.out.printf(
-                Locale.ROOT,
-                """
+        System.out.printf(Locale.ROOT, """
 
                 a command that does nothing, on an open session of a lab node, median of %d
                 tuned sockets                  %8.1f ms
                 sshj as it comes               %8.1f ms
                 ratio                          %8.1f
 
-                """,
-                ROUNDS,
-                median(tuned),
-                median(plain),
-                ratio);
+                """, ROUNDS, median(tuned), median(plain), ratio);
         assertThat(ratio).isGreaterThan(1);
     }
 

@@ -42,9 +42,12 @@ final class ExpectedMachineOverSshIT extends OneSshNode {
                 new ExpectedMachine(real.id(), "*", real.bootId()),
                 new ExpectedMachine(real.id(), real.name(), "$(touch started)"));
 
-        assertThat(others).map(this::launchOn).allSatisfy(result -> assertThat(result)
-                .isInstanceOfSatisfying(
-                        NotStarted.class, unsent -> assertThat(unsent.reason()).isEqualTo(Reason.WRONG_MACHINE)));
+        assertThat(others)
+                .map(this::launchOn)
+                .allSatisfy(result -> assertThat(result)
+                        .isInstanceOfSatisfying(
+                                NotStarted.class,
+                                unsent -> assertThat(unsent.reason()).isEqualTo(Reason.WRONG_MACHINE)));
 
         assertThat(server.home.resolve("started")).doesNotExist();
         assertThat(server.home.resolve(Command.JOB_FOLDER)).doesNotExist();

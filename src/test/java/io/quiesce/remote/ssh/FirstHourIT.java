@@ -195,15 +195,13 @@ class FirstHourIT {
 
     /** Writes an inventory, and returns the option that names it. */
     private String inventory(String... nodes) throws IOException {
-        String text =
-                """
+        String text = """
                 quiesce:
                   ssh:
                     known-hosts: known_hosts
                     jump: [{ address: 127.0.0.1, port: %d, user: dash, identity: %s }]
                   clusters: [{ name: web, stack: hosts, nodes: [%s] }]
-                """
-                        .formatted(bastion.port(), bastion.identity(), String.join(", ", nodes));
+                """.formatted(bastion.port(), bastion.identity(), String.join(", ", nodes));
         return "--inventory=" + Files.writeString(folder.resolve("inventory.yml"), text);
     }
 

@@ -20,8 +20,9 @@ class FloodBench {
         try (Floods floods = new Floods(directory)) {
             List<Floods.Answer> answers = floods.runOnNodes(1, "read", 1_200, 64, Floods.zeroes(10 * GIBIBYTE));
 
-            assertThat(answers).singleElement().satisfies(answer -> assertThat(answer.bytes())
-                    .isEqualTo(10 * GIBIBYTE));
+            assertThat(answers)
+                    .singleElement()
+                    .satisfies(answer -> assertThat(answer.bytes()).isEqualTo(10 * GIBIBYTE));
             System.out.printf("%n10 GiB from one node, 64 MiB of heap: %s%n%n", floods.summary());
         }
     }

@@ -88,9 +88,11 @@ class IpmiOnManagementHostIT {
     @Test
     void aWrongPasswordIsARefusal() {
         assertThat(new Power(runner("wr0ng", management.port())).switchOn(N1))
-                .isInstanceOfSatisfying(SwitchResult.SwitchRefused.class, it -> assertThat(it.why())
-                        .contains(
-                                "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable"));
+                .isInstanceOfSatisfying(
+                        SwitchResult.SwitchRefused.class,
+                        it -> assertThat(it.why())
+                                .contains(
+                                        "the BMC at 10.1.1.1 refused the login of 'adm' as administrator, or is unreachable"));
     }
 
     @Test

@@ -25,8 +25,7 @@ class KeyscanIT {
             Files.writeString(ipmitool, "#!/bin/sh\n[ \"$IPMI_PASSWORD\" = planted ] && echo Chassis Power is on\n");
             Files.setPosixFilePermissions(ipmitool, PosixFilePermissions.fromString("rwx------"));
             Files.writeString(folder.resolve("bmc"), "planted");
-            String text =
-                    """
+            String text = """
                     quiesce:
                       ssh: { identity: id, known-hosts: known_hosts }
                       clusters:
@@ -36,8 +35,7 @@ class KeyscanIT {
                             - name: n
                               address: 127.0.0.1:%d
                               power: { ipmi: { address: 127.0.0.1, user: a, password-file: bmc, through: "m@127.0.0.1:%d" } }
-                    """
-                            .formatted(node.port(), management.port());
+                    """.formatted(node.port(), management.port());
             String inventory = "--inventory=" + Files.writeString(folder.resolve("inventory.yml"), text);
 
             assertThat(bmc(inventory, "remedy")).contains("inventory keyscan");
@@ -54,18 +52,15 @@ class KeyscanIT {
     void twoMachinesUnderOneNameAreNotBothTrusted(@TempDir Path folder) throws Exception {
         try (SshServerFixture servers = new SshServerFixture(folder)) {
             Files.writeString(folder.resolve("config"), "HostKeyAlias shared\nGlobalKnownHostsFile none\n");
-            String text =
-                    """
+            String text = """
                     quiesce:
                       ssh: { config: config, identity: id, agent: false, known-hosts: known_hosts }
                       clusters:
                         - name: c
                           stack: hosts
                           nodes: [{ name: a, address: "127.0.0.1:%d" }, { name: b, address: "127.0.0.1:%d" }]
-                    """
-                            .formatted(
-                                    servers.startUnknown("a").port(),
-                                    servers.startUnknown("b").port());
+                    """.formatted(
+                    servers.startUnknown("a").port(), servers.startUnknown("b").port());
             String inventory = "--inventory=" + Files.writeString(folder.resolve("inventory.yml"), text);
 
             Session scan = Session.typing("yes\n", "inventory", "keyscan", inventory);

@@ -43,8 +43,10 @@ final class LaunchReplyTest {
     void outputTruncatedOnTheNodeHasNoHash() {
         LaunchReply reply = reply("quiesce started\nquiesce exited 0 900 - 0 " + SHA + "\nab\n", "");
 
-        assertThat(reply).isInstanceOfSatisfying(LaunchReply.JobExited.class, e -> assertThat(e.out())
-                .isEqualTo(new Output("ab\n", 900, "", true)));
+        assertThat(reply)
+                .isInstanceOfSatisfying(
+                        LaunchReply.JobExited.class,
+                        e -> assertThat(e.out()).isEqualTo(new Output("ab\n", 900, "", true)));
     }
 
     @Test

@@ -110,8 +110,10 @@ final class LiveOutputOverSshIT extends OneSshNode {
 
         CommandResult result = runner.run(NODE, poll.withDeadline(PATIENCE));
 
-        assertThat(result).isInstanceOfSatisfying(ConnectionLost.class, lost -> assertThat(lost.hasEnded())
-                .isTrue());
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        ConnectionLost.class,
+                        lost -> assertThat(lost.hasEnded()).isTrue());
         assertThat(server.home.resolve("started")).doesNotExist();
     }
 

@@ -113,8 +113,9 @@ final class ManyDeadPeersIT {
         Duration allAfter = Duration.ofNanos(System.nanoTime() - begin);
 
         assertThat(healthy).isInstanceOf(Exited.class);
-        assertThat(results).hasSize(DEAD).allSatisfy((target, result) -> assertThat(result)
-                .isInstanceOf(NotStarted.class));
+        assertThat(results)
+                .hasSize(DEAD)
+                .allSatisfy((target, result) -> assertThat(result).isInstanceOf(NotStarted.class));
         // connecting to all, four at a time, would take ten times SILENCE
         assertThat(healthyAfter).isLessThan(SILENCE.multipliedBy(6));
         assertThat(allAfter).isLessThan(SILENCE.multipliedBy(8));

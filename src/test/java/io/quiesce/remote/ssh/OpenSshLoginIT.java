@@ -382,10 +382,7 @@ class OpenSshLoginIT extends InventoryFolder {
 
     /** The lines come first, so they override the settings that lead to the server. */
     private Inventory inventory(String lines, String ssh) throws IOException {
-        Path config = Files.writeString(
-                keys.resolve("config"),
-                lines
-                        + """
+        Path config = Files.writeString(keys.resolve("config"), lines + """
 
                         Host *
                           HostName 127.0.0.1
@@ -395,8 +392,7 @@ class OpenSshLoginIT extends InventoryFolder {
                           IdentityAgent none
                           UserKnownHostsFile known_hosts
                           GlobalKnownHostsFile none
-                        """
-                                .formatted(server.port()));
+                        """.formatted(server.port()));
         return read(yaml("config: " + config + ", " + ssh, "node"));
     }
 

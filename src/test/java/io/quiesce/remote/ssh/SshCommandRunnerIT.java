@@ -184,8 +184,9 @@ final class SshCommandRunnerIT extends RealNodeContract {
                         like,
                         Command.readOnly(newId(), "cat", PATIENT).withInput("read from standard input")))
                 .isEqualTo(printed("read from standard input"));
-        assertThat(management.received).singleElement().satisfies(line -> assertThat(line)
-                .doesNotContain("sudo", "read from standard input"));
+        assertThat(management.received)
+                .singleElement()
+                .satisfies(line -> assertThat(line).doesNotContain("sudo", "read from standard input"));
         assertThat(bastion.logins).containsExactly("jumper");
     }
 
@@ -283,8 +284,9 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void aServerThatLetsNobodyRunACommandIsNamed() {
         server.allowChannels(0);
 
-        assertThat(read("true")).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.why())
-                .contains("MaxSessions"));
+        assertThat(read("true"))
+                .isInstanceOfSatisfying(
+                        NotStarted.class, not -> assertThat(not.why()).contains("MaxSessions"));
     }
 
     @Test
@@ -406,8 +408,10 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
         await().atMost(10, TimeUnit.SECONDS).until(() -> server.sessions() == 0);
         assertThat(server.kept()).isEmpty();
-        await().atMost(10, TimeUnit.SECONDS).until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(t -> t.getName().startsWith("sshj") && t.getName().contains(":" + server.port() + "-")));
+        await().atMost(10, TimeUnit.SECONDS)
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(t ->
+                                t.getName().startsWith("sshj") && t.getName().contains(":" + server.port() + "-")));
     }
 
     @Test
@@ -604,8 +608,9 @@ final class SshCommandRunnerIT extends RealNodeContract {
             port = full.getLocalPort();
             servers.put("away", port, servers.identityFile(), Optional.empty());
 
-            assertThat(readOn("away", "true")).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.reason())
-                    .isEqualTo(Reason.UNREACHABLE));
+            assertThat(readOn("away", "true"))
+                    .isInstanceOfSatisfying(
+                            NotStarted.class, not -> assertThat(not.reason()).isEqualTo(Reason.UNREACHABLE));
         }
     }
 

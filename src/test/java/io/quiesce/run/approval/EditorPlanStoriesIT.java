@@ -48,8 +48,9 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
         Desk.Answer answer = plan(person, runbook, cluster);
         assertThat(answer.status()).as(answer.message()).isEqualTo(201);
         StoryRun run = storyOf(answer.body().path("id").asText(), cluster);
-        run.until("the plan", () -> run.column("select state from run where id = ?")
-                .contains("planned"));
+        run.until(
+                "the plan",
+                () -> run.column("select state from run where id = ?").contains("planned"));
         return run;
     }
 
@@ -192,8 +193,7 @@ class EditorPlanStoriesIT extends ReservedClusterStory {
         String own = planned(editor, SHUTDOWN, "hosts").id();
         String shortId = own.substring(0, 8);
         String foreign = shortId + "-other";
-        String copy =
-                """
+        String copy = """
                 insert into run (id, person, is_turn, definition_id, runbook, cluster, node, kind, routine, reason, state, started_at)
                 select ?, 'olga', is_turn, definition_id, runbook, cluster, node, kind, routine, reason, state, started_at
                 from run where id = ?""";

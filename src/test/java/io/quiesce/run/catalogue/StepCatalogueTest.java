@@ -40,8 +40,9 @@ class StepCatalogueTest {
         assertThat(SHEEP.inputs())
                 .extracting(StepInput::name)
                 .containsExactly("meadow", "within", "if", "tail", "pens");
-        assertThat(SHEEP.input("within")).get().satisfies(input -> assertThat(input.defaultValue())
-                .isEqualTo("PT1M"));
+        assertThat(SHEEP.input("within"))
+                .get()
+                .satisfies(input -> assertThat(input.defaultValue()).isEqualTo("PT1M"));
         assertThat(SHEEP.input("wolf")).isEmpty();
     }
 

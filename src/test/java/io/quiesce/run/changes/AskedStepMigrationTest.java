@@ -30,11 +30,8 @@ class AskedStepMigrationTest {
     }
 
     private static void insert(JdbcClient jdbc, String node, String kind, String detail) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         insert into open_change (root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at)
-                        values ('run-1', 'east', ?, ?, 'ledger', '', ?, '', '', current_timestamp)""")
-                .params(node, kind, detail)
-                .update();
+                        values ('run-1', 'east', ?, ?, 'ledger', '', ?, '', '', current_timestamp)""").params(node, kind, detail).update();
     }
 }

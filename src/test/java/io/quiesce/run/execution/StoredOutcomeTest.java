@@ -44,8 +44,7 @@ class StoredOutcomeTest {
 
     @Test
     void aFailureThatAnEarlierReleaseKeptIsReadToo() {
-        String kept =
-                """
+        String kept = """
                 {"variables":{},"shown":{},"failure":{"step":"Stop services","node":"n1","command":"service x stop",
                 "output":"","text":"It did not stop.","whatSkipMeans":"It goes on.","objects":["x","y"]}}
                 """;

@@ -30,9 +30,7 @@ class WorkPollTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
             QUEUED,    ,       workers
             RUNNING,   ours,   workers
             RUNNING,   theirs, workers
@@ -65,9 +63,7 @@ class WorkPollTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
             ,     3, false, executor
             -100, 3, false, executor
             500,  3, false, executor

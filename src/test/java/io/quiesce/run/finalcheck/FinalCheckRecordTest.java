@@ -15,10 +15,7 @@ class FinalCheckRecordTest {
 
     /** An earlier run is its purpose, its nodes, and how its final check ended. The newest comes first. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         # nodes | earlier runs                                | undone
         ab      | SHUT_DOWN ab none, TAKE_OUT a clean         | SHUT_DOWN ab none
         a       | TAKE_OUT b clean, TAKE_OUT a clean          | TAKE_OUT a clean

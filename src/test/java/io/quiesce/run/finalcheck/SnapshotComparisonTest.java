@@ -29,10 +29,7 @@ class SnapshotComparisonTest {
             Map.of());
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         # placement | before | after | unread | intended | verdicts
         FIXED       | a      | a     |        |          | same
         FIXED       | a      | b     |        |          | lost
@@ -60,10 +57,7 @@ class SnapshotComparisonTest {
 
     /** A result is its status and its objects. An object with an at sign also names a node. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         # before       | after                 | intended | verdict
         OK             | OK                    |          | same
         OK             | WARNING               |          | lost
@@ -113,10 +107,7 @@ class SnapshotComparisonTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     # subject | after     | intended | problem                                    | state
     cluster   | WARNING x |          | the check Health has got worse (Slow)      | Slow. New: x.
     b         | UNKNOWN   |          | the check Health on b is inconclusive (Slow)   | Slow.

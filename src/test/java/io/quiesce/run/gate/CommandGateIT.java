@@ -115,8 +115,11 @@ class CommandGateIT {
                 runbook()
                         .change("drawn first")
                         .orElse(refused -> {})
-                        .parallel("parallelGateway", one -> one.call("asking"), other -> other.change("drawn beside")
-                                .orElse(refused -> refused.ask("Task_Refused", "ok"))),
+                        .parallel(
+                                "parallelGateway",
+                                one -> one.call("asking"),
+                                other -> other.change("drawn beside")
+                                        .orElse(refused -> refused.ask("Task_Refused", "ok"))),
                 asking);
 
         run.awaitTask(APPROVE);

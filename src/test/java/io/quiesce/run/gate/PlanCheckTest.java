@@ -248,13 +248,9 @@ class PlanCheckTest {
     @Test
     void aChangeThatWasSentUnderAnEarlierPlanMayBeAskedForItsResult() {
         approve();
-        kept.jdbc()
-                .sql(
-                        """
+        kept.jdbc().sql("""
                 insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line, input, sent_at)
-                values ('command', ?, 'work', 'Task_Stop', 'olga', 'test-ovs', 'n1', 'act', 'stop old', '', current_timestamp)""")
-                .param(RUN)
-                .update();
+                values ('command', ?, 'work', 'Task_Stop', 'olga', 'test-ovs', 'n1', 'act', 'stop old', '', current_timestamp)""").param(RUN).update();
 
         assertThatCode(() -> send("n1", "stop old")).doesNotThrowAnyException();
         assertThatRefusal(() -> send("n2", "stop old")).hasReason(GateRefusal.NOT_IN_PLAN);
@@ -276,10 +272,8 @@ class PlanCheckTest {
 
     /** Approves a plan without permits, as earlier releases stored it. */
     private void approveReleased(String cluster, boolean listsEveryCommand, String preflight) {
-        String body =
-                """
-                {"cluster":"%s","hash":"off","acts":[],"findings":[],"drawn":[],"listsEveryCommand":%s}"""
-                        .formatted(cluster, listsEveryCommand);
+        String body = """
+                {"cluster":"%s","hash":"off","acts":[],"findings":[],"drawn":[],"listsEveryCommand":%s}""".formatted(cluster, listsEveryCommand);
         planHash = PlanDocument.parse(body).fingerprint(OffPlan.class);
         plans.save(RUN, cluster, planHash, body, preflight);
         plans.approve(RUN, "olga");

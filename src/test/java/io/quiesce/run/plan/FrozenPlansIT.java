@@ -52,8 +52,9 @@ class FrozenPlansIT {
                 })
                 .list();
 
-        assertThat(plans).hasSizeGreaterThan(3).allSatisfy(plan -> assertThat(plan.getValue())
-                .isEqualTo(plan.getKey()));
+        assertThat(plans)
+                .hasSizeGreaterThan(3)
+                .allSatisfy(plan -> assertThat(plan.getValue()).isEqualTo(plan.getKey()));
     }
 
     private static Class<? extends PreflightResult> typeOf(String cluster, PlanDocument plan) {

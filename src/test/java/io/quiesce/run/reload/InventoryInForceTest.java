@@ -86,12 +86,9 @@ class InventoryInForceTest {
     }
 
     private void insertLock(String key, String cluster, String runId) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at, state)
-                        values (?, ?, ?, 'r', 'p', '', '{}', current_timestamp, 'held')""")
-                .params(key, cluster, runId)
-                .update();
+                        values (?, ?, ?, 'r', 'p', '', '{}', current_timestamp, 'held')""").params(key, cluster, runId).update();
     }
 
     private void release(String runId) {

@@ -18,9 +18,7 @@ public final class InventoryOnDisk {
                 quiesce:
                   ssh: { identity: '%1$s/no-identity', known-hosts: '%1$s/no-known-hosts' }
                   clusters:
-                """
-                        .formatted(Path.of("src/test/resources/engine").toAbsolutePath())
-                + String.join("", parts);
+                """.formatted(Path.of("src/test/resources/engine").toAbsolutePath()) + String.join("", parts);
     }
 
     /** @param nodes each as {@code name:port} */

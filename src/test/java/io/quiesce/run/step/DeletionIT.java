@@ -89,8 +89,10 @@ class DeletionIT extends EngineWithToldSteps {
         assertThat(runs.workState(run)).isEqualTo("CANCELLED");
         assertThat(leaseState()).isEqualTo("cleaning");
         // cleaning up waits for the step that is still in flight
-        await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> nodes.stopped().stream()
-                .noneMatch(stopped -> stopped.id().equals(Origin.runPrefix(run))));
+        await().during(Duration.ofSeconds(1))
+                .atMost(PATIENCE)
+                .until(() -> nodes.stopped().stream()
+                        .noneMatch(stopped -> stopped.id().equals(Origin.runPrefix(run))));
         assertThatThrownBy(() -> lease("another run"))
                 .isInstanceOf(ClusterLockedException.class)
                 .hasMessageContaining(run);

@@ -193,8 +193,9 @@ class TakeOverIT extends EngineWithToldSteps {
         hang.awaitBegun(1);
 
         late.letGo();
-        await().during(Duration.ofMillis(500)).atMost(PATIENCE).until(() -> runs.workState(run)
-                .equals("RUNNING"));
+        await().during(Duration.ofMillis(500))
+                .atMost(PATIENCE)
+                .until(() -> runs.workState(run).equals("RUNNING"));
         hang.letGo();
 
         runs.awaitTask(run, "Task_After");
@@ -246,8 +247,9 @@ class TakeOverIT extends EngineWithToldSteps {
         assertThat(refused).allSatisfy((table, outcome) -> assertThat(outcome).isEqualTo("superseded"));
         assertThat(writes.keySet())
                 .allSatisfy(table -> assertThat(rows(table, run)).as(table).isZero());
-        await().during(Duration.ofMillis(500)).atMost(PATIENCE).until(() -> notes(jdbc, run)
-                .isEmpty());
+        await().during(Duration.ofMillis(500))
+                .atMost(PATIENCE)
+                .until(() -> notes(jdbc, run).isEmpty());
         assertThat(runs.workState(run)).as("it is not broken, but another's").isEqualTo("RUNNING");
         runtime.deleteProcessInstance(run, "the test is over");
     }
@@ -346,8 +348,9 @@ class TakeOverIT extends EngineWithToldSteps {
 
         tasks.complete(runs.awaitTask(run, "Task_Before").getId());
         runs.awaitWorkState(run, "QUEUED");
-        await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> steps.asked("after another")
-                .isEmpty());
+        await().during(Duration.ofSeconds(1))
+                .atMost(PATIENCE)
+                .until(() -> steps.asked("after another").isEmpty());
         jdbc.sql("update work set owner = null where id = 'another work'").update();
 
         runs.awaitOver(run);
@@ -367,8 +370,9 @@ class TakeOverIT extends EngineWithToldSteps {
                 return Outcome.done();
             }
             before.addAll(nodes.stopped());
-            List.of("heard", "overtaken").forEach(what -> context.runner()
-                    .run(NODE, Command.change(what, "touch " + what, Duration.ofSeconds(5))));
+            List.of("heard", "overtaken")
+                    .forEach(what ->
+                            context.runner().run(NODE, Command.change(what, "touch " + what, Duration.ofSeconds(5))));
             return hang.run(context);
         });
         var subProcess = Bpmn.createExecutableProcess("overtaken")

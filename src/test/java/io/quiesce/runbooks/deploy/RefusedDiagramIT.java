@@ -80,9 +80,11 @@ class RefusedDiagramIT {
         Map<String, String> broken = Shipped.swapped(misspelled, DIAGRAM, " camunda:historyTimeToLive=\"P180D\"", "");
 
         assertThatThrownBy(() -> deployment(broken).deploy())
-                .isInstanceOfSatisfying(DeploymentRefusedException.class, refused -> assertThat(refused.violations())
-                        .extracting(Violation::rule)
-                        .containsExactlyInAnyOrder(Rule.UNKNOWN_STEP, Rule.HISTORY_TIME_TO_LIVE))
+                .isInstanceOfSatisfying(
+                        DeploymentRefusedException.class,
+                        refused -> assertThat(refused.violations())
+                                .extracting(Violation::rule)
+                                .containsExactlyInAnyOrder(Rule.UNKNOWN_STEP, Rule.HISTORY_TIME_TO_LIVE))
                 .hasMessageStartingWith("Deployment refused; the current version stays in use. 2 problems:")
                 .hasMessageContaining(DIAGRAM
                         + ", Task_AssessRecovery [unknown-step]: There is no step named 'assesRecovery'."

@@ -104,8 +104,9 @@ class ReplacedEditStoriesIT extends Story<ScriptedHosts> {
         assertThat(answer.at("/warnings/0/removedSteps").toString()).isEqualTo("[\"Flush <disks>\"]");
         assertThat(page("approver", page))
                 .containsSubsequence("no longer run", "Flush &lt;disks&gt;", "Removed from", "Release this runbook");
-        assertThat(AuditInMemory.entries(jdbc, AuditKind.DEPLOYED)).anyMatch(entry -> entry.text()
-                .contains("released version %d, and removes Flush <disks>".formatted(edit)));
+        assertThat(AuditInMemory.entries(jdbc, AuditKind.DEPLOYED))
+                .anyMatch(entry ->
+                        entry.text().contains("released version %d, and removes Flush <disks>".formatted(edit)));
         assertThat(tryToStart(SHUTDOWN, Map.of()).message()).contains("is not released", page);
         assertThat(unattended("hosts", SHUTDOWN)).isEqualTo(edit);
 

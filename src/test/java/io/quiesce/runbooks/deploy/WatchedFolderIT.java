@@ -152,9 +152,11 @@ class WatchedFolderIT {
         assertThat(log.getAll())
                 .containsOnlyOnce("The runbook " + bad + " in " + watched + " is not deployed:")
                 .containsOnlyOnce(problem);
-        assertThat(List.of(rest.front(), rest.frontForAnEditor())).allSatisfy(front -> assertThat(front)
-                .contains(
-                        "The runbook " + bad + " in " + watched + " is not deployed:", problem.replace("'", "&#39;")));
+        assertThat(List.of(rest.front(), rest.frontForAnEditor()))
+                .allSatisfy(front -> assertThat(front)
+                        .contains(
+                                "The runbook " + bad + " in " + watched + " is not deployed:",
+                                problem.replace("'", "&#39;")));
         assertThat(rest.front()).contains(">Clusters<");
         assertThat(rest.frontForAnEditor()).doesNotContain(">Clusters<");
 
@@ -255,10 +257,12 @@ class WatchedFolderIT {
                 .deploy(DeploymentSource.SHIPPED, Shipped.RUNBOOKS.get(0), Map.of());
 
         assertThat(outcome)
-                .isInstanceOfSatisfying(DeploymentOutcome.Undeployable.class, refused -> assertThat(refused.why())
-                        .singleElement()
-                        .asString()
-                        .startsWith("Internal error: java.lang.NullPointerException"));
+                .isInstanceOfSatisfying(
+                        DeploymentOutcome.Undeployable.class,
+                        refused -> assertThat(refused.why())
+                                .singleElement()
+                                .asString()
+                                .startsWith("Internal error: java.lang.NullPointerException"));
     }
 
     @Test

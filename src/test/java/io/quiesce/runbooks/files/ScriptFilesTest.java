@@ -107,11 +107,7 @@ class ScriptFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     scripts/none.sh    | true              | 'scripts/none.sh' is not in the deployment
                     scripts/../x.sh    | true              | has no valid name
                     scripts//x.sh      | true              | has no valid name

@@ -99,8 +99,9 @@ class DeploymentLimitsTest {
                 folder.resolve("deep.bpmn"), LargeDeployments.nested(2_000).get(Xml.FILE));
 
         assertThat(FolderFiles.readAll(folder).contents().get("deep.bpmn"))
-                .isInstanceOfSatisfying(FolderFileContent.Unusable.class, unusable -> assertThat(unusable.why())
-                        .contains("256 levels of nested XML elements"));
+                .isInstanceOfSatisfying(
+                        FolderFileContent.Unusable.class,
+                        unusable -> assertThat(unusable.why()).contains("256 levels of nested XML elements"));
     }
 
     @Test

@@ -61,8 +61,7 @@ class DrawnActionTest {
     /** Editors draw links in place of long flows. */
     @Test
     void areFoundBehindALink() {
-        String diagram =
-                """
+        String diagram = """
                 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
                     xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="x">
                   <process id="x" isExecutable="true">

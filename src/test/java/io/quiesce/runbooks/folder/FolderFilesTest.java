@@ -60,8 +60,10 @@ class FolderFilesTest {
         Files.write(folder.resolve("x.bpmn"), new byte[6 * 1024 * 1024]);
 
         assertThat(FolderFiles.readAll(folder).contents().get("x.bpmn"))
-                .isInstanceOfSatisfying(FolderFileContent.Unusable.class, large -> assertThat(large.why())
-                        .startsWith("It exceeds the limit of 5,242,880 bytes in one diagram or form."));
+                .isInstanceOfSatisfying(
+                        FolderFileContent.Unusable.class,
+                        large -> assertThat(large.why())
+                                .startsWith("It exceeds the limit of 5,242,880 bytes in one diagram or form."));
     }
 
     @Test
@@ -83,12 +85,15 @@ class FolderFilesTest {
         FolderFiles files = FolderFiles.readAll(folder);
 
         assertThat(files.contents().get("good.bpmn"))
-                .isInstanceOfSatisfying(FolderFileContent.DecodedText.class, good -> assertThat(good.text())
-                        .isEqualTo("<ü/>"));
+                .isInstanceOfSatisfying(
+                        FolderFileContent.DecodedText.class,
+                        good -> assertThat(good.text()).isEqualTo("<ü/>"));
         assertThat(files.contents().get("latin.bpmn"))
-                .isInstanceOfSatisfying(FolderFileContent.Unusable.class, latin -> assertThat(latin.why())
-                        .startsWith("It is not valid UTF-8: line 1 has the invalid byte FC.")
-                        .endsWith(" Save it as UTF-8."));
+                .isInstanceOfSatisfying(
+                        FolderFileContent.Unusable.class,
+                        latin -> assertThat(latin.why())
+                                .startsWith("It is not valid UTF-8: line 1 has the invalid byte FC.")
+                                .endsWith(" Save it as UTF-8."));
     }
 
     @Test
@@ -97,9 +102,11 @@ class FolderFilesTest {
         Files.createSymbolicLink(link, link);
 
         assertThat(FolderFiles.readAll(folder).contents().get("x.bpmn"))
-                .isInstanceOfSatisfying(FolderFileContent.Unusable.class, loop -> assertThat(loop.why())
-                        .startsWith("It cannot be read: ")
-                        .contains(link.toString()));
+                .isInstanceOfSatisfying(
+                        FolderFileContent.Unusable.class,
+                        loop -> assertThat(loop.why())
+                                .startsWith("It cannot be read: ")
+                                .contains(link.toString()));
     }
 
     @Test

@@ -140,8 +140,9 @@ class FolderRunbooksTest {
                 .filter(one -> !one.isMadeFromScripts())
                 .toList();
         assertThat(drawn).extracting(FolderRunbook::runbook).isEqualTo(Shipped.RUNBOOKS);
-        assertThat(drawn).allSatisfy(one -> assertThat(one.files())
-                .isEqualTo(one.runbook().resources()));
+        assertThat(drawn)
+                .allSatisfy(
+                        one -> assertThat(one.files()).isEqualTo(one.runbook().resources()));
         assertThat(faults()).isEmpty();
     }
 

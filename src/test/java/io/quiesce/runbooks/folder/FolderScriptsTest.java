@@ -91,8 +91,9 @@ class FolderScriptsTest {
         write("scripts/other.sh", "false");
 
         assertThat(found().runbooks()).hasSize(1);
-        assertThat(found().faults()).singleElement().satisfies(fault -> assertThat(fault.what())
-                .contains("scripts/other.sh"));
+        assertThat(found().faults())
+                .singleElement()
+                .satisfies(fault -> assertThat(fault.what()).contains("scripts/other.sh"));
     }
 
     private void assertRefused(String why) throws IOException {

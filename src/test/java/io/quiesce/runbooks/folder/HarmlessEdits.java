@@ -216,18 +216,13 @@ public final class HarmlessEdits {
     /** Returns edits that add a field to a form. */
     public static Stream<Edit> ofForms() {
         return Shipped.RUNBOOKS.stream()
-                .flatMap(
-                        runbook -> runbook.resources().entrySet().stream()
-                                .filter(file -> file.getKey().endsWith(".form"))
-                                .map(
-                                        file -> Edit.of(
-                                                "a further field",
-                                                file.getKey(),
-                                                runbook.resources(),
-                                                file.getValue()
-                                                        .replaceFirst(
-                                                                "\"components\": \\[",
-                                                                """
+                .flatMap(runbook -> runbook.resources().entrySet().stream()
+                        .filter(file -> file.getKey().endsWith(".form"))
+                        .map(file -> Edit.of(
+                                "a further field",
+                                file.getKey(),
+                                runbook.resources(),
+                                file.getValue().replaceFirst("\"components\": \\[", """
                                         "components": [ { "label": "Ticket", "type": "textfield", "id": "Field_OfOurOwn",
                                           "key": "ticketOfOurOwn", "validate": { "maxLength": 40 } },"""))));
     }

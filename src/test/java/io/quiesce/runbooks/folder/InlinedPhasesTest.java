@@ -93,8 +93,10 @@ class InlinedPhasesTest {
 
         assertThat(last.getTarget().getId()).isEqualTo("End_ReadyToLeave");
         assertThat(last.getTarget().getIncoming()).containsExactly(last);
-        assertThat(last.getDiagramElement().getWaypoints()).last().satisfies(point -> assertThat(point.getX())
-                .isEqualTo(end.getBounds().getX()));
+        assertThat(last.getDiagramElement().getWaypoints())
+                .last()
+                .satisfies(point ->
+                        assertThat(point.getX()).isEqualTo(end.getBounds().getX()));
         assertThat(model.getModelElementsByType(BpmnShape.class)).allMatch(shape -> shape.getBpmnElement() != null);
         assertThat(model.getModelElementsByType(BpmnEdge.class)).allMatch(line -> line.getBpmnElement() != null);
     }
@@ -113,9 +115,7 @@ class InlinedPhasesTest {
 
     @Test
     void theAnnotationOfAPartLosesOnlyItsLine() {
-        UnaryOperator<String> annotated = replacing(
-                "</bpmn:process>",
-                """
+        UnaryOperator<String> annotated = replacing("</bpmn:process>", """
                 <bpmn:textAnnotation id="Note"><bpmn:text>Ask the DBA first</bpmn:text></bpmn:textAnnotation>
                 <bpmn:association id="Line" sourceRef="Call_HaltApplications" targetRef="Note" />
                 </bpmn:process>""");

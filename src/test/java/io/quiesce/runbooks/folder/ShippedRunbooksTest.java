@@ -44,8 +44,9 @@ class ShippedRunbooksTest {
                     .forEach(input -> commands.add(input.getTextContent()));
         }
 
-        assertThat(commands).hasSizeGreaterThan(20).allSatisfy(command -> assertThat(command)
-                .hasSizeLessThanOrEqualTo(200));
+        assertThat(commands)
+                .hasSizeGreaterThan(20)
+                .allSatisfy(command -> assertThat(command).hasSizeLessThanOrEqualTo(200));
     }
 
     @Test

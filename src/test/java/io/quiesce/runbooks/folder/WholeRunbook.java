@@ -48,11 +48,13 @@ public final class WholeRunbook {
     static Map<String, String> of(
             String id, Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
         Map<String, String> used = with(DIAGRAMS, diagrams);
-        used.keySet().retainAll(Diagram.reachable(List.copyOf(diagrams.keySet()), file -> CALLED.matcher(
-                        used.getOrDefault(file, ""))
-                .results()
-                .map(call -> call.group(1) + ".bpmn")
-                .toList()));
+        used.keySet()
+                .retainAll(Diagram.reachable(
+                        List.copyOf(diagrams.keySet()),
+                        file -> CALLED.matcher(used.getOrDefault(file, ""))
+                                .results()
+                                .map(call -> call.group(1) + ".bpmn")
+                                .toList()));
         return Runbook.among(used, with(FORMS, forms), with(SCRIPTS, scripts)).stream()
                 .filter(runbook -> runbook.id().equals(id))
                 .findFirst()

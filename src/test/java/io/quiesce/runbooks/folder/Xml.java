@@ -22,8 +22,7 @@ public final class Xml {
         return """
                 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
                   xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xmlns:camunda="http://camunda.org/schema/1.0/bpmn"
-                  id="Definitions" targetNamespace="http://example.org/runbooks">%s</definitions>"""
-                .formatted(content);
+                  id="Definitions" targetNamespace="http://example.org/runbooks">%s</definitions>""".formatted(content);
     }
 
     public static String process(String id, String attributes, String body) {
@@ -54,8 +53,9 @@ public final class Xml {
 
     /** Connects the elements in a row. */
     public static String flows(String... ids) {
-        return repeat(ids.length - 1, i -> "<sequenceFlow id='%1$s-%2$s' sourceRef='%1$s' targetRef='%2$s'/>"
-                .formatted(ids[i], ids[i + 1]));
+        return repeat(
+                ids.length - 1,
+                i -> "<sequenceFlow id='%1$s-%2$s' sourceRef='%1$s' targetRef='%2$s'/>".formatted(ids[i], ids[i + 1]));
     }
 
     public static String flowIf(String from, String to, String condition) {

@@ -29,8 +29,7 @@ class FormEscapingTest {
 
     @Test
     void changesTheTextsOfAFormAndNothingElse() {
-        String form =
-                """
+        String form = """
                 {"components":[{"type":"group","components":[{"type":"text","text":"{{x}}"}]},\
                 {"type":"html","content":"{{x}}"},{"type":"table","dataSource":"=x"}],"id":"a"}""";
 

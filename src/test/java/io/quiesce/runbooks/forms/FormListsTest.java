@@ -24,13 +24,11 @@ import org.junit.jupiter.api.Test;
 
 class FormListsTest {
 
-    private static final String FORM =
-            """
+    private static final String FORM = """
             {"components":[{"key":"cluster","type":"select","values":[{"label":"x","value":"x"}],\
             "properties":{"quiesce":"clusters"}},{"key":"reason","type":"textarea"}]}""";
 
-    private static final String NODES =
-            """
+    private static final String NODES = """
             {"components":[{"key":"node","type":"select","valuesExpression":"=[]","properties":{"quiesce":"nodes"}}]}""";
 
     private final ObjectMapper json = new ObjectMapper();

@@ -110,14 +110,12 @@ class FormReaderTest {
 
     @Test
     void putsTogetherWhatTheFormSaysOfAChoice() {
-        AskedForm form = form(
-                """
+        AskedForm form = form("""
                 {'type': 'radio', 'key': 'decision', 'values': [
                     {'value': 'wait', 'label': 'Wait: give it the full time again'},
                     {'value': 'stop', 'label': 'Stop'}]},
                 {'type': 'text', 'text': '**Wait** asks again. Nothing is lost.\\n\\n**Stop** ends the run of {{cluster}}.'}
-                """,
-                Map.of("cluster", "ovs-lab"));
+                """, Map.of("cluster", "ovs-lab"));
 
         assertThat(form.choices())
                 .containsExactly(
@@ -139,14 +137,12 @@ class FormReaderTest {
 
     @Test
     void readsTheOtherFieldsAlsoThoseInAGroup() {
-        AskedForm form = form(
-                """
+        AskedForm form = form("""
                 {'type': 'group', 'components': [
                     {'type': 'number', 'key': 'hours', 'label': 'Hours more', 'defaultValue': 2, 'validate': {'required': true}},
                     {'type': 'select', 'key': 'node', 'label': 'Node', 'valuesKey': 'nodes'}]},
                 {'type': 'textarea', 'key': 'comment', 'label': 'Comment'}
-                """,
-                Map.of("nodes", List.of(Map.of("label", "The first", "value", "n1"), "n2")));
+                """, Map.of("nodes", List.of(Map.of("label", "The first", "value", "n1"), "n2")));
 
         List<FormOption> nodes = List.of(new FormOption("n1", "The first"), new FormOption("n2", "n2"));
         assertThat(form.comment()).isEqualTo("Comment");

@@ -6,8 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class TaskFormTest {
 
-    private static final TaskForm FORM = new TaskForm(
-            """
+    private static final TaskForm FORM = new TaskForm("""
             {"components": [
                 {"type": "text", "text": "{{drain.left}} left"},
                 {"type": "radio", "key": "decision"},
@@ -22,8 +21,7 @@ class TaskFormTest {
 
     @Test
     void knowsTheColumnsOfItsTables() {
-        TaskForm form = new TaskForm(
-                """
+        TaskForm form = new TaskForm("""
                 {"components": [{"type": "group", "components": [
                     {"type": "table", "dataSource": "=drain.rows", "columns": [{"label": "Node", "key": "node"}]},
                     {"type": "table", "dataSource": "=drain.rows[left > 1]", "columns": []}]}]}""");

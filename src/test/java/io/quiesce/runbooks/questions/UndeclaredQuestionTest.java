@@ -20,10 +20,7 @@ class UndeclaredQuestionTest {
     private static final Pattern USER_TASK = Pattern.compile("(?s)<bpmn:userTask .*?</bpmn:userTask>");
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     # task | form | choices | released diagram | step in the diagram | question
                     Task_ResolveFailure | review-differences | retry accept | true | none | RESOLVE_FAILURE
                     Task_Nod | approve-leave | approve reject later | false | none | APPROVE_PLAN

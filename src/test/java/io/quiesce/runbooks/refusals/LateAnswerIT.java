@@ -183,8 +183,9 @@ class LateAnswerIT {
 
     private static void isTooLate(Throwable late, String sentence) {
         assertThat(late)
-                .isInstanceOfSatisfying(RequestRefused.class, told -> assertThat(told.getStatus())
-                        .isEqualTo(Status.CONFLICT))
+                .isInstanceOfSatisfying(
+                        RequestRefused.class,
+                        told -> assertThat(told.getStatus()).isEqualTo(Status.CONFLICT))
                 .hasMessageContaining(sentence);
     }
 

@@ -10,8 +10,7 @@ class WrittenColumnsTest {
 
     @Test
     void knowTheFieldsOfAnInsert() {
-        String sql =
-                """
+        String sql = """
                 insert into ACT_ID_USER (ID_, REV_, FIRST_)
                 values (
                   ?,

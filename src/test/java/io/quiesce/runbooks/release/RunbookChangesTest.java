@@ -44,8 +44,10 @@ class RunbookChangesTest {
     @Test
     void eachChangedFieldHasItsOldAndNewValue() {
         download(HOSTS);
-        edit(HOSTS + ".bpmn", text -> text.replace("\"operator,approver\"", "\"operator,approver,editor\"")
-                .replaceFirst("(?s)(id=\"Call_Applications\".*?sourceExpression=)\"all\"", "$1\"standby\""));
+        edit(
+                HOSTS + ".bpmn",
+                text -> text.replace("\"operator,approver\"", "\"operator,approver,editor\"")
+                        .replaceFirst("(?s)(id=\"Call_Applications\".*?sourceExpression=)\"all\"", "$1\"standby\""));
 
         assertThat(changes(HOSTS).steps().changed())
                 .containsExactly(
@@ -157,8 +159,9 @@ class RunbookChangesTest {
     @Test
     void aCopyIsComparedWithItsOriginal() {
         download(CEPH);
-        edit(CEPH + ".bpmn", text -> Modeler.bypass(text, "Call_Services")
-                .replace("\"ceph-shutdown\"", "\"ceph-shutdown-rack-9\""));
+        edit(
+                CEPH + ".bpmn",
+                text -> Modeler.bypass(text, "Call_Services").replace("\"ceph-shutdown\"", "\"ceph-shutdown-rack-9\""));
 
         assertThat(changes("ceph-shutdown-rack-9").steps().dropped())
                 .contains(new DroppedSteps("ceph-shutdown-rack-9", UNREACHABLE, List.of("Stop Ceph daemons")));
@@ -168,14 +171,17 @@ class RunbookChangesTest {
     void aScriptAndAFormShowOnlyTheirChangedLines() {
         download(CEPH);
         edit(SCRIPT, text -> text.replace("\n", "\r\n") + "print('a\rb')\r\n");
-        edit("ceph-shutdown-start.form", text -> text.replace("\"Reason\"", "\"Ticket\"")
-                .replace("\n", ""));
+        edit(
+                "ceph-shutdown-start.form",
+                text -> text.replace("\"Reason\"", "\"Ticket\"").replace("\n", ""));
 
         assertThat(changes(CEPH).files())
-                .extracting(FileDiff::path, file -> file.lines().stream()
-                        .filter(line -> line.startsWith("+") || line.startsWith("-"))
-                        .map(line -> line.replace(" ", ""))
-                        .toList())
+                .extracting(
+                        FileDiff::path,
+                        file -> file.lines().stream()
+                                .filter(line -> line.startsWith("+") || line.startsWith("-"))
+                                .map(line -> line.replace(" ", ""))
+                                .toList())
                 .containsExactlyInAnyOrder(
                         tuple(SCRIPT, List.of("+print('a\rb')")),
                         tuple("ceph-shutdown-start.form", List.of("-\"label\":\"Reason\",", "+\"label\":\"Ticket\",")));

@@ -41,11 +41,7 @@ class AnswerableRunbookTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     , 'readonly': true                    | ""                                 | true
                     , 'readonly': '=true'                 | ""                                 | true
                     , 'conditional': {'hide': '= 1 = 1'}  | ""                                 | true
@@ -79,8 +75,7 @@ class AnswerableRunbookTest {
     }
 
     private static Map<String, String> question(String components, String declared) {
-        String task =
-                """
+        String task = """
                 <userTask id='Ask' camunda:formRef='ask' camunda:formRefBinding='deployment'><extensionElements>
                   <camunda:properties><camunda:property name='choices' value='yes,no'/>
                   <camunda:property name='questionType' value='%s'/></camunda:properties>

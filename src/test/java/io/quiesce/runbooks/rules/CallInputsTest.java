@@ -19,11 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CallInputsTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     run-command | all       | echo '{{reason}}'      | REFUSED_VALUE | is inside
                     wait-until  | all       | echo '{{reason}}'      | REFUSED_VALUE | is inside
                     run-command | all       | echo ${name}           | REFUSED_VALUE | write $NAME for a variable of the shell

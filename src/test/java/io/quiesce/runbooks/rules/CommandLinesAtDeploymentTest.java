@@ -79,8 +79,7 @@ class CommandLinesAtDeploymentTest {
                 <serviceTask id="Task" camunda:asyncBefore="true" camunda:delegateExpression="${runCommand}"
                     camunda:modelerTemplate="io.quiesce.steps.runCommand" camunda:modelerTemplateVersion="%d">
                   <extensionElements><camunda:inputOutput>%s</camunda:inputOutput></extensionElements>
-                </serviceTask>"""
-                .formatted(version, parameter("nodes", "all") + parameter("command", line) + more);
+                </serviceTask>""".formatted(version, parameter("nodes", "all") + parameter("command", line) + more);
     }
 
     private static String parameter(String name, String value) {

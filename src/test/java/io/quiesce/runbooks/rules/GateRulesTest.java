@@ -116,8 +116,7 @@ class GateRulesTest {
                 <camunda:inputOutput><camunda:inputParameter name='decision'/>
                 <camunda:outputParameter name='answer'>${decision}</camunda:outputParameter></camunda:inputOutput>
                 <camunda:properties><camunda:property name='choices' value='%s'/>
-                <camunda:property name='forceful' value='%s'/></camunda:properties></extensionElements></userTask>"""
-                .formatted(id, choices, forceful);
+                <camunda:property name='forceful' value='%s'/></camunda:properties></extensionElements></userTask>""".formatted(id, choices, forceful);
     }
 
     /** Returns the rules that the element Check breaks. */

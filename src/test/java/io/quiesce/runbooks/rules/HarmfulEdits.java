@@ -295,8 +295,9 @@ public final class HarmfulEdits {
         return gateway.getLocalName().equals("exclusiveGateway")
                 && sketch.out(gateway).stream()
                         .anyMatch(way -> way.getTextContent().contains("Decision =="))
-                && sketch.in(gateway).stream().map(sketch::source).anyMatch(before -> !choices(before)
-                        .isEmpty());
+                && sketch.in(gateway).stream()
+                        .map(sketch::source)
+                        .anyMatch(before -> !choices(before).isEmpty());
     }
 
     private static List<Element> others(Sketch sketch, Element flow) {

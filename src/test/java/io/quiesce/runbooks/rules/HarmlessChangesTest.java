@@ -36,16 +36,19 @@ class HarmlessChangesTest {
                 new Change(
                         "blanks in the name of a step", it -> swapped(it, DIAGRAM, "${takeLease}", "${ takeLease }")),
                 drawn("a user task without a form", it -> afterLease(it, "Task_CheckDoor")),
-                drawn("a due date in four hours", it -> afterLease(it, "Task_CheckDoor")
-                        .setCamundaDueDate("${dateTime().plusHours(4).toDate()}")),
-                drawn("a due date tomorrow at six", it -> afterLease(it, "Task_CheckDoor")
-                        .setCamundaDueDate(
-                                "${ dateTime().plusDays(1).withTimeAtStartOfDay().withHourOfDay(6).toDate() }")));
+                drawn(
+                        "a due date in four hours",
+                        it -> afterLease(it, "Task_CheckDoor")
+                                .setCamundaDueDate("${dateTime().plusHours(4).toDate()}")),
+                drawn(
+                        "a due date tomorrow at six",
+                        it -> afterLease(it, "Task_CheckDoor")
+                                .setCamundaDueDate(
+                                        "${ dateTime().plusDays(1).withTimeAtStartOfDay().withHourOfDay(6).toDate() }")));
     }
 
     private static Map<String, String> withTicket(Map<String, String> runbook) {
-        String ticketFirst =
-                """
+        String ticketFirst = """
                 "components": [ { "label": "Ticket", "type": "textfield", "id": "Field_Ticket", "key": "ticket",
                   "validate": { "maxLength": 40 } },""";
         return Shipped.edited(runbook, START, form -> form.replaceFirst("\"components\": \\[", ticketFirst));

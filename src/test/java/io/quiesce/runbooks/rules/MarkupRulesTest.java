@@ -49,11 +49,7 @@ class MarkupRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     camunda:jobPriority='${reason.length()}' | ""                                            | hosts-shutdown-test
                     camunda:taskPriority='${reason.class}'   | ""                                            | hosts-shutdown-test
                     ""                                       | <message id='M' name='${reason.getClass()}'/> | M
@@ -78,8 +74,7 @@ class MarkupRulesTest {
 
     @Test
     void whatModellingToolsWriteIsAllowed() {
-        String inProcess =
-                """
+        String inProcess = """
                 <userTask id='T' camunda:modelerTemplate='t' camunda:modelerTemplateVersion='1' camunda:priority='5'
                   camunda:dueDate='${dateTime().plusHours(4).toDate()}'>
                   <documentation>Text</documentation>
@@ -88,8 +83,7 @@ class MarkupRulesTest {
                   <dataInputAssociation id='Reads'><sourceRef>List</sourceRef><targetRef>Placeholder</targetRef></dataInputAssociation>
                 </userTask>
                 <dataObjectReference id='List' dataObjectRef='Data'/><dataObject id='Data'/><dataStoreReference id='Store'/>""";
-        String besideProcess =
-                """
+        String besideProcess = """
                 <collaboration id='Pools'>
                   <participant id='Pool' processRef='hosts-shutdown-test'/><participant id='Vendor'/>
                   <messageFlow id='Mail' sourceRef='T' targetRef='Vendor'/>
@@ -115,8 +109,10 @@ class MarkupRulesTest {
     }
 
     private static Map<String, String> files(String element, String attribute, String besideProcess) {
-        return Shipped.edited(Xml.runbook(element + flows("Lease", "T", "End")), Xml.FILE, text -> text.replace(
-                        "<process ", "<process " + attribute + " ")
-                .replace("</definitions>", besideProcess + "</definitions>"));
+        return Shipped.edited(
+                Xml.runbook(element + flows("Lease", "T", "End")),
+                Xml.FILE,
+                text -> text.replace("<process ", "<process " + attribute + " ")
+                        .replace("</definitions>", besideProcess + "</definitions>"));
     }
 }

@@ -34,10 +34,7 @@ class ScriptRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     command | scripts/db/start.sh                 | UNUSABLE_SCRIPT | is not in the deployment
                     after   | scripts/db/start.sh                 | UNUSABLE_SCRIPT | is not in the deployment
                     command | sudo -u db scripts/db/stop.sh       | UNUSABLE_SCRIPT | is not the first word

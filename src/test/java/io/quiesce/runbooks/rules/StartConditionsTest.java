@@ -32,9 +32,11 @@ class StartConditionsTest {
 
     @Test
     void refuseAClusterWithoutTheNodeOfAStepInAPhase() {
-        assertThat(withCommandFor("ovs-m9").refusal(CLUSTER)).hasValueSatisfying(why -> assertThat(why)
-                .startsWith("The step 'Task_DeleteSnapshots' in the diagram of 'flush-volumes' is for other nodes."
-                        + " The cluster 'test-ovs' has no node 'ovs-m9'"));
+        assertThat(withCommandFor("ovs-m9").refusal(CLUSTER))
+                .hasValueSatisfying(why -> assertThat(why)
+                        .startsWith(
+                                "The step 'Task_DeleteSnapshots' in the diagram of 'flush-volumes' is for other nodes."
+                                        + " The cluster 'test-ovs' has no node 'ovs-m9'"));
     }
 
     @Test

@@ -43,9 +43,11 @@ class SubmissionTest {
         String diagram = runbook.get(WATCH).replace("Watch recovery", "Genesung ansehen für alle");
         files.put(WATCH, FileText.of(diagram.getBytes(StandardCharsets.ISO_8859_1)));
 
-        assertThat(faults(files)).singleElement().satisfies(fault -> assertThat(fault)
-                .startsWith(WATCH + " [unreadable-file]: It is not valid UTF-8: line ")
-                .endsWith(" has the invalid byte FC. In Windows-1252 it is 'ü'. Save it as UTF-8."));
+        assertThat(faults(files))
+                .singleElement()
+                .satisfies(fault -> assertThat(fault)
+                        .startsWith(WATCH + " [unreadable-file]: It is not valid UTF-8: line ")
+                        .endsWith(" has the invalid byte FC. In Windows-1252 it is 'ü'. Save it as UTF-8."));
     }
 
     @ParameterizedTest

@@ -36,8 +36,7 @@ class AuditBench {
      * Three years of 10 clusters with 20 nodes each. Of each 100 events, 70 are the changes of one run, and 15 are
      * logins. One event in 500 is forced.
      */
-    private static final String FILL =
-            """
+    private static final String FILL = """
             insert into audit_event (happened_at, kind, category, person, second_person, cluster, node, run_id, runbook,
                 comment_text, forced, imported, text, details)
             select current_timestamp - (%d - x) * interval '95' second,

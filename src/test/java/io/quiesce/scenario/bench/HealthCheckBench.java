@@ -50,9 +50,10 @@ class HealthCheckBench {
     void takesHardlyLongerThanItsSlowestNodeAndOpensOneSessionToEach() throws IOException {
         Measured measured = measure("all nodes at the same time");
 
-        assertThat(measured.opened()).hasSize(7).allSatisfy((node, connections) -> assertThat(connections)
-                .as("connections to %s", node)
-                .isEqualTo(1));
+        assertThat(measured.opened())
+                .hasSize(7)
+                .allSatisfy((node, connections) ->
+                        assertThat(connections).as("connections to %s", node).isEqualTo(1));
         assertThat(measured.openedLater()).as("after the second check").isEqualTo(measured.opened());
         assertThat(measured.first().ratio()).as("whole / slowest, the first").isLessThanOrEqualTo(LARGEST_RATIO);
         assertThat(measured.second().ratio()).as("whole / slowest, the second").isLessThanOrEqualTo(LARGEST_RATIO);

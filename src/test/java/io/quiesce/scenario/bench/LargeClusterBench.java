@@ -106,8 +106,9 @@ class LargeClusterBench {
 
     private static Run shutDown(int port, String cluster) {
         Run run = Run.start(port, "open-vstorage-shutdown", Map.of("cluster", cluster, "reason", "a benchmark"));
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).until(() -> run.tasks()
-                .contains("Task_ApprovePlan"));
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> run.tasks().contains("Task_ApprovePlan"));
         run.approve();
         // polls rarely, because frequent requests would distort the measurement
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(5)).until(run::ended);

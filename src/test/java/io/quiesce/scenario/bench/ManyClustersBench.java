@@ -42,15 +42,13 @@ class ManyClustersBench {
     /** The factor by which a page may slow down with ten times as many clusters, runs and questions. */
     private static final double MOST = 10;
 
-    private static final String START_FORM =
-            """
+    private static final String START_FORM = """
             {"type": "default", "id": "bench-wait-start", "schemaVersion": 16, "components": [
              {"type": "select", "key": "cluster", "id": "Field_Cluster", "label": "Cluster", "values": [{"label": "x", "value": "x"}],
               "properties": {"quiesce": "clusters"}},
              {"type": "textfield", "key": "reason", "id": "Field_Reason", "label": "Reason", "validate": {"maxLength": 200}}]}""";
 
-    private static final String TASK_FORM =
-            """
+    private static final String TASK_FORM = """
             {"type": "default", "id": "bench-read", "schemaVersion": 16, "components": [
              {"type": "text", "id": "Text_Read", "text": "Read what the node says."}]}""";
 

@@ -37,8 +37,7 @@ class ManyPatchesBench {
     private static final int REPORTS = Integer.getInteger("reports", 5);
     private static final int WARM_UP = 2;
 
-    private static final String CLUSTER =
-            """
+    private static final String CLUSTER = """
             {"name": "%1$s", "stack": "hosts", "reboot": {"patch": "auto"}, "applications": [],
              "nodes": [{"name": "%1$s-1", "role": "primary", "roles": ["primary"], "machineId": "%2$012d", "init": "systemd", "services": []}]}""";
 

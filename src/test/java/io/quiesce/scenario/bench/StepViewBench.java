@@ -63,15 +63,12 @@ class StepViewBench extends ScenarioIT {
                 .param(runId)
                 .query(String.class)
                 .single();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line, input,
                             sent_at, ended_at, outcome, exit_code)
                         select x, root_id, work_id, step, person, cluster, 'ovs-' || mod(x, 100), kind, line, input,
                             sent_at, ended_at, outcome, exit_code
-                        from (select * from command where work_id = ? limit 1), system_range(1, 10000)""")
-                .param(work)
-                .update();
+                        from (select * from command where work_id = ? limit 1), system_range(1, 10000)""").param(work).update();
         StepResult flush = results.findAll(runId).get(0);
         ResultRow first = flush.rows().get(0);
         List<ResultRow> rows = IntStream.range(0, 1000)
@@ -89,8 +86,7 @@ class StepViewBench extends ScenarioIT {
         jdbc.sql("update command set person = person where no = (select max(no) from command)")
                 .update();
         pages.open(port, "/runs/" + address);
-        String script =
-                """
+        String script = """
                 const [selector, done] = arguments;
                 setInterval(() => document.querySelector(selector) && done(performance.now()), 5);""";
         return ((Number) browser.driver().executeAsyncScript(script, selector)).doubleValue();

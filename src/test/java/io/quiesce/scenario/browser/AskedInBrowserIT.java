@@ -159,9 +159,7 @@ class AskedInBrowserIT {
         pages.open(port, "/");
         String before = browser.driver().getTitle();
         assertThat(before).matches("\\(\\d+\\) .*");
-        browser.driver()
-                .executeScript(
-                        """
+        browser.driver().executeScript("""
                         window.told = [];
                         window.Notification = class extends Notification {
                           constructor(title, options) {

@@ -74,10 +74,7 @@ public record OurPages(RealBrowser browser) {
         waitUntil(page -> page.findElement(By.className("ask-choices"))
                 .getCssValue("display")
                 .equals("grid"));
-        return String.valueOf(
-                browser.driver()
-                        .executeScript(
-                                """
+        return String.valueOf(browser.driver().executeScript("""
                 return [...document.querySelectorAll('.ask-what h2, .plan-irreversible, .ask-now, .ask-choice')].filter(part => {
                   const { left, width, top, bottom } = part.getBoundingClientRect();
                   return [top + 2, bottom - 2].some(y => !part.contains(document.elementFromPoint(left + width / 2, y)));

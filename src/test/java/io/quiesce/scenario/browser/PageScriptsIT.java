@@ -68,9 +68,7 @@ class PageScriptsIT {
 
     @Test
     void countsAndNamesTheNodesOfWhichNothingIsKnownToo() {
-        assertThat(
-                        run(
-                                """
+        assertThat(run("""
                         const { countsByPresence, namesByPresence } = await import('/assets/runs/nodes.js');
                         const at = '2026-12-19T02:00:00Z';
                         const nodes = [
@@ -87,33 +85,26 @@ class PageScriptsIT {
 
     @Test
     void aPlanPowersOnOnlyTheNodesThatAreOff() {
-        assertThat(
-                        run(
-                                """
+        assertThat(run("""
                         const { planFacts } = await import('/assets/runs/plan.js');
                         const nodes = [{ name: 'm1', presence: 'DOWN' }, { name: 'b1', presence: 'UP' }];
                         const said = (state, plan) => planFacts({ findings: [], steps: [] }, { run: { state }, plan, nodes })[0].textContent;
                         return [said('running', { powersOn: ['b1', 'm1'] }), said('planned', { powersOff: ['b1'], powersOn: ['b1'] })];
-                        """))
-                .isEqualTo(List.of("Powers on m1.", "Would power off b1. Would power on b1."));
+                        """)).isEqualTo(List.of("Powers on m1.", "Would power off b1. Would power on b1."));
     }
 
     @Test
     void aNodeThatIsOnAgainDropsWhatACheckSaidWhileItWasOff() {
-        assertThat(
-                        run(
-                                """
+        assertThat(run("""
                         const { nodeCells } = await import('/assets/runs/nodes.js');
                         const state = { nodes: { m1: [{ status: 'WARNING', text: 'off' }, { status: 'WARNING', text: 'osd.0 down' }] } };
                         return ['UP', 'DOWN'].map(presence =>
                           nodeCells([{ name: 'm1', presence, at: '2026-12-19T02:00:00Z' }], state).querySelector('.q-beside').textContent);
-                        """))
-                .isEqualTo(List.of("", "osd.0 down"));
+                        """)).isEqualTo(List.of("", "osd.0 down"));
     }
 
     /** A run of two processes, the second of which a step of the first has called. */
-    private static final String RUN =
-            """
+    private static final String RUN = """
             const at = '2026-12-19T02:00:00Z';
             const live = {
               run: { id: 'root', ended: at }, tasks: [], decisions: [], drain: null, results: [], leftOut: [], answer: { tone: 'remarks' },
@@ -139,10 +130,7 @@ class PageScriptsIT {
 
     @Test
     void aStepThatLeftSomethingOutIsNotTickedOff() {
-        assertThat(
-                        run(
-                                RUN
-                                        + """
+        assertThat(run(RUN + """
                         live.leftOut = [{ instance: 'flush', activity: 'Task_Force', way: 'leftOut', what: '3 volumes', person: 'alan' }];
                         const { Steps } = await import('/assets/runs/steps.js');
                         const { RunDiagram } = await import('/assets/runs/diagram.js');
@@ -166,10 +154,7 @@ class PageScriptsIT {
 
     @Test
     void saysInPlainWordsWhatIsStuck() {
-        assertThat(
-                        run(
-                                RUN
-                                        + """
+        assertThat(run(RUN + """
                         live.instances = live.instances.slice(0, 1);
                         live.instances[0].incidents = [{ activity: 'Call_Flush', kind: 'failedJob', text: '' }];
                         const { RunDiagram } = await import('/assets/runs/diagram.js');
@@ -185,10 +170,7 @@ class PageScriptsIT {
 
     @Test
     void namesTheTabsOfARepeatedPhaseByNodeOrByNumber() {
-        assertThat(
-                        run(
-                                RUN
-                                        + """
+        assertThat(run(RUN + """
                         const flush = live.instances[1];
                         const nodes = [['m3'], ['m2'], [], ['e1', 'e2'], ['e1', 'e2'], ['m1', 'm2', 'm3']];
                         live.instances = [live.instances[0], ...nodes.map((each, place) => ({ ...flush, id: `f${place}`, nodes: each }))];
@@ -207,8 +189,7 @@ class PageScriptsIT {
     }
 
     /** Defines {@code ask}, which shows one open question. */
-    private static final String ASK =
-            """
+    private static final String ASK = """
             const { Questions } = await import('/assets/runs/questions.js');
             const questions = new Questions(document.body.appendChild(document.createElement('section')));
             questions.stop();
@@ -219,8 +200,7 @@ class PageScriptsIT {
 
     @Test
     void saysWhyAnAnswerIsNotOffered() {
-        String script =
-                """
+        String script = """
                 ask({ choices: [
                   { value: 'approve', label: 'Approve', cost: 'Now.', whyNot: 'A pre-flight check blocks this plan.' },
                   { value: 'reject', label: 'Reject', cost: 'Touch nothing.', whyNot: '' },
@@ -234,8 +214,7 @@ class PageScriptsIT {
     }
 
     /** Defines {@code askAbout}, which shows the approval of a plan with these checks. */
-    private static final String PLAN = ASK
-            + """
+    private static final String PLAN = ASK + """
             const at = new Date().toISOString();
             const remedy = { label: 'Start n1', action: '/runs/remedy?node=n1' };
             const check = (name, subject, status, severity) =>
@@ -252,8 +231,7 @@ class PageScriptsIT {
 
     @Test
     void listsChecksAndFindingsWorstFirstAndPassedChecksOnOneLine() {
-        String script =
-                """
+        String script = """
                 askAbout([check('Clock', 'n1', 'warning', 'needs consent'), check('Clock', 'n2', 'warning', 'needs consent'),
                   check('Flags', 'c', 'ok'), check('Disks', 'n1', 'ok'), check('Disks', 'n2', 'ok')],
                   [{ severity: 'informs', subject: 'n1', text: 'Is up.' }, { severity: 'blocks', subject: 'n3', text: 'Is silent.' }]);
@@ -268,8 +246,7 @@ class PageScriptsIT {
 
     @Test
     void whatWasNotCheckedComesFirstAndThePlanGivesNoAllClear() {
-        String script =
-                """
+        String script = """
                 askAbout([], [{ severity: 'informs', subject: 'n1', text: 'Is up.' },
                   { severity: 'informs', notChecked: true, subject: 'pool', text: '<b>Clients</b> are unknown.' }]);
                 return texts('.ask-what h2, .plan-not-checked > *, .plan-findings :is(.plan-wide, .plan-both)');
@@ -286,8 +263,7 @@ class PageScriptsIT {
 
     @Test
     void aFailureAndABlockedPlanOfferTheSupportBundleOfTheRunThatAsks() {
-        String script =
-                """
+        String script = """
                 const links = () => [...document.querySelectorAll('a[download]')].map(link => link.pathname);
                 // as in Tasklist, which has no Export menu
                 questions.only = 't';
@@ -303,8 +279,7 @@ class PageScriptsIT {
 
     @Test
     void aFailureShowsWhatIsStillInEffectAndThatItsSkipDecidesOnTheSeries() {
-        String script =
-                """
+        String script = """
                 const parts = [{ kind: 'situation', label: 'Still in effect: 1 change', lines: ['osd.3 is stopped.'], rows: [] }];
                 const choices = [{ value: 'skip', label: 'Skip', cost: 'It is not rebooted.', whyNot: '' }];
                 const shown = () => [document.querySelector('.ask-parts details').open, document.querySelector('.ask-choice').lastElementChild.textContent];
@@ -324,8 +299,7 @@ class PageScriptsIT {
 
     @Test
     void keepsApproveDisabledUntilEachWarningIsTicked() {
-        String script =
-                """
+        String script = """
                 askAbout([check('Clock', 'c', 'warning', 'needs consent')], [{ severity: 'needs consent', subject: 'n1', text: 'Risk.' }]);
                 const disabled = () => document.querySelector('[data-choice=approve] button').disabled;
                 return [disabled(), ...[...document.querySelectorAll('.plan-findings li .plan-tick input')].map(box => { box.click(); return disabled(); })];
@@ -336,8 +310,7 @@ class PageScriptsIT {
 
     @Test
     void theRemedyOfABlockedPlanRejectsItAndStartsOnceTheClusterIsFree() {
-        String script =
-                """
+        String script = """
                 const events = [];
                 const states = [{ run: {} }, { run: { ended: at }, kept: 'cleaning' }, { run: { ended: at }, kept: null }];
                 questions.source = {
@@ -360,8 +333,7 @@ class PageScriptsIT {
 
     @Test
     void foldsThePollsOfAChangeButNotOneThatFailed() {
-        String script =
-                """
+        String script = """
                 const { CommandList } = await import('/assets/runs/commands.js');
                 const command = (no, change, exit) =>
                   ({ no, change, exit, outcome: 'exited', line: 'flush', stepName: 'Flush', sent: '2026-12-19T02:00:00Z', millis: 1 });
@@ -376,8 +348,7 @@ class PageScriptsIT {
     /** dpkg ends its lines with CRLF. In a command line, the same character changes what the shell does. */
     @Test
     void showsCrLfAsALineEndInOutputAlone() {
-        String script =
-                """
+        String script = """
                 const { CommandList } = await import('/assets/runs/commands.js');
                 const out = { text: '5%\\r100%\\r\\nSetting up\\r\\n', bytes: 21 };
                 new CommandList(document.body, {}).replace([{ no: 1, line: 'a\\r\\nb', out, sent: '2026-12-19T02:00:00Z', millis: 1 }]);
@@ -390,8 +361,7 @@ class PageScriptsIT {
     /** An editor may translate a form. */
     @Test
     void repeatsTheRisksOfAPlanWhateverTheirLabelsSay() {
-        String script =
-                """
+        String script = """
                 ask({ parts: [{ kind: 'table', label: 'Befunde', columns: ['Gewicht', 'Wo'],
                   rows: [['Hinweis', 'm1'], ['Risiko', 'm2'], ['Sperre', 'm3']], severities: ['informs', 'needs consent', 'blocks'] }] });
                 return [...document.querySelectorAll('.ask-risks li')].map(risk => risk.textContent);
@@ -402,8 +372,7 @@ class PageScriptsIT {
 
     @Test
     void sendsForASecondPersonWhateverTheOnlyChoiceIsCalled() {
-        String script =
-                """
+        String script = """
                 ask({ question: 'Task_ConfirmForce', choices: [{ value: 'refuse', label: 'Take back' }] });
                 return document.querySelector('.ask-now strong').textContent;
                 """;
@@ -414,8 +383,7 @@ class PageScriptsIT {
     /** A load fails while the server restarts. */
     @Test
     void loadsALibraryAgainAfterOneLoadHasFailed() {
-        String script =
-                """
+        String script = """
                 const { loadPlotLibrary } = await import('/assets/runs/vendored.js');
                 document.head.append = tag => tag.dispatchEvent(new Event('error'));
                 const first = await loadPlotLibrary().catch(error => error.message);
@@ -428,8 +396,7 @@ class PageScriptsIT {
 
     @Test
     void showsTheDrainChosenLastThoughAnotherArrivesLater() {
-        String script =
-                """
+        String script = """
                 const { DrainView } = await import('/assets/runs/drain.js');
                 const withDrain = name => ({ ...live, drains: ['leave', 'join'], drain: { name, updated: at, rows: [], samples: [] } });
                 const response = Promise.withResolvers();

@@ -38,9 +38,7 @@ class RunPageIT extends ScenarioIT {
     void aPageOpenedBeforeTheFirstCommandLoadsAllCommands() {
         pages.open(port, "/login");
 
-        Object shown = browser.driver()
-                .executeAsyncScript(
-                        """
+        Object shown = browser.driver().executeAsyncScript("""
                         const done = arguments[arguments.length - 1];
                         import('/assets/runs/commands.js').then(async ({ CommandList }) => {
                           const all = Array.from({ length: 33 }, (_, i) => ({ no: 33 - i, line: 'true', sent: '2026-01-01T00:00:00Z' }));

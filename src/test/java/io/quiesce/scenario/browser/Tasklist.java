@@ -116,12 +116,10 @@ final class Tasklist {
 
     /** Waits until the first such element is in the window from top to bottom, with nothing over it. */
     void showsWithoutScrolling(String selector) {
-        wait.until(page -> driver.executeScript(
-                """
+        wait.until(page -> driver.executeScript("""
                 const { left, width, top, bottom } = arguments[0].getBoundingClientRect();
                 return [top + 2, bottom - 2].every(y => arguments[0].contains(document.elementFromPoint(left + width / 2, y)));
-                """,
-                page.findElement(By.cssSelector(selector))));
+                """, page.findElement(By.cssSelector(selector))));
     }
 
     /** Opens the list of runbooks, types without a further click, and chooses one. */

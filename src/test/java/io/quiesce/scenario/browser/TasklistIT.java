@@ -113,8 +113,9 @@ class TasklistIT extends ScenarioIT {
         assertThat(hosts.effects("vm stopped"))
                 .extracting(Effect::object)
                 .containsExactlyInAnyOrder("web01", "files01");
-        assertThat(hosts.effects("snapshot made")).hasSize(3).allSatisfy(effect -> assertThat(effect.node())
-                .isEqualTo("ovs-e1"));
+        assertThat(hosts.effects("snapshot made"))
+                .hasSize(3)
+                .allSatisfy(effect -> assertThat(effect.node()).isEqualTo("ovs-e1"));
         assertThat(hosts.snapshotsLeft()).isEmpty();
         assertThat(leases()).isZero();
     }

@@ -64,9 +64,7 @@ class TwoRunsInTasklistIT extends ScenarioIT {
     }
 
     private void holdBackReplies() {
-        browser.driver()
-                .executeScript(
-                        """
+        browser.driver().executeScript("""
                         const send = window.fetch;
                         const passed = new Promise(resolve => { window.passReplies = resolve; });
                         window.fetch = (url, options) => send(url, options)

@@ -104,8 +104,9 @@ class AbortCrashIT {
         log.info("{}: nothing was left on the hosts {} ms after the next engine was up", door, took.toMillis());
         assertThat(took).isLessThan(Promised.withinSeconds(5));
         await().atMost(Duration.ofSeconds(60)).until(resumed::ended);
-        await().atMost(Duration.ofSeconds(60)).until(() -> SharedDatabase.ask(second.portSoFar(), ScenarioIT.SHUTDOWN)
-                .ok());
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> SharedDatabase.ask(second.portSoFar(), ScenarioIT.SHUTDOWN)
+                        .ok());
         second.close();
         assertThat(notes(run))
                 .contains("ovs-m1: 0 processes left", "ovs-e1: 0 processes left")

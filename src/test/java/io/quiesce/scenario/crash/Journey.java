@@ -310,8 +310,11 @@ public record Journey(
             "vxvm-assess-recovery",
             VCS,
             Map.of("drainLimit", "PT1S"),
-            Map.of("Task_DecideLongRecovery", List.of(answer("wait"), answer("wait", hosts -> hosts.nodes()
-                    .forEach(node -> hosts.fix(node, "slow-resync"))))),
+            Map.of(
+                    "Task_DecideLongRecovery",
+                    List.of(
+                            answer("wait"),
+                            answer("wait", hosts -> hosts.nodes().forEach(node -> hosts.fix(node, "slow-resync"))))),
             "End_ClusterIsWhole",
             NOTHING);
 

@@ -117,9 +117,10 @@ class AbsenceIT {
 
     @Test
     void theRunsInOldDataOfAnEarlierReleaseAsk() throws IOException {
-        try (Upgrade upgrade =
-                new Upgrade(directory, LeftBehind.FORMAT_7, database -> database.sql("delete from engine")
-                        .update())) {
+        try (Upgrade upgrade = new Upgrade(
+                directory,
+                LeftBehind.FORMAT_7,
+                database -> database.sql("delete from engine").update())) {
             LabHosts hosts = upgrade.hosts(Upgrade.CEPH);
             hosts.fix("ce-c1", "image-held");
 

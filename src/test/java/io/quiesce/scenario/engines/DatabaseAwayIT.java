@@ -101,11 +101,12 @@ class DatabaseAwayIT {
 
         await().atMost(BACK_WITHIN).pollInterval(Duration.ofMillis(50)).until(() -> shared.lines() > lines);
         System.out.printf(Locale.ROOT, "%s: the run went on after %.1f s%n", loss, (System.nanoTime() - mended) / 1e9);
-        await().atMost(BACK_WITHIN).until(() -> new Desk(port, "operator")
-                .get("/runs/" + run.id() + "/live")
-                .body()
-                .path("hindrance")
-                .isNull());
+        await().atMost(BACK_WITHIN)
+                .until(() -> new Desk(port, "operator")
+                        .get("/runs/" + run.id() + "/live")
+                        .body()
+                        .path("hindrance")
+                        .isNull());
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
         shared.assertAllWasDoneOnce();
         assertThat(shared.column("select INCIDENT_MSG_ from ACT_HI_INCIDENT")).isEmpty();

@@ -164,11 +164,12 @@ final class LeftBehindMaker {
         List<Run> waiting = List.of(
                 start(port, "hosts-restart", HOSTS, later), start(port, "open-vstorage-shutdown", OVS, briefly));
         waiting.forEach(Run::approve);
-        waiting.forEach(run -> await().atMost(Duration.ofMinutes(1)).until(() -> new Desk(port, "admin")
-                .get("/runs/" + run.id() + "/live")
-                .body()
-                .toString()
-                .contains("approved, and starts at")));
+        waiting.forEach(run -> await().atMost(Duration.ofMinutes(1))
+                .until(() -> new Desk(port, "admin")
+                        .get("/runs/" + run.id() + "/live")
+                        .body()
+                        .toString()
+                        .contains("approved, and starts at")));
         assertThat(Instant.now()).isBefore(soon);
     }
 

@@ -40,8 +40,7 @@ class SecretsIT {
     private static final String DB = "plantedfirst'\"\\ $(x) plantedsecond";
     private static final String KEY = "plantedthird\nplantedfourth";
 
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             #!/bin/sh
             # Dumps the database.
             echo "${#QUIESCE_SECRET_DB} ${#QUIESCE_SECRET_KEY}" > begun
@@ -75,9 +74,10 @@ class SecretsIT {
         Forked first = engine();
         int port = first.awaitPort();
         assertThat(first.output()).contains("The BMC password of db-2 in hosts-lab is unavailable");
-        await().atMost(PATIENCE).until(() -> new Desk(port, "admin")
-                .get("/engine-rest/process-definition/key/" + RUNBOOK)
-                .ok());
+        await().atMost(PATIENCE)
+                .until(() -> new Desk(port, "admin")
+                        .get("/engine-rest/process-definition/key/" + RUNBOOK)
+                        .ok());
 
         Run blocked = Run.start(port, RUNBOOK, START);
         ShownFindings.of(blocked)
@@ -139,8 +139,7 @@ class SecretsIT {
         Files.writeString(directory.resolve("db"), DB);
         Files.writeString(directory.resolve("unused"), "plantedfifth");
         Path file = directory.resolve("lab/inventory.yml");
-        String secrets =
-                """
+        String secrets = """
                 secrets:
                   db: { command: cat ../db }
                   key: { file: ../key }

@@ -110,9 +110,10 @@ class DownAndBackIT extends SharedRunIT {
 
         // a node with a guest tests its vPool in the health check, and again just before the guest starts
         String testWrite = "os-(e1|m2) (file|volume) (made|removed) vpool1/quiesce-.*";
-        assertThat(counts).isNotEmpty().allSatisfy((effect, count) -> assertThat(count)
-                .as(effect)
-                .isEqualTo(effect.matches(testWrite) ? 2 : 1));
+        assertThat(counts)
+                .isNotEmpty()
+                .allSatisfy(
+                        (effect, count) -> assertThat(count).as(effect).isEqualTo(effect.matches(testWrite) ? 2 : 1));
         assertThat(hosts.effects("vm destroyed")).isEmpty();
     }
 

@@ -26,8 +26,9 @@ class EffectUnknownIT extends VxScenarioIT {
 
         run.delete();
 
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(notes(run))
-                .anySatisfy(note -> assertThat(note).contains("may still be leaving")));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(notes(run))
+                        .anySatisfy(note -> assertThat(note).contains("may still be leaving")));
         Desk.Answer other = tryToStart("operator", LEAVE, variablesFor("vx-2"));
         assertThat(other.ok()).isFalse();
         assertThat(other.message()).contains("effect is unknown", run.id());

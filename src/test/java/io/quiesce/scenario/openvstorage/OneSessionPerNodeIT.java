@@ -74,8 +74,9 @@ class OneSessionPerNodeIT {
             VPoolProbe probe = new VPoolProbe(runner);
 
             Map<Target, NodeAnswers> looks = fanOut.runOnEach(targets, target -> look.probe(target, cluster.vpools()));
-            Map<Target, List<Reading<VPoolProbeOutcome>>> probes =
-                    fanOut.runOnEach(targets, target -> mountedVPools(cluster, looks.get(target)).stream()
+            Map<Target, List<Reading<VPoolProbeOutcome>>> probes = fanOut.runOnEach(
+                    targets,
+                    target -> mountedVPools(cluster, looks.get(target)).stream()
                             .map(vpool -> probe.probe(target, vpool, "it"))
                             .toList());
 
@@ -86,9 +87,10 @@ class OneSessionPerNodeIT {
                     .hasSize(10)
                     .containsOnly(new Reading.Read<>(new VPoolProbeOutcome.Works()));
         }
-        assertThat(nodes.connections()).hasSize(7).allSatisfy((node, connections) -> assertThat(connections)
-                .as(node)
-                .isEqualTo(1));
+        assertThat(nodes.connections())
+                .hasSize(7)
+                .allSatisfy(
+                        (node, connections) -> assertThat(connections).as(node).isEqualTo(1));
     }
 
     private static List<VPool> mountedVPools(Cluster cluster, NodeAnswers check) {

@@ -152,9 +152,10 @@ class RabbitMqIT extends ScenarioIT {
     void aWaitingBrokerIsStoppedAndItsBootForcedAndTheOthersJoinIt() {
         stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
         byHand(systemdMaster(1), "systemctl start --no-block rabbitmq-server");
-        await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
-                        new RabbitMq(wire).status(systemdMaster(1)).asOptional())
-                .containsInstanceOf(RabbitState.BrokerStopped.class));
+        await().atMost(Duration.ofSeconds(20))
+                .untilAsserted(() -> assertThat(
+                                new RabbitMq(wire).status(systemdMaster(1)).asOptional())
+                        .containsInstanceOf(RabbitState.BrokerStopped.class));
 
         assertThat(new ForcedBoot(wire).force(systemdMaster(1)).asOptional())
                 .hasValueSatisfying(

@@ -36,8 +36,9 @@ class RollingRebootIT extends ScenarioIT {
         assertThat(run.end()).as(String.join("\n", notes(run))).isEqualTo("End_NodesAreRebooted");
         assertThat(hosts.objectsOf("reboot requested")).containsExactly("ovs-e2", "ovs-m2");
         assertThat(hosts.objectsOf("vm stopped")).containsExactly("web02", "mail01");
-        Map.of("ovs-e2", "web02", "ovs-m2", "mail01").forEach((node, guest) -> assertThat(
-                        byHand(node, "uname -r; virsh list --name").strip())
-                .isEqualTo("3.13.0-72-generic\n" + guest));
+        Map.of("ovs-e2", "web02", "ovs-m2", "mail01")
+                .forEach((node, guest) -> assertThat(
+                                byHand(node, "uname -r; virsh list --name").strip())
+                        .isEqualTo("3.13.0-72-generic\n" + guest));
     }
 }

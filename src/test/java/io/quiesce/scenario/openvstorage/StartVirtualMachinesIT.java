@@ -38,8 +38,10 @@ class StartVirtualMachinesIT extends ScenarioIT {
                 Map.of(upstart, "web01", systemd, "web02").entrySet()) {
             assertThat(machines.start(each.getKey(), each.getValue()).asOptional())
                     .get()
-                    .isInstanceOfSatisfying(MachineStart.LibvirtRefused.class, refused -> assertThat(refused.said())
-                            .contains("Failed to start domain", "No such file or directory"));
+                    .isInstanceOfSatisfying(
+                            MachineStart.LibvirtRefused.class,
+                            refused -> assertThat(refused.said())
+                                    .contains("Failed to start domain", "No such file or directory"));
             assertThat(machines.start(each.getKey(), "nosuch").asOptional()).contains(new MachineStart.MachineGone());
         }
         hosts.fix("ovs-e2", "vpool-not-mounted");
@@ -70,8 +72,7 @@ class StartVirtualMachinesIT extends ScenarioIT {
 
     @Test
     void aBackingFileBehindASymbolicLinkIsListed() {
-        String definition =
-                """
+        String definition = """
                 <domain><name>spare</name><devices><disk type='file' device='disk'><source file='/tmp/spare.qcow2' index='1'/>
                 <backingStore type='file'><source file='/tmp/base.raw'/></backingStore></disk></devices></domain>""";
         byHand(

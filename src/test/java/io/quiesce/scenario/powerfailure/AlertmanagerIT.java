@@ -56,9 +56,10 @@ class AlertmanagerIT extends PowerScenarioIT {
         Run run = reportPowerFailure(() -> {});
         awaitAlarm("needs an answer");
         await().atMost(PATIENCE).until(() -> firing("QuiesceQuestion").size() == 1);
-        assertThat(firing("QuiesceAlarm")).singleElement().satisfies(alert -> assertThat(
-                        alert.at("/labels/severity").asText())
-                .isEqualTo("critical"));
+        assertThat(firing("QuiesceAlarm"))
+                .singleElement()
+                .satisfies(alert ->
+                        assertThat(alert.at("/labels/severity").asText()).isEqualTo("critical"));
 
         ups().delete(REPORT);
 
@@ -98,8 +99,10 @@ class AlertmanagerIT extends PowerScenarioIT {
     }
 
     private static void awaitAlarm(String summary) {
-        await().atMost(PATIENCE).until(() -> firing("QuiesceAlarm").stream()
-                .anyMatch(alert -> alert.at("/annotations/summary").asText().contains(summary)));
+        await().atMost(PATIENCE)
+                .until(() -> firing("QuiesceAlarm").stream()
+                        .anyMatch(alert ->
+                                alert.at("/annotations/summary").asText().contains(summary)));
     }
 
     private static void awaitResolved(String name) {

@@ -135,9 +135,10 @@ class EmptyBatteryIT {
 
         awaitAllOff();
         JdbcClient jdbc = JdbcClient.create(new DriverManagerDataSource(database));
-        await().atMost(PATIENCE).until(() -> jdbc.sql("select settled from power_failure")
-                .query(Boolean.class)
-                .single());
+        await().atMost(PATIENCE)
+                .until(() -> jdbc.sql("select settled from power_failure")
+                        .query(Boolean.class)
+                        .single());
         assertThat(approvedShutdowns("site")).hasSize(1);
         assertThat(jdbc.sql("select choice from decision").query(String.class).list())
                 .containsOnlyOnce("reject", "leave-out");
@@ -149,8 +150,9 @@ class EmptyBatteryIT {
         try (Nut nut = new Nut(root, port, "room")) {
             nut.start("");
             nut.set("myups", "OB", LOW_BATTERY);
-            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> !approvedShutdowns("hosts")
-                    .isEmpty());
+            await().atMost(PATIENCE)
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(() -> !approvedShutdowns("hosts").isEmpty());
             processes.pop().kill();
         }
     }

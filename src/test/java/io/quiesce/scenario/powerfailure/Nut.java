@@ -83,12 +83,14 @@ final class Nut implements AutoCloseable {
 
         daemon("myups", "dummy-ups", "-D", "-u", USER, "-i", "1", "-a", "myups");
         daemon("other", "dummy-ups", "-D", "-u", USER, "-i", "1", "-a", "other");
-        await().atMost(Runs.PATIENCE).until(() -> Stream.of("myups", "other")
-                .allMatch(ups -> Files.exists(root.resolve("run/nut/dummy-ups-" + ups))));
+        await().atMost(Runs.PATIENCE)
+                .until(() -> Stream.of("myups", "other")
+                        .allMatch(ups -> Files.exists(root.resolve("run/nut/dummy-ups-" + ups))));
         daemon("upsd", "upsd", "-D", "-u", USER);
-        await().atMost(Runs.PATIENCE).ignoreExceptions().until(() -> shell(
-                        "upsc %s ups.status".formatted(name("myups")))
-                .contains("OL"));
+        await().atMost(Runs.PATIENCE)
+                .ignoreExceptions()
+                .until(() ->
+                        shell("upsc %s ups.status".formatted(name("myups"))).contains("OL"));
         daemon("upsmon", "upsmon", "-D", "-p");
         awaitLog("upsmon", "Logged into UPS " + name("other"));
     }
@@ -130,18 +132,14 @@ final class Nut implements AutoCloseable {
         write("etc/nut/upssched.conf", block("CMDSCRIPT") + olderRules);
         String fromManual = block("NOTIFYCMD");
         assertThat(fromManual).doesNotContain("SHUTDOWNCMD", "POWERDOWNFLAG", "RUN_AS_USER");
-        write(
-                "etc/nut/upsmon.conf",
-                fromManual
-                        + """
+        write("etc/nut/upsmon.conf", fromManual + """
                         MONITOR %1$s 1 monitor test primary
                         MONITOR %2$s 0 monitor test primary
                         SHUTDOWNCMD "touch %3$s/shutdown-was-called"
                         POWERDOWNFLAG %3$s/killpower
                         POLLFREQ 1
                         POLLFREQALERT 1
-                        """
-                                .formatted(name("myups"), name("other"), root));
+                        """.formatted(name("myups"), name("other"), root));
     }
 
     /** Returns the manual's code block that begins with this text, adapted to the test's folder and ports. */
@@ -177,8 +175,9 @@ final class Nut implements AutoCloseable {
 
     /** @param log {@code upsmon}, or {@code logger} for what the script sends to the system log */
     void awaitLog(String log, String text) {
-        await().atMost(Runs.PATIENCE.multipliedBy(2)).ignoreExceptions().untilAsserted(() -> assertThat(log(log))
-                .contains(text));
+        await().atMost(Runs.PATIENCE.multipliedBy(2))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(log(log)).contains(text));
     }
 
     String log(String log) throws IOException {

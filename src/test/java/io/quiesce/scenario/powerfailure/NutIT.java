@@ -108,9 +108,10 @@ class NutIT extends PowerScenarioIT {
             assertThat(ceph.effects("reboot requested")).hasSize(1);
             Instant applicationsOff =
                     applications.effects("shutdown requested").get(0).time();
-            assertThat(List.of(ceph, hosts)).allSatisfy(storage -> assertThat(storage.effects("shutdown requested"))
-                    .isNotEmpty()
-                    .allMatch(shutdown -> shutdown.time().isAfter(applicationsOff)));
+            assertThat(List.of(ceph, hosts))
+                    .allSatisfy(storage -> assertThat(storage.effects("shutdown requested"))
+                            .isNotEmpty()
+                            .allMatch(shutdown -> shutdown.time().isAfter(applicationsOff)));
             assertThat(ceph.off()).contains("ce-1", "ce-2", "ce-3", "ce-4");
             hosts.assertShutDownWithEachActDoneOnce();
         } finally {

@@ -50,8 +50,9 @@ class LeaveIT extends VxScenarioIT {
         assertThat(happened("joined cluster")).containsExactly("vx-3");
         assertThat(happened("application started")).contains("collector");
         assertThat(happened("group online").toString()).contains("oradb", "ora_mnt", "web_mnt");
-        assertThat(notes(rejoin)).anySatisfy(note -> assertThat(note)
-                .contains("vx-3 has its services back", "service group oradb", "collector"));
+        assertThat(notes(rejoin))
+                .anySatisfy(note ->
+                        assertThat(note).contains("vx-3 has its services back", "service group oradb", "collector"));
     }
 
     @Test

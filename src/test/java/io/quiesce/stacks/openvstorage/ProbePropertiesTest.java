@@ -59,8 +59,7 @@ class ProbePropertiesTest {
             Fixtures.node("M1").services("ovs-arakoon-ovsdb").build();
     private static final Pattern SECTION =
             Pattern.compile("(@(?:cluster|domain|disk) \\d+\n.*\n|@(?!end).*\n)((?:\\|.*\n)*)");
-    private static final String VOLUMES =
-            """
+    private static final String VOLUMES = """
             {"pool":"read","vpool":"pool1"}
             {"owner":"pool1M1","state":"flushed","volume":"a","vpool":"pool1"}
             {"owner":"pool1M1","state":"pending","volume":"b","vpool":"pool1"}

@@ -10,8 +10,7 @@ import java.util.List;
 public final class Samples {
 
     /** 2.2, up to 5.0. */
-    public static final String NODESTATE_OLD =
-            """
+    public static final String NODESTATE_OLD = """
             state: cluster member
                     nodeId=0
                     masterId=1
@@ -24,8 +23,7 @@ public final class Samples {
             """;
 
     /** 2.2, from 5.1SP1 on, while the master role moves. */
-    public static final String NODESTATE_SWITCHING =
-            """
+    public static final String NODESTATE_SWITCHING = """
             state: cluster member
             nodeId=0
             masterId=0
@@ -47,15 +45,13 @@ public final class Samples {
             NODESTATE_SWITCHING.substring(0, NODESTATE_SWITCHING.indexOf("state: master"));
 
     /** 2.2, guide 4.1 to 7.0. */
-    public static final String NODESTATE_OUT =
-            """
+    public static final String NODESTATE_OUT = """
             state: out of cluster
             reason: user initiated stop
             """;
 
     /** 2.3, with more nodes. */
-    public static final String NIDMAP =
-            """
+    public static final String NIDMAP = """
             Name                             CVM Nid    CM Nid     State
             serverA                         0          0          Joined: Master
             serverB                         1          1          Joined: Slave
@@ -67,15 +63,13 @@ public final class Samples {
     public static final String NIDMAP_OUT = "Out of cluster: No mapping information available\n";
 
     /** 2.4. */
-    public static final String MODE =
-            """
+    public static final String MODE = """
             mode: enabled: cluster active - SLAVE
             master: mozart
             """;
 
     /** 2.4. */
-    public static final String MODE_JOINING =
-            """
+    public static final String MODE_JOINING = """
             mode: enabled: cluster active - role not set
             master: mozart
             state: joining
@@ -86,8 +80,7 @@ public final class Samples {
     public static final String MODE_OUT = "mode: enabled: cluster inactive\n";
 
     /** 2.5, with the header that is not confirmed, and more groups. */
-    public static final String GROUPS =
-            """
+    public static final String GROUPS = """
             NAME         STATE                 ID
             mysharedg    enabled,shared,cds   1231954112.163.serverA
             localdg      enabled,cds          1231954113.164.serverA
@@ -95,8 +88,7 @@ public final class Samples {
             """;
 
     /** 2.6, with a second volume that is open. */
-    public static final String VOLUMES =
-            """
+    public static final String VOLUMES = """
             Disk group: mysharedg
 
             Volume:   drlvol
@@ -115,8 +107,7 @@ public final class Samples {
             """;
 
     /** 2.6 and 2.7: the documented headers and records, for the same volumes. */
-    public static final String RECORDS =
-            """
+    public static final String RECORDS = """
             Disk group: mysharedg
 
             DG NAME         NCONFIG      NLOG     MINORS   GROUP-ID
@@ -137,16 +128,14 @@ public final class Samples {
             """;
 
     /** 2.7, whose row is not confirmed, plus a paused task with a parent. */
-    public static final String TASKS =
-            """
+    public static final String TASKS = """
             TASKID  PTID TYPE/STATE    PCT   PROGRESS
                198           RDWRBACK/R 58.48%  0/20480000/11976704 VOLSTART mkting
                201     198     ATCOPY/P 03.50%  0/41943040/1468006 PLXATT oravol oravol-02
             """;
 
     /** 2.7, the usual layout. */
-    public static final String STATISTICS =
-            """
+    public static final String STATISTICS = """
                                   OPERATIONS          BLOCKS           AVG TIME(ms)
             TYP NAME              READ     WRITE      READ     WRITE   READ  WRITE
             vol drlvol           39740   8629684   2334714 1102655454   8.30   0.47
@@ -154,16 +143,14 @@ public final class Samples {
             """;
 
     /** Three fields, as the manual page describes {@code -f b}; the header is not confirmed. */
-    public static final String STATISTICS_SHORT =
-            """
+    public static final String STATISTICS_SHORT = """
             TYP NAME              OPS     BLOCKS   AVG
             vol drlvol              0          0   0.0
             vol oravol            512     131072   4.2
             """;
 
     /** 2.8, with a port that node 0 has left, one in jeopardy and one of CFS. */
-    public static final String PORTS =
-            """
+    public static final String PORTS = """
             GAB Port Memberships
             ===============================================================
             Port a gen 967901 membership 01
@@ -175,8 +162,7 @@ public final class Samples {
             """;
 
     /** Not in the reference. Other programs in real use parse this layout. */
-    public static final String FENCING =
-            """
+    public static final String FENCING = """
             I/O Fencing Cluster Information:
             ================================
 
@@ -194,8 +180,7 @@ public final class Samples {
             """;
 
     /** 2.9, with a leaving system and a table that the parser skips. */
-    public static final String SUMMARY =
-            """
+    public static final String SUMMARY = """
 
             -- SYSTEM STATE
             -- System               State                Frozen
@@ -217,8 +202,7 @@ public final class Samples {
             """;
 
     /** 2.9 {@code hagrp -state}, with the groups of the summary. */
-    public static final String STATES =
-            """
+    public static final String STATES = """
             #Group       Attribute             System     Value
             cvm          State                 serverA    |ONLINE|
             cvm          State                 serverB    |ONLINE|
@@ -227,8 +211,7 @@ public final class Samples {
             """;
 
     /** The same layout for other attributes. */
-    public static final String GROUP_ATTRIBUTES =
-            """
+    public static final String GROUP_ATTRIBUTES = """
             #Group       Attribute             System     Value
             cvm          Frozen                global     0
             cvm          Parallel              global     1
@@ -241,8 +224,7 @@ public final class Samples {
             """;
 
     /** The same layout for resources; flags with blanks and with underscores. */
-    public static final String RESOURCES =
-            """
+    public static final String RESOURCES = """
             #Resource    Attribute             System     Value
             cvm_clus     Group                 global     cvm
             cvm_clus     Type                  global     CVMCluster
@@ -272,23 +254,20 @@ public final class Samples {
             ora_vol      CVMDeportOnOffline    global     1
             """;
 
-    public static final String DEPENDENCIES =
-            """
+    public static final String DEPENDENCIES = """
             #Parent      Child      Relationship
             ora_sg       cvm        online local firm
             """;
 
     /** {@code hares -dep}, for the same resources. */
-    public static final String LINKS =
-            """
+    public static final String LINKS = """
             #Group       Parent     Child
             ora_sg       ora_db     ora_mnt
             ora_sg       ora_mnt    ora_vol
             """;
 
     /** {@code hatype -display -attribute Operations}, for some of the bundled agents. */
-    public static final String TYPES =
-            """
+    public static final String TYPES = """
             #Type            Attribute    Value
             Application      Operations   OnOff
             ApplicationNone  Operations   None
@@ -308,8 +287,7 @@ public final class Samples {
             """;
 
     /** As the kernel prints it: a blank is an octal escape; devices and options as 2.6 and 2.9 have them. */
-    public static final String MOUNTS =
-            """
+    public static final String MOUNTS = """
             20 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw
             21 20 0:5 / /proc rw,nosuid,nodev,noexec,relatime shared:2 - proc proc rw
             30 20 199:1 / /data rw shared:3 - vxfs /dev/vx/dsk/mysharedg/oravol rw,cluster,delaylog,largefiles,mntlock="VCS"
@@ -317,28 +295,24 @@ public final class Samples {
             32 20 199:2 / /home rw - vxfs /dev/vx/dsk/localdg/home rw,delaylog
             """;
 
-    public static final String EXPORTS =
-            """
+    public static final String EXPORTS = """
             /data/public	*(rw,sync,wdelay,hide,nocrossmnt,secure,root_squash,no_all_squash,no_subtree_check)
             /home	10.0.0.0/24(ro,sync,crossmnt)
             """;
 
-    public static final String SWAPS =
-            """
+    public static final String SWAPS = """
             Filename				Type		Size		Used		Priority
             /dev/sda2                               partition	8388604		0		-2
             /data/swap\\040file                      file		1048572		0		-3
             """;
 
-    public static final String LOOPS =
-            """
+    public static final String LOOPS = """
             /dev/loop0: [2049]:1835017 (/home/image.iso)
             /dev/loop1: []: (/data/image.img), offset 512
             """;
 
     /** The layout of lsof's manual page. */
-    public static final String FILES =
-            """
+    public static final String FILES = """
             p4242
             coracle
             Loracle

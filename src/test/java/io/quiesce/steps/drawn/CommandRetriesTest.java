@@ -245,8 +245,7 @@ class CommandRetriesTest {
 
     @Test
     void readsTheProgressThatAReleasedVersionStored() {
-        String stored =
-                """
+        String stored = """
                 {"values": {}, "off": [], "halted": [], "started": [], "visits":
                  {"w": {"since": "1970-01-01T00:00:00Z", "begun": ["n2"], "done": [], "answers": {}}}}""";
 

@@ -166,8 +166,9 @@ class SameMachinesTest {
     void sendsNoChangeToASilentNodeButToTheOthers() {
         run.hosts.when("p1", PROBE).isNotStarted(Reason.UNREACHABLE);
 
-        assertThat(send(newStep(), P1, CHANGE)).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.reason())
-                .isEqualTo(Reason.UNREACHABLE));
+        assertThat(send(newStep(), P1, CHANGE))
+                .isInstanceOfSatisfying(
+                        NotStarted.class, not -> assertThat(not.reason()).isEqualTo(Reason.UNREACHABLE));
         assertThat(sent()).isZero();
         assertGoesOn(P2);
     }

@@ -17,14 +17,8 @@ class ApprovePlanRuleTest {
     private final ApprovePlanRule rule = new ApprovePlanRule(plans, MachinesInMemory.at(Clock.systemUTC()));
 
     private void planWithFinding(String kind) {
-        plans.save(
-                RUN,
-                "ovs",
-                "hash",
-                """
-                {"findings": [{"severity": "NEEDS_CONSENT", "subject": "e1", "text": "It is left out.", "kind": "%s"}]}"""
-                        .formatted(kind),
-                "look");
+        plans.save(RUN, "ovs", "hash", """
+                {"findings": [{"severity": "NEEDS_CONSENT", "subject": "e1", "text": "It is left out.", "kind": "%s"}]}""".formatted(kind), "look");
     }
 
     @Test

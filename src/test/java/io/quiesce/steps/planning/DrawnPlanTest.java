@@ -85,8 +85,9 @@ class DrawnPlanTest {
 
         DrawnPlan plan = without("n1", all, one, read);
 
-        assertThat(plan.rows()).singleElement().satisfies(row -> assertThat(row.nodes())
-                .containsExactly("n2", "n3"));
+        assertThat(plan.rows())
+                .singleElement()
+                .satisfies(row -> assertThat(row.nodes()).containsExactly("n2", "n3"));
         assertThat(plan.findings())
                 .filteredOn(finding -> !finding.subject().equals("n1"))
                 .extracting(Finding::subject, Finding::severity)

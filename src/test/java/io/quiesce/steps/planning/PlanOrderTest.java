@@ -86,8 +86,7 @@ class PlanOrderTest {
 
     @Test
     void aStepThatTwoBranchesLeadToHasBothConditions() {
-        String runbook =
-                """
+        String runbook = """
                 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
                     xmlns:c="http://camunda.org/schema/1.0/bpmn" targetNamespace="x">
                   <process id="x" isExecutable="true">

@@ -28,8 +28,7 @@ class PlanWithoutCodesTest {
 
     private static final String RUN = "run of ovs";
     private static final String HASH = "0ec618f44c459f87ae578013d81b5df9b92545418e01b883e67eb88ca1ca4dc4";
-    private static final String BODY =
-            """
+    private static final String BODY = """
             {"machine":"web","findings":[
             {"severity":"NEEDS_CONSENT","subject":"e1","text":"It is full.","kind":null},
             {"severity":"NEEDS_CONSENT","subject":"e2","text":"It is 6 s late.","kind":"clock"}],"drawn":[],

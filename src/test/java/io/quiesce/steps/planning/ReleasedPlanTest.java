@@ -31,12 +31,10 @@ class ReleasedPlanTest {
 
     private static final String RUN = "run of test-ovs";
     private static final String HASH = "c289849b5a54e6061b157b4f68932538dcc66fd4acd812c67e939f76d48f8a26";
-    private static final String BODY =
-            """
+    private static final String BODY = """
             {"cluster":"test-ovs","mayBeOff":false,"findings":[],"drawn":[{"element":"x/Task_Stop","step":"Stop",
             "nodes":["n1","n2","n3"],"atOnce":"all","what":"stop 'a', if '%s…' exits 0","when":"","forceful":false,
-            "after":""}]}"""
-                    .formatted("x".repeat(59));
+            "after":""}]}""".formatted("x".repeat(59));
 
     private static final Map<String, String> LOOK = Map.of("nodes", "all", "command", "look");
     private static final Map<String, String> STOP =

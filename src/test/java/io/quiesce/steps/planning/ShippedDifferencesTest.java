@@ -61,9 +61,7 @@ class ShippedDifferencesTest {
                     .forEach(name -> SHIPPED.put(name, FileText.of(DrawnRuns.shipped(name))));
         }
         Files.createFile(folder.resolve("empty"));
-        Path inventory = Files.writeString(
-                folder.resolve("inventory.yml"),
-                """
+        Path inventory = Files.writeString(folder.resolve("inventory.yml"), """
                 quiesce:
                   ssh: { user: root, identity: empty, known-hosts: empty }
                   clusters:
@@ -111,10 +109,14 @@ class ShippedDifferencesTest {
     @ParameterizedTest
     @ValueSource(strings = {"ceph-shutdown", "ceph-restart", "ceph-stop-host", "ceph-start-host"})
     void aShippedRunbookHasNoMarksHoweverItIsLaidOutOrLabelled(String runbook) {
-        Compared plan = edited(runbook, runbook + ".bpmn", text -> text.replace(" x=\"", " x=\"1")
-                .replaceAll(
-                        "<camunda:properties>\\s*<camunda:property name=\"stage\"[^>]*>\\s*</camunda:properties>", "")
-                .replace("name=\"Lock cluster\"", "name=\"Take lease\""));
+        Compared plan = edited(
+                runbook,
+                runbook + ".bpmn",
+                text -> text.replace(" x=\"", " x=\"1")
+                        .replaceAll(
+                                "<camunda:properties>\\s*<camunda:property name=\"stage\"[^>]*>\\s*</camunda:properties>",
+                                "")
+                        .replace("name=\"Lock cluster\"", "name=\"Take lease\""));
 
         assertThat(plan.rows()).extracting(DrawnRow::kind).contains(StepKind.change);
         assertThat(plan.marked()).isEmpty();

@@ -127,10 +127,13 @@ class MachineLockIT {
 
     private String command(String cluster, String node, String line, String acts) {
         nodes.when(line).prints("");
-        return start(cluster, "", task -> task.camundaDelegateExpression("${runCommand}")
-                .camundaInputParameter("nodes", node)
-                .camundaInputParameter("command", line)
-                .camundaInputParameter("acts", acts));
+        return start(
+                cluster,
+                "",
+                task -> task.camundaDelegateExpression("${runCommand}")
+                        .camundaInputParameter("nodes", node)
+                        .camundaInputParameter("command", line)
+                        .camundaInputParameter("acts", acts));
     }
 
     private String idle(String cluster, String node) {

@@ -46,10 +46,7 @@ class RunParticipantsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     KEPT_ON                      | false | SHUTDOWN POWER_OFF SINGLE_POWER_OFF
     NOT_UP                       | false | COMMANDS APPLICATION_START
     SKIPPED_AT_POWER_ON          | false | POWER_ON
@@ -104,10 +101,7 @@ class RunParticipantsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     # SSH   | BMC | shut down | verdict
     REFUSED | off | true      | SHUT_DOWN
     REFUSED |     | true      | SHUT_DOWN

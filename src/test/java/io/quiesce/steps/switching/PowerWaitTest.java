@@ -59,9 +59,10 @@ class PowerWaitTest {
 
         assertThat(waitUntilOff(Duration.ZERO)).isInstanceOf(Outcome.Again.class);
         assertThat(run.records.off(ApprovedRun.ID)).containsExactly("p1");
-        assertThat(waitUntilOff(Duration.ofHours(1))).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(
-                        failed.failure().notDown())
-                .containsExactly("p2"));
+        assertThat(waitUntilOff(Duration.ofHours(1)))
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.failure().notDown()).containsExactly("p2"));
     }
 
     @Test

@@ -53,16 +53,17 @@ class StepTemplateTest {
 
     @Test
     void fieldsAreOfTheKindsThatCamunda7Has() {
-        assertThat(Templates.STEPS.all()).allSatisfy(step -> assertThat(
-                        new StepTemplate(step, Category.SHARED).tree().findValuesAsText("type"))
-                .isSubsetOf(
-                        "Hidden",
-                        "property",
-                        "String",
-                        "Text",
-                        "Dropdown",
-                        "camunda:inputParameter",
-                        "camunda:property"));
+        assertThat(Templates.STEPS.all())
+                .allSatisfy(step -> assertThat(
+                                new StepTemplate(step, Category.SHARED).tree().findValuesAsText("type"))
+                        .isSubsetOf(
+                                "Hidden",
+                                "property",
+                                "String",
+                                "Text",
+                                "Dropdown",
+                                "camunda:inputParameter",
+                                "camunda:property"));
     }
 
     @Test

@@ -20,8 +20,7 @@ final class StepsPage {
 
     static final String FILE = "docs/reference/steps.md";
 
-    private static final String INTRODUCTION =
-            """
+    private static final String INTRODUCTION = """
             Any runbook can use these. In Camunda Modeler, select an element and choose *Template > Select*, category *Shared*.
             The templates are in `.camunda/element-templates`. The Modeler also describes the templates of each stack, which this page omits.
 
@@ -39,11 +38,9 @@ final class StepsPage {
             A step is a service task. One that *changes hosts* needs *Lock cluster* before it on every path. One that *can fail* raises the
             error `StepFailed` after its own retries, and sets `failure` for the form of *Resolve failure*. Catch that error with a boundary
             event. *Needs* names what must come before the step on every path.
-            """
-                    .formatted(InputHelp.NODES, InputHelp.COMMAND);
+            """.formatted(InputHelp.NODES, InputHelp.COMMAND);
 
-    private static final String PHASES =
-            """
+    private static final String PHASES = """
 
             ## Phases
 
@@ -51,8 +48,7 @@ final class StepsPage {
             variable that gateways read, such as `${waitOutcome == 'done'}`.
             """;
 
-    private static final String QUESTIONS =
-            """
+    private static final String QUESTIONS = """
 
             ## Questions
 

@@ -25,9 +25,11 @@ final class DescribedApi {
     DescribedApi(Desk desk) {
         this.desk = desk;
         this.document = desk.get(Routes.DESCRIPTION).body();
-        document.path("paths").properties().forEach(path -> path.getValue()
-                .fieldNames()
-                .forEachRemaining(method -> untried.add(method + " " + path.getKey())));
+        document.path("paths")
+                .properties()
+                .forEach(path -> path.getValue()
+                        .fieldNames()
+                        .forEachRemaining(method -> untried.add(method + " " + path.getKey())));
         // an answer may have no field that the document does not know
         document.at("/components/schemas").forEach(schema -> ((ObjectNode) schema).put("additionalProperties", false));
     }
@@ -36,12 +38,11 @@ final class DescribedApi {
     Desk.Answer send(String method, String route, Object body, Object... values) {
         String path =
                 UriComponentsBuilder.fromPath(route).buildAndExpand(values).toUriString();
-        Desk.Answer answer =
-                switch (method) {
-                    case "get" -> desk.get(path);
-                    case "post" -> desk.post(path, body);
-                    default -> desk.delete(path);
-                };
+        Desk.Answer answer = switch (method) {
+            case "get" -> desk.get(path);
+            case "post" -> desk.post(path, body);
+            default -> desk.delete(path);
+        };
         JsonNode described = document.path("paths")
                 .path(route)
                 .path(method)

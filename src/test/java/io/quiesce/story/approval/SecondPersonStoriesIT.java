@@ -631,14 +631,11 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
                     <sequenceFlow id="Flow_Done" sourceRef="Task_Work" targetRef="End_Done" />
                     <sequenceFlow id="Flow_Failed" sourceRef="Failed" targetRef="End_Failed" />
                   </process>
-                </definitions>"""
-                .formatted(
-                        id,
-                        timer.isEmpty()
-                                ? "camunda:formRef='hosts-shutdown-start' camunda:formRefBinding='deployment'"
-                                : "",
-                        timer,
-                        acts);
+                </definitions>""".formatted(
+                id,
+                timer.isEmpty() ? "camunda:formRef='hosts-shutdown-start' camunda:formRefBinding='deployment'" : "",
+                timer,
+                acts);
     }
 
     private void exempt(String cluster) {

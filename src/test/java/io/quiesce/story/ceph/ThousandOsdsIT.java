@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Part.LAB)
 class ThousandOsdsIT extends Story<LargeCeph> {
 
-    private static final String NODE =
-            """
+    private static final String NODE = """
                     - name: %s
                       address: 127.0.0.1
                       port: %d

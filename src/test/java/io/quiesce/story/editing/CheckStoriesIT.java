@@ -116,8 +116,10 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
 
         StoryRun run = start(checkedShutdown(), Map.of("planOnly", true));
 
-        run.until("a blocked plan", () -> run.column("select answer from read_only_run where root_id = ?")
-                .contains("BLOCKED"));
+        run.until(
+                "a blocked plan",
+                () -> run.column("select answer from read_only_run where root_id = ?")
+                        .contains("BLOCKED"));
     }
 
     @Test

@@ -38,8 +38,7 @@ class StackChecksStoriesIT extends SeriesStory<ScriptedCluster> {
     private static final Map<String, Object> DB_1 = Map.of("node", "db-1");
     private static final String CATCHES_UP = "No copy can be promoted yet.\nwait: yes";
     private static final String IS_DOWN = "The database runs nowhere.\nwait: no";
-    private static final String LISTED =
-            """
+    private static final String LISTED = """
     preflight:
       - {name: Layout, script: layout.sh, ask: first}
       - {name: Tools, script: tools.sh}

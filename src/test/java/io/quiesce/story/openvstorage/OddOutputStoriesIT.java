@@ -155,8 +155,9 @@ class OddOutputStoriesIT extends Story<ScriptedOpenVStorage> {
     void theWaitForLogsNamesTheVolumeAndGivesUpOnUnreadableNodes() {
         hosts.loseLogAtRebootOf("ovs-m2", "ovs-m1", Duration.ofDays(1));
         StoryRun run = start(REBOOT, Map.of("node", "ovs-m2")).approve();
-        run.until("the wait for the log", () -> !run.lastSample("transaction logs")
-                .isEmpty());
+        run.until(
+                "the wait for the log",
+                () -> !run.lastSample("transaction logs").isEmpty());
         assertThat(sentenceOf(run)).contains("transaction log");
         Instant before = hosts.timeOn("ovs-m1");
 

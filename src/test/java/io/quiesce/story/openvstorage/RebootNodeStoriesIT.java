@@ -177,9 +177,11 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         run.endsAt(OPEN_ISSUES);
         assertThat(openChanges(run)).containsExactly("vpool1/ovs-m2");
         StoryRun status = start("open-vstorage-status");
-        status.until("a warning", () -> status.column("select body from check_record where root_id = ?")
-                .toString()
-                .contains("vpool1/ovs-m2"));
+        status.until(
+                "a warning",
+                () -> status.column("select body from check_record where root_id = ?")
+                        .toString()
+                        .contains("vpool1/ovs-m2"));
 
         hosts.setHasLog("ovs-m2", true);
         time.pass(Duration.ofSeconds(10));
@@ -435,8 +437,9 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
 
         run.failsAt(REBOOT, "ovs-e1").answer("abandon");
 
-        run.until("a warning", () -> run.column("select node from caution where root_id = ?")
-                .contains("ovs-e1"));
+        run.until(
+                "a warning",
+                () -> run.column("select node from caution where root_id = ?").contains("ovs-e1"));
     }
 
     @Test

@@ -48,10 +48,7 @@ class RefusalStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     node | ''     | 'node' is missing
                     node | ovs-m9 | no node 'ovs-m9'
                     vms  | kill   | expected stop or refuse
@@ -76,10 +73,7 @@ class RefusalStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     cluster         | ''            | 'cluster' is missing
                     cluster         | no-such       | no cluster 'no-such'
                     reason          | ' '           | 'reason' is missing

@@ -52,9 +52,14 @@ class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
 
         run.approve().endsAt(DONE);
 
-        assertThat(children(run, false)).map(this::surveysOfBystander).allSatisfy(steps -> assertThat(steps)
-                .containsExactly(
-                        "Task_SurveyServerReboot", "Task_SurveyServerReboot", "Task_RebootHosts", "End_NodeIsBack"));
+        assertThat(children(run, false))
+                .map(this::surveysOfBystander)
+                .allSatisfy(steps -> assertThat(steps)
+                        .containsExactly(
+                                "Task_SurveyServerReboot",
+                                "Task_SurveyServerReboot",
+                                "Task_RebootHosts",
+                                "End_NodeIsBack"));
     }
 
     /**

@@ -66,8 +66,10 @@ class FailedPatchStoriesIT extends SeriesStory<ScriptedHosts> {
     @Test
     void aPatchThatFailsAfterAnAbortWarnsToo() {
         StoryRun run = patching(StepTries.STILL_RUNS);
-        run.until("the patch", () -> run.column("select kind from open_change where root_id = ?")
-                .contains("patch"));
+        run.until(
+                "the patch",
+                () -> run.column("select kind from open_change where root_id = ?")
+                        .contains("patch"));
         run.abort();
         run.endsAt("End_RebootAborted");
 

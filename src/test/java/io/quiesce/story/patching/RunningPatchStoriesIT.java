@@ -52,8 +52,10 @@ class RunningPatchStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     private StoryRun.Question outlast(StoryRun run) {
-        run.until("the patch", () -> !run.column("select name from open_change where root_id = ? and kind = 'patch'")
-                .isEmpty());
+        run.until(
+                "the patch",
+                () -> !run.column("select name from open_change where root_id = ? and kind = 'patch'")
+                        .isEmpty());
         time.pass(Duration.ofHours(2));
         return run.failsAt(PATCH, "db-1").because(TIMED_OUT);
     }

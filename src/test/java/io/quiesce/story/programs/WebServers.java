@@ -44,9 +44,7 @@ final class WebServers extends ScriptedCluster {
     void install(Path folder) throws IOException {
         Shell shell = new Shell(folder, Map.of(), "usr/sbin/haproxy", "usr/bin/socat");
         on("(?s).*socat.*", (node, line) -> shell.run(line, ""));
-        Files.writeString(
-                folder.resolve("haproxy.cfg"),
-                """
+        Files.writeString(folder.resolve("haproxy.cfg"), """
                 global
                   stats socket ipv4@127.0.0.1:%d level admin
                 listen web
@@ -58,8 +56,8 @@ final class WebServers extends ScriptedCluster {
                   timeout server 10s
                   server web-1 127.0.0.1:%d
                   server web-2 127.0.0.1:%d
-                """
-                        .formatted(RUNTIME_API, front, ports.get("web-1"), ports.get("web-2")));
+                """.formatted(
+                        RUNTIME_API, front, ports.get("web-1"), ports.get("web-2")));
         nodes().forEach(this::booted);
         haproxy = Optional.of(shell.daemon("haproxy -db -f haproxy.cfg"));
         await().atMost(Runs.PATIENCE).ignoreExceptions().until(() -> request().ok());

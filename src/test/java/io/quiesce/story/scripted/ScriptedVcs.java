@@ -283,24 +283,22 @@ public final class ScriptedVcs extends ScriptedVxvm {
             // that command line starts VCS first
             stopped.remove(node);
         }
-        Optional<String> refusal =
-                switch (verb) {
-                    case "online" -> engine.rules.againstOnline(group, node);
-                    case "offline" -> engine.rules.againstOffline(group, node);
-                    default -> engine.rules.againstSwitch(group, node);
-                };
+        Optional<String> refusal = switch (verb) {
+            case "online" -> engine.rules.againstOnline(group, node);
+            case "offline" -> engine.rules.againstOffline(group, node);
+            default -> engine.rules.againstSwitch(group, node);
+        };
         if (refusal.isPresent()) {
             return refuse(verb, group.name, node, refusal.get());
         }
-        CommandResult result =
-                switch (verb) {
-                    case "online" -> online(group, node);
-                    case "offline" -> offline(group, node);
-                    default -> {
-                        stop(group, engine.onlineOn(group).get(0), node);
-                        yield changed(verb, group.name + " " + node);
-                    }
-                };
+        CommandResult result = switch (verb) {
+            case "online" -> online(group, node);
+            case "offline" -> offline(group, node);
+            default -> {
+                stop(group, engine.onlineOn(group).get(0), node);
+                yield changed(verb, group.name + " " + node);
+            }
+        };
         engine.advance();
         return result;
     }

@@ -28,9 +28,7 @@ class ScriptedVcsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
             ONLINE_LOCAL_SOFT,  vb-2, -offline oradb -sys vb-2, true
             ONLINE_LOCAL_SOFT,  vb-2, -switch oradb -to vb-1,   false
             ONLINE_LOCAL_SOFT,  vb-2, -switch web -to vb-1,     false

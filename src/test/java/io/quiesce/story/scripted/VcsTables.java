@@ -52,12 +52,14 @@ final class VcsTables {
     }
 
     private String summary(ScriptedGroup group) {
-        return eachSystem(group, system -> "B  %s %s Y %s %s\n"
-                .formatted(
-                        group.name,
-                        system,
-                        group.autoDisabledSystems.contains(system) ? "Y" : "N",
-                        hosts.state(group, system)));
+        return eachSystem(
+                group,
+                system -> "B  %s %s Y %s %s\n"
+                        .formatted(
+                                group.name,
+                                system,
+                                group.autoDisabledSystems.contains(system) ? "Y" : "N",
+                                hosts.state(group, system)));
     }
 
     private String states(ScriptedGroup group) {
@@ -66,12 +68,14 @@ final class VcsTables {
     }
 
     private static String attributes(ScriptedGroup group) {
-        String bySystem = eachSystem(group, system -> "%1$s AutoDisabled %2$s %3$d\n%1$s Enabled %2$s %4$d\n"
-                .formatted(
-                        group.name,
-                        system,
-                        bit(group.autoDisabledSystems.contains(system)),
-                        bit(!group.disabledSystems.contains(system))));
+        String bySystem = eachSystem(
+                group,
+                system -> "%1$s AutoDisabled %2$s %3$d\n%1$s Enabled %2$s %4$d\n"
+                        .formatted(
+                                group.name,
+                                system,
+                                bit(group.autoDisabledSystems.contains(system)),
+                                bit(!group.disabledSystems.contains(system))));
         return """
                 %1$s Frozen global %2$d
                 %1$s Parallel global %3$d
@@ -79,8 +83,7 @@ final class VcsTables {
                 %1$s SystemList global %4$s
                 %1$s TFrozen global 0
                 %5$s#
-                """
-                .formatted(
+                """.formatted(
                         group.name,
                         bit(group.isFrozen),
                         bit(group.isParallel),

@@ -128,8 +128,7 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
                 quiesce:
                   ssh: { user: root, identity: '%1$s/no-identity', known-hosts: '%1$s/no-known-hosts' }
                   clusters:
-                """
-                        .formatted(Path.of("src/test/resources/engine").toAbsolutePath()));
+                """.formatted(Path.of("src/test/resources/engine").toAbsolutePath()));
         int port = 10_000;
         for (int size : SIZES) {
             text.append("    - name: of-%d%n      stack: hosts%n".formatted(size))

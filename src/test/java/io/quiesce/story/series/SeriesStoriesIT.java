@@ -80,8 +80,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
 
     /** Runs the ended steps of this bean again, as an engine does that was killed before it stored their outcome. */
     private void repeat(StoryRun run, String bean) {
-        int repeated = jdbc.sql(
-                        """
+        int repeated = jdbc.sql("""
                         update work set state = 'QUEUED', owner = null, due_at = ?
                         where root_id = ? and bean = ? and state = 'CLOSED'""")
                 .params(OffsetDateTime.now(clock).minusSeconds(1), run.id(), bean)
@@ -140,12 +139,9 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(hosts.changes())
                 .containsExactly(
                         "halt ledger", "patch db-1", "reboot db-1", "start ledger", "patch db-2", "reboot db-2");
-        assertThat(
-                        run.column(
-                                """
+        assertThat(run.column("""
                         select t.id_ from act_hi_taskinst t join child_run c on c.child_id = t.root_proc_inst_id_
-                        where c.parent_id = ?"""))
-                .isEmpty();
+                        where c.parent_id = ?""")).isEmpty();
     }
 
     @Test
@@ -284,12 +280,9 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
 
         start(RUNBOOK, Map.of("onlyRemaining", true)).approve().endsAt(DONE);
         assertThat(hosts.changes("reboot")).containsExactly("db-2", "db-1");
-        assertThat(
-                        run.column(
-                                """
+        assertThat(run.column("""
                         select a.node from audit_event a join child_run c on c.child_id = a.run_id
-                        where c.parent_id = ? and a.kind = 'plan-approved' and a.details like '%"standing":"true"%'"""))
-                .containsExactlyInAnyOrder("db-1", "db-2");
+                        where c.parent_id = ? and a.kind = 'plan-approved' and a.details like '%"standing":"true"%'""")).containsExactlyInAnyOrder("db-1", "db-2");
     }
 
     @Test

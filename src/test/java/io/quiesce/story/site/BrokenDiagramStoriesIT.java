@@ -140,9 +140,12 @@ class BrokenDiagramStoriesIT extends BatteryStory {
 
     @Test
     void aHostThatNoStepSelectsIsNamedAsStayingOn() {
-        runbooks.deploy(redraw(HOSTS, HOSTS, sketch -> Sketch.within(sketch.byId("Call_Hosts"), "in").stream()
-                .filter(in -> in.getAttribute("target").equals("nodes"))
-                .forEach(in -> in.setAttribute("sourceExpression", "standby"))));
+        runbooks.deploy(redraw(
+                HOSTS,
+                HOSTS,
+                sketch -> Sketch.within(sketch.byId("Call_Hosts"), "in").stream()
+                        .filter(in -> in.getAttribute("target").equals("nodes"))
+                        .forEach(in -> in.setAttribute("sourceExpression", "standby"))));
 
         StoryRun run = startOn("hosts", HOSTS, Map.of()).approve();
 

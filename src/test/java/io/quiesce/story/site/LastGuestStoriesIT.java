@@ -88,9 +88,10 @@ class LastGuestStoriesIT extends BatteryStory {
         hosts.ovs.fault("ovs-e1", Fault.DEAF_GUESTS);
         ups.approveInAdvance("cluster=ovs" + GO_ON);
         StoryRun run = report("ovs");
-        unattended(run, "the first guest's shutdown", () -> !hosts.ovs
-                .changes("vm-shutdown")
-                .isEmpty());
+        unattended(
+                run,
+                "the first guest's shutdown",
+                () -> !hosts.ovs.changes("vm-shutdown").isEmpty());
 
         hosts.ovs.rewriteOutput("ovs-e2", "@nfs 0", "$0\n|090200C0:0300");
         run.asks(QUESTION);

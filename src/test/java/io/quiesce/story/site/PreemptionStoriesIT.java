@@ -40,10 +40,12 @@ class PreemptionStoriesIT extends BatteryStory {
                         ? new TimedOut(Duration.ofSeconds(1), Output.EMPTY, Output.EMPTY, 1)
                         : hosts.apps.changed("patch", node));
         StoryRun series = startOn("hosts", SERIES, Map.of("patch", true)).approve();
-        series.until("the patch", () -> !jdbc.sql("select * from open_change where kind = 'patch'")
-                .query()
-                .listOfRows()
-                .isEmpty());
+        series.until(
+                "the patch",
+                () -> !jdbc.sql("select * from open_change where kind = 'patch'")
+                        .query()
+                        .listOfRows()
+                        .isEmpty());
         return series;
     }
 

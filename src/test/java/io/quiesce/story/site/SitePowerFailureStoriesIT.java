@@ -65,8 +65,7 @@ class SitePowerFailureStoriesIT extends BatteryStory {
 
     @Test
     void anApprovalOfAnEarlierReleaseCoversOnlyACleanPlan() {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                 insert into approval_in_advance (clusters, backend, reason, until, asked_by, asked_at, approved_by, approved_at)
                 values ('hosts,ceph', false, 'batteries', :until, 'operator', :then, 'approver', :then)""")
                 .param("until", OffsetDateTime.now().plusYears(20))

@@ -61,10 +61,12 @@ class WaitStoriesIT extends BatteryStory {
         StoryRun run = startOn("hosts", "hosts-reboot-host", Map.of("node", "db-2", "patch", true))
                 .approve();
 
-        run.until("the patch", () -> run.page("live")
-                .at("/answer/headline")
-                .asText()
-                .contains("db-2: the patch command has not ended"));
+        run.until(
+                "the patch",
+                () -> run.page("live")
+                        .at("/answer/headline")
+                        .asText()
+                        .contains("db-2: the patch command has not ended"));
         hosts.apps.on("install-updates", (node, line) -> hosts.apps.changed("patch", node));
 
         run.endsAt("End_HostIsBack");

@@ -175,9 +175,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
 
     @Test
     void aStatusRunbookThatWouldChangeAHostIsStoppedThere() {
-        deploy(
-                "hosts-status",
-                """
+        deploy("hosts-status", """
                 <serviceTask id="Task_Work" camunda:asyncBefore="true" camunda:delegateExpression="${runCommand}">
                   <extensionElements><camunda:inputOutput>
                     <camunda:inputParameter name="nodes">db-1</camunda:inputParameter>
@@ -217,9 +215,11 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         for (ThrowingCallable change : List.<ThrowingCallable>of(
                 () -> guarded.run(node, Command.change("stop", "ledger stop", Duration.ofSeconds(5))),
                 () -> new Power(guarded).switchOn(node))) {
-            assertThatThrownBy(change).isInstanceOfSatisfying(StepRefusedException.class, refused -> assertThat(
-                            refused.failure().code())
-                    .isEqualTo(GateRefusal.READ_ONLY_RUN.code()));
+            assertThatThrownBy(change)
+                    .isInstanceOfSatisfying(
+                            StepRefusedException.class,
+                            refused ->
+                                    assertThat(refused.failure().code()).isEqualTo(GateRefusal.READ_ONLY_RUN.code()));
         }
 
         run.endsAt("PlanUnknown");
@@ -325,8 +325,9 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         assertThat(blocked.lastReadyAt()).isEqualTo(ready.checkedAt());
         assertThat(notifications()).isEqualTo(before + 2);
         assertThat(get("/readiness?cluster=hosts"))
-                .extracting(each -> each.path("runbook").asText(), each -> each.path("answer")
-                        .asText())
+                .extracting(
+                        each -> each.path("runbook").asText(),
+                        each -> each.path("answer").asText())
                 .containsExactly(tuple("hosts-restart", "UNKNOWN"), tuple(SHUTDOWN, "BLOCKED"));
         assertThat(get("/readiness").path(0).path("reason").asText()).contains("drainLimit", "never");
         assertThat(new Desk(port, "operator").get("/readiness?cluster=nowhere").status())
@@ -441,8 +442,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
     /** Leaves out the engine's own metrics, which grow with time, and the queue of the word index. */
     private Map<String, Long> rowsAfterPruning() {
         ReflectionTestUtils.invokeMethod(beans.getBean("oldRuns"), "removeSurplus");
-        String tables =
-                """
+        String tables = """
                 select table_name from information_schema.tables
                 where table_schema = 'PUBLIC' and table_name not in ('ACT_RU_METER_LOG', 'UNREAD_COMMAND', 'RUN_WORD')""";
         Map<String, Long> rows = new TreeMap<>();
@@ -523,8 +523,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
                 ? "<sequenceFlow id='Flow_End' sourceRef='Task_TakeLease' targetRef='End_Done' />"
                 : "<sequenceFlow id='Flow_Work' sourceRef='Task_TakeLease' targetRef='Task_Work' />"
                         + "<sequenceFlow id='Flow_End' sourceRef='Task_Work' targetRef='End_Done' />";
-        String diagram =
-                """
+        String diagram = """
                 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="test"
                     xmlns:camunda="http://camunda.org/schema/1.0/bpmn">
                   <process id="%s" name="Look" isExecutable="true" camunda:historyTimeToLive="P1D">
@@ -534,8 +533,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
                     %s %s
                     <endEvent id="End_Done" />
                   </process>
-                </definitions>"""
-                        .formatted(id, work, flows);
+                </definitions>""".formatted(id, work, flows);
         deployments.add(repository
                 .createDeployment()
                 .addClasspathResource("forms/hosts-restart-start.form")

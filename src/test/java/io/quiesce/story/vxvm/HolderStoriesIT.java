@@ -52,8 +52,7 @@ class HolderStoriesIT extends Story<ScriptedVcs> {
     @Test
     void theDrainDoesNotWaitForAForeignMountOfVcs() {
         mountByHand(NFS_BELOW_DATA);
-        String resource =
-                """
+        String resource = """
                 nfs_res Group global data_mnt
                 nfs_res Type global Mount
                 nfs_res MountPoint global /data/nfs

@@ -345,8 +345,10 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
     void aLostLeaveIsSentAgainOnlyWhenTheVolumesAreClosed() {
         hosts.loseCommands("vb-2", "stopnode");
         StoryRun run = planned(LEAVE).approve();
-        run.until("a request", () -> !run.column("select line from command where root_id = ? and line like '%stopnode'")
-                .isEmpty());
+        run.until(
+                "a request",
+                () -> !run.column("select line from command where root_id = ? and line like '%stopnode'")
+                        .isEmpty());
 
         hosts.fault("vb-2", Fault.JOURNAL_HELD);
         hosts.fixConnection("vb-2");

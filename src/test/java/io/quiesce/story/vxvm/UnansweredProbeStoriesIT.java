@@ -96,9 +96,7 @@ class UnansweredProbeStoriesIT extends DatabaseGroupStory {
     }
 
     @ParameterizedTest(name = "{0}: {2}, {5}")
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
             may-stop,        USUAL,      Task_HaltServiceGroups,     vb-1, MEMBER,      UNREACHABLE
             group state,     USUAL,      Task_HaltServiceGroups,     vb-2, GROUPS,      PROGRAM_HANGS
             holders,         PARENT,     Task_HaltServiceGroups,     vb-2, HOLDERS,     PROGRAM_HANGS
@@ -137,9 +135,7 @@ class UnansweredProbeStoriesIT extends DatabaseGroupStory {
     }
 
     @ParameterizedTest(name = "{0}: {2}, {5}")
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
             GAB ports,           USUAL,    Task_CloseGabPorts,    vb-2, MEMBER,  TIMEOUT
             may-stop,            USUAL,    Task_CloseGabPorts,    vb-1, MEMBER,  UNREADABLE
             GAB ports,           USUAL,    Task_RebootHosts,      vb-2, MEMBER,  PROGRAM_HANGS

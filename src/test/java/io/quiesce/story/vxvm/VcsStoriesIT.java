@@ -171,8 +171,9 @@ class VcsStoriesIT extends Story<ScriptedVcs> {
         run.endsAt("End_LeaveWasAbandoned");
         assertThat(hosts.changes())
                 .containsExactly("switch oradb vb-1", "halt batch", "switch oradb vb-2", "start batch");
-        assertThat(run.notes()).anySatisfy(note -> assertThat(note)
-                .contains("vb-2 has not left; stopped or moved so far", "service group oradb", "batch"));
+        assertThat(run.notes())
+                .anySatisfy(note -> assertThat(note)
+                        .contains("vb-2 has not left; stopped or moved so far", "service group oradb", "batch"));
     }
 
     @Test

@@ -25,8 +25,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @Tag(Part.STORIES)
 class VxvmHostStoriesIT extends Story<ScriptedVxvm> {
 
-    private static final String SHUT_DOWN_AFTER_LEAVE =
-            """
+    private static final String SHUT_DOWN_AFTER_LEAVE = """
             <bpmn:callActivity id="Call_Hosts" name="Shut down host" camunda:asyncBefore="true"
                 calledElement="shut-down-hosts" camunda:calledElementBinding="deployment">
               <bpmn:extensionElements>

@@ -214,16 +214,13 @@ class AuditSearchTest {
 
     /** Adds entries of one instant. Each tenth is a login, and each seventh names its person twice. */
     private void fill(int count) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         insert into audit_event (happened_at, kind, category, person, second_person, cluster, node,
                             run_id, runbook, comment_text, forced, imported, text, details)
                         select timestamp with time zone '2027-01-12 12:00:00+00', 'any',
                             case when mod(x, 10) = 0 then 'logins' else 'changes' end,
                             'olga', case when mod(x, 7) = 0 then 'olga' else '' end, '', '', '', '', '', false, false, '', '{}'
-                        from\s"""
-                                + series(count))
-                .update();
+                        from\s""" + series(count)).update();
     }
 
     private static AuditQuery query(String... namesAndValues) {

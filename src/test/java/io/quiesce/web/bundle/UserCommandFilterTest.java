@@ -23,8 +23,7 @@ class UserCommandFilterTest {
             Set.of("command", "errors", "failure", "output", "reason", "sentence", "warning", "why");
 
     /** Their free text comes from Quiesce, from SSH or from a shipped command. */
-    private static final String NOT_QUOTING =
-            """
+    private static final String NOT_QUOTING = """
             bmc.silent-before-restart bmc.silent-before-shutdown diagram.hook-not-drawn
             host.no-answer host.no-login host.no-sudo host.not-trusted host.secret-from-memory host.secret-unavailable
             host.state-not-writable host.throttled

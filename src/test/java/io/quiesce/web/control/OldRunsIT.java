@@ -108,8 +108,7 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
     /** Returns the tables, ours or the engine's, that have rows of the run. */
     private List<String> tablesWith(String run) {
         record Column(String table, String name) {}
-        List<Column> columns = jdbc().sql(
-                        """
+        List<Column> columns = jdbc().sql("""
                         select c.table_name, c.column_name from information_schema.columns c
                         join information_schema.tables t
                           on t.table_name = c.table_name and t.table_schema = c.table_schema
@@ -260,14 +259,12 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
             endedDaysAgo(days, run);
             runs.add(run);
         }
-        String shutdown =
-                """
+        String shutdown = """
                 {"machines": [], "roles": {"m1": "master"}, "services": {}, "known": [], "flushed": false, "failed": [],
                 "leftOut": [], "stopped": []}""";
         records.change(MemoKind.SHUTDOWN, runs.get(0), "needed", shutdown, text -> text);
         records.change(MemoKind.SHUTDOWN, runs.get(1), "needed", shutdown, text -> text);
-        String leave =
-                """
+        String leave = """
                 {"node": "vx-1", "groups": [], "applications": [], "mounts": [], "primaries": [], "force": "",
                 "leave": "OUT", "failed": "", "recovered": {}}""";
         records.change(MemoKind.LEAVE, runs.get(2), "needed", leave, text -> text);

@@ -18,9 +18,7 @@ class CommandScansTest {
 
     @BeforeAll
     static void twentyRunsSendCommandsInTurn() {
-        new JdbcTemplate(DATABASE)
-                .execute(
-                        """
+        new JdbcTemplate(DATABASE).execute("""
                 insert into command (no, command_id, root_id, work_id, step, person, cluster, node, kind, line, input, sent_at)
                 select x, x, 'run-' || mod(x, 20), 'work', 'step', 'operator', 'db', 'db-1', 'read', 'uptime', '', now()
                 from system_range(1, 4000);
@@ -31,10 +29,11 @@ class CommandScansTest {
 
     @Test
     void aBatchOfTheRecordReadsOnlyItsOwnCommands() throws SQLException {
-        long scanned = ScannedRows.by(DATABASE, jdbc -> assertThat(
-                        new Evidence(jdbc, null, null).commandsInFull("run-7", 27, 3, step -> step))
-                .extracting(ListedCommand::no)
-                .containsExactly(47L, 67L, 87L));
+        long scanned = ScannedRows.by(
+                DATABASE,
+                jdbc -> assertThat(new Evidence(jdbc, null, null).commandsInFull("run-7", 27, 3, step -> step))
+                        .extracting(ListedCommand::no)
+                        .containsExactly(47L, 67L, 87L));
 
         assertThat(scanned).isBetween(3L, 20L);
     }
@@ -52,10 +51,12 @@ class CommandScansTest {
 
     @Test
     void aPageOfCommandsReadsOnlyItsOwnCommands() throws SQLException {
-        long scanned = ScannedRows.by(DATABASE, jdbc -> assertThat(
-                        new Evidence(jdbc, null, null).commands("run-7", CommandQuery.ALL, 3, 3987, step -> step))
-                .extracting(ListedCommand::no)
-                .containsExactly(3967L, 3947L, 3927L));
+        long scanned = ScannedRows.by(
+                DATABASE,
+                jdbc -> assertThat(new Evidence(jdbc, null, null)
+                                .commands("run-7", CommandQuery.ALL, 3, 3987, step -> step))
+                        .extracting(ListedCommand::no)
+                        .containsExactly(3967L, 3947L, 3927L));
 
         assertThat(scanned).isBetween(3L, 20L);
     }

@@ -14,9 +14,7 @@ class ShownTablesTest {
 
     @Test
     void haveTheColumnsOfTheFormByTheirTitles() {
-        JsonNode shown = ShownTables.asInForm(
-                json(
-                        """
+        JsonNode shown = ShownTables.asInForm(json("""
                         {'drain': {'left': 1, 'rows': [{'what': 'web01', 'node': 'e1', 'state': 'running', 'uuid': '7'}]},
                          'tables': [{'rows': 'drain.rows', 'columns':
                              [{'label': 'Node', 'key': 'node'}, {'label': 'Machine', 'key': 'what'}]}]}"""));
@@ -28,9 +26,7 @@ class ShownTablesTest {
 
     @Test
     void picksTheTableWhoseColumnsAllHaveValues() {
-        JsonNode shown = ShownTables.asInForm(
-                json(
-                        """
+        JsonNode shown = ShownTables.asInForm(json("""
                         {'planView': {'steps': [{'order': 1, 'role': null, 'node': 'vx-1'}]},
                          'tables': [{'rows': 'planView.steps', 'columns': [{'label': 'Role', 'key': 'role'}]},
                                     {'rows': 'planView.steps', 'columns': [{'label': 'Where', 'key': 'node'}]}]}"""));

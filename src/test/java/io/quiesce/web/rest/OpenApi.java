@@ -100,26 +100,27 @@ final class OpenApi {
 
     private static void complete(OpenAPI api) {
         ModelConverters.getInstance(true).read(Refusal.class).forEach(api.getComponents()::addSchemas);
-        api.getPaths().forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
-            Stream.ofNullable(operation.getParameters())
-                    .flatMap(List::stream)
-                    .filter(parameter -> parameter.getSchema() == null)
-                    .forEach(parameter -> parameter.schema(new JsonSchema().types(Set.of("string"))));
-            ApiResponses answers = operation.getResponses();
-            boolean changes = method != PathItem.HttpMethod.GET;
-            if (operation.getRequestBody() != null || path.equals(Routes.RUNS)) {
-                answers.addApiResponse("400", refusal("A value is missing or wrong."));
-            }
-            answers.addApiResponse("401", refusal("The login is missing or was refused."));
-            answers.addApiResponse("403", refusal("Your groups do not allow this."));
-            if (path.contains("{") || (changes && path.equals(Routes.RUNS))) {
-                answers.addApiResponse("404", refusal("There is no such thing."));
-            }
-            if (operation.getRequestBody() != null) {
-                answers.addApiResponse("409", refusal("This is not possible now."));
-            }
-            answers.addApiResponse("4XX", refusal("Another refusal, such as 429 after many wrong passwords."));
-        }));
+        api.getPaths()
+                .forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
+                    Stream.ofNullable(operation.getParameters())
+                            .flatMap(List::stream)
+                            .filter(parameter -> parameter.getSchema() == null)
+                            .forEach(parameter -> parameter.schema(new JsonSchema().types(Set.of("string"))));
+                    ApiResponses answers = operation.getResponses();
+                    boolean changes = method != PathItem.HttpMethod.GET;
+                    if (operation.getRequestBody() != null || path.equals(Routes.RUNS)) {
+                        answers.addApiResponse("400", refusal("A value is missing or wrong."));
+                    }
+                    answers.addApiResponse("401", refusal("The login is missing or was refused."));
+                    answers.addApiResponse("403", refusal("Your groups do not allow this."));
+                    if (path.contains("{") || (changes && path.equals(Routes.RUNS))) {
+                        answers.addApiResponse("404", refusal("There is no such thing."));
+                    }
+                    if (operation.getRequestBody() != null) {
+                        answers.addApiResponse("409", refusal("This is not possible now."));
+                    }
+                    answers.addApiResponse("4XX", refusal("Another refusal, such as 429 after many wrong passwords."));
+                }));
         classesIn("io.quiesce.core.api")
                 .filter(Class::isRecord)
                 .forEach(

@@ -16,8 +16,7 @@ class PlanBodiesTest {
 
     @Test
     void whatAnEarlierReleaseDidNotStoreIsEmpty() {
-        Plan plan = plan(
-                """
+        Plan plan = plan("""
                 {"hash": "abc", "drainLimit": "", "steps": [{"node": "n1", "what": "stop", "kind": "change"}], "findings": []}""");
 
         assertThat(plan.steps()).containsExactly(new Plan.Step(null, "n1", null, "stop", "change", null));
@@ -28,8 +27,7 @@ class PlanBodiesTest {
 
     @Test
     void carriesAllThatAnApproverMustRead() {
-        Plan plan = plan(
-                """
+        Plan plan = plan("""
                 {"hash": "abc", "others": "n2 stays at 100%.", "agreedBy": "alan", "scripts": {"a.sh": "sync"},
                  "findings": [{"severity": "blocks", "importance": "x", "subject": "n1", "text": "Off.", "code": "host.off"}],
                  "changes": [{"change": "added", "where": "n1", "what": "stop"}],

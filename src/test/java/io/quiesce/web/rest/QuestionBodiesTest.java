@@ -46,8 +46,9 @@ class QuestionBodiesTest {
 
     private static void assertRefused(QuestionPlan plan, String hash, HttpStatus status) {
         assertThatThrownBy(() -> approve(plan, hash))
-                .isInstanceOfSatisfying(RequestRefused.class, refused -> assertThat(refused.status())
-                        .isEqualTo(status.value()));
+                .isInstanceOfSatisfying(
+                        RequestRefused.class,
+                        refused -> assertThat(refused.status()).isEqualTo(status.value()));
     }
 
     @Test

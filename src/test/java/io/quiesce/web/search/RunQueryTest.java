@@ -65,10 +65,7 @@ class RunQueryTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     from    | yesterday  | 'from' is 'yesterday', expected a day such as 2026-01-31 or a time such as 2026-01-31T22:15.
                     to      | 2026-02-30 | 'to' is '2026-02-30', expected a day such as 2026-01-31 or a time such as 2026-01-31T22:15.
                     version | one        | 'version' is 'one', expected a number from 1 to 100000.

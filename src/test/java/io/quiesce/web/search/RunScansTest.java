@@ -19,9 +19,7 @@ class RunScansTest {
 
     @BeforeAll
     static void everyThirdRunHasAParent() {
-        new JdbcTemplate(DATABASE)
-                .execute(
-                        """
+        new JdbcTemplate(DATABASE).execute("""
                 insert into run (id, parent_id, is_turn, definition_id, runbook, cluster, node, kind, routine, reason,
                     state, started_at, ended_at)
                 select 'run-' || x, case when mod(x, 3) = 0 then 'run-' || (x + 1) end, false, 'definition',
@@ -33,8 +31,10 @@ class RunScansTest {
 
     @Test
     void theFrontPageReadsOnlyTheLatestRuns() throws SQLException {
-        long scanned = ScannedRows.by(DATABASE, jdbc -> assertThat(new RunSearch(jdbc, null, null).recentlyEndedIds(3))
-                .containsExactly("run-1", "run-2", "run-4"));
+        long scanned = ScannedRows.by(
+                DATABASE,
+                jdbc -> assertThat(new RunSearch(jdbc, null, null).recentlyEndedIds(3))
+                        .containsExactly("run-1", "run-2", "run-4"));
 
         assertThat(scanned).isBetween(3L, 20L);
     }
@@ -43,8 +43,10 @@ class RunScansTest {
     void theListReadsOnlyTheLatestRuns() throws SQLException {
         RunQuery unfiltered = RunQuery.of(Map.of(), ZoneOffset.UTC);
 
-        long scanned = ScannedRows.by(DATABASE, jdbc -> assertThat(new RunSearch(jdbc, null, null).all(unfiltered, 3))
-                .containsExactly("run-1", "run-2", "run-4"));
+        long scanned = ScannedRows.by(
+                DATABASE,
+                jdbc -> assertThat(new RunSearch(jdbc, null, null).all(unfiltered, 3))
+                        .containsExactly("run-1", "run-2", "run-4"));
 
         assertThat(scanned).isBetween(3L, 20L);
     }

@@ -20,8 +20,7 @@ class StartFormTest {
 
     private static final FormReader READER = new FormReader();
 
-    private static final String OWN_FIELDS =
-            """
+    private static final String OWN_FIELDS = """
             {"type": "select", "key": "cluster", "values": []},
             {"type": "textfield", "key": "comment", "label": "Ticket", "validate": {"required": true, "pattern": "^CHG"}},
             {"type": "group", "components": [{"type": "number", "key": "racks", "label": "Racks"}]},
@@ -37,10 +36,12 @@ class StartFormTest {
     @Test
     void showsEveryShippedStartForm() throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("forms"), "*-start.form")) {
-            assertThat(files.iterator()).toIterable().isNotEmpty().allSatisfy(file -> assertThat(
-                            StartForm.read(READER, Files.readString(file), "ceph-lab", Map.of()))
-                    .as(file.toString())
-                    .isPresent());
+            assertThat(files.iterator())
+                    .toIterable()
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(StartForm.read(READER, Files.readString(file), "ceph-lab", Map.of()))
+                            .as(file.toString())
+                            .isPresent());
         }
     }
 

@@ -87,8 +87,7 @@ final class PostgresTarget implements AutoCloseable {
      * them.
      */
     List<String> dropForeignKeys() {
-        String sql =
-                """
+        String sql = """
                 select format('alter table %s drop constraint %I', conrelid::regclass, conname) as dropping,
                     format('alter table %s add constraint %I %s', conrelid::regclass, conname, pg_get_constraintdef(c.oid)) as adding
                 from pg_constraint c join pg_namespace n on n.oid = connamespace

@@ -93,13 +93,12 @@ final class RowCopy {
         ResultSetMetaData columns = row.getMetaData();
         long bytes = 0;
         for (int column = 1; column <= columns.getColumnCount(); column++) {
-            Object value =
-                    switch (columns.getColumnType(column)) {
-                        case Types.CLOB -> row.getString(column);
-                        case Types.BLOB -> row.getBytes(column);
-                        case Types.TIMESTAMP -> row.getObject(column, LocalDateTime.class);
-                        default -> row.getObject(column);
-                    };
+            Object value = switch (columns.getColumnType(column)) {
+                case Types.CLOB -> row.getString(column);
+                case Types.BLOB -> row.getBytes(column);
+                case Types.TIMESTAMP -> row.getObject(column, LocalDateTime.class);
+                default -> row.getObject(column);
+            };
             if (value instanceof String text) {
                 // PostgreSQL cannot store a zero byte in a text
                 value = text.replace('\0', '\uFFFD');

@@ -24,12 +24,9 @@ record Tables(Connection connection) {
 
     /** In lower case. Views do not count, because extensions such as pg_stat_statements add some to every database. */
     List<String> allNames() {
-        return jdbc().sql(
-                        """
+        return jdbc().sql("""
                 select lower(table_name) from information_schema.tables
-                where table_schema = current_schema and table_type = 'BASE TABLE' order by 1""")
-                .query(String.class)
-                .list();
+                where table_schema = current_schema and table_type = 'BASE TABLE' order by 1""").query(String.class).list();
     }
 
     Map<String, Long> countRows(Collection<String> tables) {

@@ -34,9 +34,10 @@ record ImportedInventory(List<ImportedCluster> clusters, List<Omission> omission
             yaml.append("    - name: %s\n      stack: %s\n".formatted(flow(cluster.name()), flow(cluster.stack())))
                     .append(block("      ", without(inCluster, everywhere)))
                     .append("      nodes:\n");
-            cluster.nodes().forEach(node -> yaml.append("        - ")
-                    .append(flow(entry(node, inCluster)))
-                    .append('\n'));
+            cluster.nodes()
+                    .forEach(node -> yaml.append("        - ")
+                            .append(flow(entry(node, inCluster)))
+                            .append('\n'));
         }
         return yaml.toString();
     }

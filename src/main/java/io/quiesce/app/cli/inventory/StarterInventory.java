@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 record StarterInventory(
         String stack, String cluster, List<HostArgument> hosts, Optional<String> user, Optional<String> sshConfig) {
 
-    private static final String TEMPLATE =
-            """
+    private static final String TEMPLATE = """
             # The clusters that Quiesce maintains. After each edit, run: quiesce check
             # The manual lists every key in docs/reference/inventory.md. For this stack, see %s.
             quiesce:
@@ -45,8 +44,7 @@ record StarterInventory(
                   # schedule: { state: 5m }
             """;
 
-    private static final String VPOOLS =
-            """
+    private static final String VPOOLS = """
 
                   # List every vPool. Its config is what you would pass to LocalStorageRouterClient.
                   # vpools:

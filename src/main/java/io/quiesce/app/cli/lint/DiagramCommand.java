@@ -88,9 +88,10 @@ public final class DiagramCommand implements Callable<Integer> {
     private String diagram(String name, FolderFiles files) {
         Map<String, String> diagrams =
                 new TreeMap<>(RunbookFiles.diagramsInJar().texts());
-        ShippedFiles.inJar().completing(files).runbooks().forEach(found -> found.runbook()
-                .resources()
-                .forEach((resource, text) -> {
+        ShippedFiles.inJar()
+                .completing(files)
+                .runbooks()
+                .forEach(found -> found.runbook().resources().forEach((resource, text) -> {
                     if (resource.endsWith(".bpmn")) {
                         diagrams.put(resource.substring(resource.lastIndexOf('/') + 1), text);
                     }

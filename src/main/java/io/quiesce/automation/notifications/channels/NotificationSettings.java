@@ -24,7 +24,10 @@ public record NotificationSettings(
         @DefaultValue("") String from,
         @DefaultValue("15m") Duration remindAfter,
         @DefaultValue("10s") Duration answerWithin,
-        @DefaultValue({"10s", "30s", "1m", "5m", "15m", "1h"}) List<Duration> backOff,
+
+        @DefaultValue({"10s", "30s", "1m", "5m", "15m", "1h"})
+        List<Duration> backOff,
+
         @DefaultValue("") String proxy,
         @DefaultValue List<String> noProxy,
         @DefaultValue Map<String, GroupAddresses> groups) {

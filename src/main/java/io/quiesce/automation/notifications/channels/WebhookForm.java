@@ -167,12 +167,11 @@ public enum WebhookForm {
             if (notification.stage() == NotificationStage.OVER) {
                 return notification.at();
             }
-            Duration lifetime =
-                    switch (notification.kind()) {
-                        case QUESTION, STUCK -> OPEN;
-                        case ALARM -> ALARM_LIFETIME;
-                        case END, MESSAGE, TEST -> NEWS;
-                    };
+            Duration lifetime = switch (notification.kind()) {
+                case QUESTION, STUCK -> OPEN;
+                case ALARM -> ALARM_LIFETIME;
+                case END, MESSAGE, TEST -> NEWS;
+            };
             return sentAt.plus(lifetime);
         }
     };

@@ -44,10 +44,11 @@ final class FileNames {
 
     /** Returns the numbers of the seals that have any of their files, in ascending order. */
     LongStream seals() {
-        return pages.entrySet().stream().flatMapToLong(page -> page.getValue().stream()
-                .map(bit -> bit / FILES_PER_SEAL)
-                .distinct()
-                .mapToLong(place -> page.getKey() * SEALS_PER_PAGE + place));
+        return pages.entrySet().stream()
+                .flatMapToLong(page -> page.getValue().stream()
+                        .map(bit -> bit / FILES_PER_SEAL)
+                        .distinct()
+                        .mapToLong(place -> page.getKey() * SEALS_PER_PAGE + place));
     }
 
     /** Returns the runs that have a record. */

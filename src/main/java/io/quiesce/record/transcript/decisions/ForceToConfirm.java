@@ -21,8 +21,7 @@ public final class ForceToConfirm {
 
     /** Gives a new task the latest request that has no task yet, preferably one of its own process instance. */
     public void assign(String runId, String instanceId, String taskId) {
-        String sql =
-                """
+        String sql = """
                 update decision set confirm_task_id = ? where no = (
                     select no from decision
                     where root_id = ? and force_request is not null and confirm_task_id is null

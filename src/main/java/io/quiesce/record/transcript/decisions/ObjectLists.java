@@ -45,9 +45,7 @@ public final class ObjectLists {
     public void replace(String workId, String name, List<ListedObject> objects, Instant now) {
         String list = "name = ? and (root_id, instance_id) in (select root_id, instance_id from work where id = ?)";
         Optional<ObjectList> before = find(list, name, workId);
-        String sql = before.isPresent()
-                ? "update object_list set objects = ?, changed_at = ? where " + list
-                : """
+        String sql = before.isPresent() ? "update object_list set objects = ?, changed_at = ? where " + list : """
                 insert into object_list (objects, changed_at, name, root_id, instance_id, step)
                 select ?, ?, ?, root_id, instance_id, bean from work where id = ?""";
         List<ListedObject> dated =

@@ -23,15 +23,13 @@ final class OpenChangesOfEarlierRuns extends BaseJavaMigration {
             "insert into open_change (root_id, cluster, node, kind, name, phrase, detail, remedy, remedy_node, opened_at) ";
 
     /** Earlier releases looked no further back. */
-    private static final String RECORDS =
-            """
+    private static final String RECORDS = """
             select root_id, made_at, body from drawn_record
             where cluster = ? and root_id not in (select root_id from read_only_run)
             order by made_at desc fetch first 50 rows only""";
 
     /** A job directory that is still kept has not been stopped. */
-    private static final String PATCHES =
-            """
+    private static final String PATCHES = """
             select root_id, cluster, node, 'patch', command_id, 'a patch is still running', '', '', '', min(sent_at)
             from command c
             where kind = 'act' and kept = true and command_id like '%.patch'

@@ -48,12 +48,11 @@ record Agent(String socket) {
 
     Signer signer(PublicHalf key) {
         return (algorithm, message) -> {
-            int flags =
-                    switch (algorithm) {
-                        case "rsa-sha2-512" -> AgentProxy.SSH_AGENT_RSA_SHA2_512;
-                        case "rsa-sha2-256" -> AgentProxy.SSH_AGENT_RSA_SHA2_256;
-                        default -> 0;
-                    };
+            int flags = switch (algorithm) {
+                case "rsa-sha2-512" -> AgentProxy.SSH_AGENT_RSA_SHA2_512;
+                case "rsa-sha2-256" -> AgentProxy.SSH_AGENT_RSA_SHA2_256;
+                default -> 0;
+            };
             return ask("did not sign with " + key.fingerprint(), agent -> agent.sign(key.blob(), message, flags));
         };
     }

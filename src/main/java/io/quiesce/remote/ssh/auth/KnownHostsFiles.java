@@ -20,7 +20,8 @@ public final class KnownHostsFiles {
 
     private static final Logger log = LoggerFactory.getLogger(KnownHostsFiles.class);
 
-    private record Version(FileTime modified, long size, @Nullable Object inode) {}
+    private record Version(
+            FileTime modified, long size, @Nullable Object inode) {}
 
     private record Loaded(List<Version> versions, KnownHosts hosts) {}
 

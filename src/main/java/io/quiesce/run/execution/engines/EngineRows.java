@@ -33,14 +33,12 @@ public final class EngineRows {
 
     /** Registers this incarnation under the name, which locks out any earlier incarnation. */
     void register(String name, String incarnation, String place) {
-        String update =
-                """
+        String update = """
                 update engine set incarnation = ?, place = ?, entered_at = current_timestamp,
                     heartbeat = current_timestamp
                 where name = ?""";
         if (database.update(update, incarnation, place, name) == 0) {
-            String insert =
-                    """
+            String insert = """
                     insert into engine (name, incarnation, place, entered_at, heartbeat)
                     values (?, ?, ?, current_timestamp, current_timestamp)""";
             database.update(insert, name, incarnation, place);

@@ -72,11 +72,9 @@ public final class JobLocks extends AbstractProcessEnginePlugin {
      * Optimistic locking rolls back one of the two executions, and jobs never act on hosts.
      */
     public int takeOver() {
-        String ofDeadEngines =
-                """
+        String ofDeadEngines = """
                 LOCK_OWNER_ is not null and LOCK_OWNER_ <> ?
-                and not exists (select 1 from engine where engine.name = LOCK_OWNER_ and engine.heartbeat >= %s)"""
-                        .formatted(EngineRows.ago(takeOver));
+                and not exists (select 1 from engine where engine.name = LOCK_OWNER_ and engine.heartbeat >= %s)""".formatted(EngineRows.ago(takeOver));
         return jdbc.sql(UNLOCK_WHERE + ofDeadEngines).param(engine).update();
     }
 }

@@ -88,12 +88,10 @@ final class NameGuard implements AutoCloseable {
         if (tryName()) {
             log.warn("the session that guards the name of this engine was lost and has reconnected");
         } else {
-            String terminateFormer =
-                    """
+            String terminateFormer = """
                     select pg_terminate_backend(pid) from pg_locks
                     where pid = %s and locktype = 'advisory' and granted and objsubid = 1
-                      and ((classid::bigint << 32) | objid::bigint) = ?"""
-                            .formatted(formerPid);
+                      and ((classid::bigint << 32) | objid::bigint) = ?""".formatted(formerPid);
             ask(terminateFormer, key(nameLock));
         }
     }

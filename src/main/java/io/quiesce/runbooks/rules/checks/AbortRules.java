@@ -25,15 +25,16 @@ public final class AbortRules {
     public static Stream<Violation> secondHandler(Diagram runbook) {
         List<FlowNode> handlers =
                 runbook.all(FlowNode.class).filter(AbortRules::awaitsAbort).toList();
-        return handlers.stream().flatMap(inner -> handlers.stream()
-                .filter(outer -> !outer.equals(inner) && encloses(runbook, outer, inner))
-                .limit(1)
-                .map(outer -> runbook.violation(
-                        Rule.SECOND_ABORT_HANDLER,
-                        inner,
-                        "It waits for the message 'Abort' while %s does too, and an abort reaches only one of them."
-                                .formatted(outer.getId()),
-                        "Remove one of the two, and draw all that an abort has to do in the other.")));
+        return handlers.stream()
+                .flatMap(inner -> handlers.stream()
+                        .filter(outer -> !outer.equals(inner) && encloses(runbook, outer, inner))
+                        .limit(1)
+                        .map(outer -> runbook.violation(
+                                Rule.SECOND_ABORT_HANDLER,
+                                inner,
+                                "It waits for the message 'Abort' while %s does too, and an abort reaches only one of them."
+                                        .formatted(outer.getId()),
+                                "Remove one of the two, and draw all that an abort has to do in the other.")));
     }
 
     private static boolean awaitsAbort(FlowNode node) {

@@ -26,9 +26,11 @@ public final class ExpressionRules {
                     .flatMap(element -> checkConditions(diagram, element))
                     .forEach(violations::add);
         }
-        contents.read().roots().forEach((file, root) -> Expressions.childrenOf(root).stream()
-                .flatMap(element -> outsideFlow(file, element))
-                .forEach(violations::add));
+        contents.read()
+                .roots()
+                .forEach((file, root) -> Expressions.childrenOf(root).stream()
+                        .flatMap(element -> outsideFlow(file, element))
+                        .forEach(violations::add));
         violations.addAll(FeelRules.unreadable(contents));
         return violations.stream();
     }

@@ -36,13 +36,15 @@ final class FeelRules {
                 .forEach(text -> contents.budget().spend(cost(text)));
         List<Violation> violations = new ArrayList<>();
         for (ParsedForm form : contents.forms()) {
-            form.fields().forEach(field -> expressions(field)
-                    .filter(text -> !FEEL.parseExpression(text.substring(1)).isSuccess())
-                    .forEach(text -> violations.add(form.violation(
-                            Rule.BROKEN_EXPRESSION,
-                            field,
-                            "The FEEL expression '%s' cannot be read.".formatted(text),
-                            "Correct it; FEEL compares with a single '='."))));
+            form.fields()
+                    .forEach(field -> expressions(field)
+                            .filter(text ->
+                                    !FEEL.parseExpression(text.substring(1)).isSuccess())
+                            .forEach(text -> violations.add(form.violation(
+                                    Rule.BROKEN_EXPRESSION,
+                                    field,
+                                    "The FEEL expression '%s' cannot be read.".formatted(text),
+                                    "Correct it; FEEL compares with a single '='."))));
         }
         return violations;
     }

@@ -66,8 +66,9 @@ final class FixedValues {
             Located<?> where = new Located<>(diagram, element);
             // the inputs of a step are local to its task, and are checked there
             if (element instanceof Activity && !(element instanceof ServiceTask)) {
-                Diagram.inputs(element).forEach((name, input) -> StepTask.text(input)
-                        .ifPresent(text -> add(given, name, text, where)));
+                Diagram.inputs(element)
+                        .forEach(
+                                (name, input) -> StepTask.text(input).ifPresent(text -> add(given, name, text, where)));
             }
             Diagram.outputs(element)
                     .forEach(output ->
@@ -77,9 +78,10 @@ final class FixedValues {
     }
 
     private static void add(Map<String, List<AssignedConstant>> given, String name, String text, Located<?> where) {
-        constant(text).filter(value -> !value.isBlank()).ifPresent(value -> given.computeIfAbsent(
-                        name, any -> new ArrayList<>())
-                .add(new AssignedConstant(where, value)));
+        constant(text)
+                .filter(value -> !value.isBlank())
+                .ifPresent(value ->
+                        given.computeIfAbsent(name, any -> new ArrayList<>()).add(new AssignedConstant(where, value)));
     }
 
     private Stream<AssignedConstant> passedByMapping(

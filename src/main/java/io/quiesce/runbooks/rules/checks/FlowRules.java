@@ -61,8 +61,9 @@ public final class FlowRules {
         Set<FlowNode> leadOut = leadingTo(diagram, nodes, last);
         Stream<FlowNode> trapped =
                 nodes.stream().filter(node -> !leadOut.contains(node) && !isEndedFromOutside(diagram, node));
-        Stream<Violation> inLoops = firstOfEach(diagram, trapped.filter(node -> diagram.reachableFrom(node)
-                        .contains(node)))
+        Stream<Violation> inLoops = firstOfEach(
+                        diagram,
+                        trapped.filter(node -> diagram.reachableFrom(node).contains(node)))
                 .map(node -> diagram.violation(
                         Rule.DEAD_END,
                         node,

@@ -9,7 +9,12 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.jspecify.annotations.Nullable;
 
 /** A user task or a start event, with the attributes by which it names its form. */
-record FormUse(Diagram diagram, FlowNode node, @Nullable String ref, @Nullable String binding, @Nullable String key) {
+record FormUse(
+        Diagram diagram,
+        FlowNode node,
+        @Nullable String ref,
+        @Nullable String binding,
+        @Nullable String key) {
 
     static FormUse of(Diagram diagram, FlowNode node) {
         if (node instanceof UserTask task) {

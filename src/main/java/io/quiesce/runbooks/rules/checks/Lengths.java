@@ -39,8 +39,9 @@ public record Lengths(String file, String elementId, List<Violation> violations)
     public static Stream<Violation> textTooLong(Contents contents) {
         List<Violation> violations = new ArrayList<>();
         contents.files().forEach(file -> new Lengths(file, "", violations).check(StoredTextKind.FILE_NAME, file));
-        contents.all().forEach(diagram -> new Lengths(diagram.file(), diagram.id(), violations)
-                .checkProcess(diagram.process()));
+        contents.all()
+                .forEach(diagram ->
+                        new Lengths(diagram.file(), diagram.id(), violations).checkProcess(diagram.process()));
         for (Located<FlowElement> at : contents.elements(FlowElement.class)) {
             new Lengths(at.diagram().file(), at.element().getId(), violations).checkElement(contents, at.element());
         }

@@ -47,15 +47,16 @@ public final class ParameterRules {
 
     /** A template writes a mapping even if its field is empty. The engine's own refusal would not name the field. */
     public static Stream<Violation> emptyMapping(Contents contents) {
-        return contents.calls().flatMap(call -> Diagram.extensions(call.element(), CamundaIn.class)
-                .filter(in -> in.getCamundaSourceExpression() == null
-                        && in.getDomElement().hasAttribute("sourceExpression"))
-                .filter(in -> !CallActivityInputs.MAY_BE_EMPTY.contains(String.valueOf(in.getCamundaTarget())))
-                .map(in -> call.violation(
-                        Rule.MISSING_PARAMETER,
-                        "The field '%s' of '%s' is empty."
-                                .formatted(labelOf(contents, call, in), Diagram.nameOf(call.element())),
-                        "Fill it in, in the Modeler's properties panel.")));
+        return contents.calls()
+                .flatMap(call -> Diagram.extensions(call.element(), CamundaIn.class)
+                        .filter(in -> in.getCamundaSourceExpression() == null
+                                && in.getDomElement().hasAttribute("sourceExpression"))
+                        .filter(in -> !CallActivityInputs.MAY_BE_EMPTY.contains(String.valueOf(in.getCamundaTarget())))
+                        .map(in -> call.violation(
+                                Rule.MISSING_PARAMETER,
+                                "The field '%s' of '%s' is empty."
+                                        .formatted(labelOf(contents, call, in), Diagram.nameOf(call.element())),
+                                "Fill it in, in the Modeler's properties panel.")));
     }
 
     private static String labelOf(Contents contents, Located<CallActivity> call, CamundaIn in) {
@@ -73,11 +74,17 @@ public final class ParameterRules {
         CommandRules commands = new CommandRules(contents);
         return Stream.of(
                         refusedInputs(contents, ofOne).map(input -> GivenInputs.refused(input.where(), input.why())),
-                        GivenInputs.findAll(contents).flatMap(given -> Stream.of(
-                                        expressionsInCall(given),
-                                        given.step().check().refusal(given.constants()).map(given::refused).stream(),
-                                        commands.violations(given))
-                                .flatMap(Function.identity())),
+                        GivenInputs.findAll(contents)
+                                .flatMap(given -> Stream.of(
+                                                expressionsInCall(given),
+                                                given
+                                                        .step()
+                                                        .check()
+                                                        .refusal(given.constants())
+                                                        .map(given::refused)
+                                                        .stream(),
+                                                commands.violations(given))
+                                        .flatMap(Function.identity())),
                         drainLimits(contents).map(input -> GivenInputs.refused(input.where(), input.why())))
                 .flatMap(Function.identity());
     }
@@ -161,9 +168,10 @@ public final class ParameterRules {
     private static Stream<RefusedInput> refusedInputs(Contents contents, InputRule refusal) {
         FixedValues values = new FixedValues(contents);
         Set<RefusedInput> refused = new LinkedHashSet<>();
-        GivenInputs.findAll(contents).forEach(given -> given.texts()
-                .forEach((input, text) -> refusal.check(given.where().diagram(), input, text)
-                        .ifPresent(why -> refused.add(new RefusedInput(given.where(), why)))));
+        GivenInputs.findAll(contents)
+                .forEach(given -> given.texts()
+                        .forEach((input, text) -> refusal.check(given.where().diagram(), input, text)
+                                .ifPresent(why -> refused.add(new RefusedInput(given.where(), why)))));
         for (StepTask use : contents.stepTasks().toList()) {
             Set<String> own = Variables.ownInputs(use.task());
             for (StepInput input : use.step().inputs()) {

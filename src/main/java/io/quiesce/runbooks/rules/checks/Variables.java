@@ -237,8 +237,9 @@ public final class Variables {
     /** Returns the inputs that the task sets itself, rather than passing on the variable of the same name. */
     static Set<String> ownInputs(ServiceTask task) {
         Map<String, CamundaInputParameter> inputs = Diagram.inputs(task);
-        inputs.entrySet().removeIf(input -> ("${" + input.getKey() + "}")
-                .equals(input.getValue().getTextContent().strip()));
+        inputs.entrySet()
+                .removeIf(input -> ("${" + input.getKey() + "}")
+                        .equals(input.getValue().getTextContent().strip()));
         return inputs.keySet();
     }
 

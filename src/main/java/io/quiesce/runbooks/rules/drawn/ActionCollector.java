@@ -94,9 +94,11 @@ final class ActionCollector {
     }
 
     private boolean reachesApproval(Diagram runbook) {
-        return Diagram.reachable(List.of(runbook), caller -> Reach.reachable(caller).stream()
-                        .flatMap(node -> called(node).stream())
-                        .toList())
+        return Diagram.reachable(
+                        List.of(runbook),
+                        caller -> Reach.reachable(caller).stream()
+                                .flatMap(node -> called(node).stream())
+                                .toList())
                 .stream()
                 .flatMap(diagram -> Reach.reachable(diagram).stream())
                 .anyMatch(node ->
@@ -215,9 +217,10 @@ final class ActionCollector {
                 stageOf(route),
                 route.after(),
                 scripts,
-                properties(task, call.filter(any -> step.input("command")
-                        .filter(StepInput::ofCall)
-                        .isPresent())),
+                properties(
+                        task,
+                        call.filter(any ->
+                                step.input("command").filter(StepInput::ofCall).isPresent())),
                 route.hasReturn());
     }
 
@@ -292,9 +295,11 @@ final class ActionCollector {
     private Set<Diagram> calleesOf(Diagram phase) {
         return callees.computeIfAbsent(
                 phase,
-                key -> Diagram.reachable(List.of(phase), caller -> caller.all(CallActivity.class)
-                        .flatMap(call -> called(call).stream())
-                        .toList()));
+                key -> Diagram.reachable(
+                        List.of(phase),
+                        caller -> caller.all(CallActivity.class)
+                                .flatMap(call -> called(call).stream())
+                                .toList()));
     }
 
     private Optional<Diagram> called(FlowNode node) {

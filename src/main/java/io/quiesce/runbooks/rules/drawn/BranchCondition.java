@@ -94,8 +94,9 @@ record BranchCondition(List<Map<FlowNode, Set<Edge>>> paths, Set<FlowNode> alsoD
 
     /** Whether every path takes an edge of this kind. */
     boolean needs(Predicate<Edge> kind) {
-        return paths.stream().allMatch(path -> path.values().stream()
-                .anyMatch(edges -> edges.stream().allMatch(kind)));
+        return paths.stream()
+                .allMatch(path ->
+                        path.values().stream().anyMatch(edges -> edges.stream().allMatch(kind)));
     }
 
     /** Returns the conditions that must all hold; none if the node is always reached. */

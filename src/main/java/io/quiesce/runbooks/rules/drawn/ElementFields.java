@@ -64,12 +64,11 @@ final class ElementFields {
         Map<String, String> attributes = attributes(element);
         String identity = attributes.remove(attributes.containsKey("target") ? "target" : "name");
         String name = prefix + WORDS.getOrDefault(place(element), kind) + (identity == null ? "" : " " + identity);
-        String value =
-                switch (kind) {
-                    case "property" -> attributes.remove("value");
-                    case "in", "out" -> attributes.remove("sourceExpression");
-                    default -> null;
-                };
+        String value = switch (kind) {
+            case "property" -> attributes.remove("value");
+            case "in", "out" -> attributes.remove("sourceExpression");
+            default -> null;
+        };
         String text = Expressions.childrenOf(element).isEmpty()
                 ? element.getTextContent().strip()
                 : "";

@@ -40,10 +40,12 @@ final class FlowGraph {
     FlowGraph(Diagram diagram, ModelElementInstance scope) {
         List<FlowNode> starts = diagram.startsOf(scope);
         Set<FlowNode> nodes = Diagram.reachable(starts, node -> connect(diagram, node));
-        this.mainPath = Diagram.reachable(starts, node -> from(node).stream()
-                .filter(edge -> !edge.isBoundary())
-                .map(Edge::to)
-                .toList());
+        this.mainPath = Diagram.reachable(
+                starts,
+                node -> from(node).stream()
+                        .filter(edge -> !edge.isBoundary())
+                        .map(Edge::to)
+                        .toList());
         arrange(nodes, starts, edge -> true, order, new ArrayList<>());
         order.forEach(node -> index.put(node, index.size()));
         arrange(nodes, order, edge -> !isRetry(edge), new ArrayList<>(), loops);
@@ -99,10 +101,12 @@ final class FlowGraph {
 
     /** Returns these nodes and all that follow them without going round a loop. */
     Set<FlowNode> downstream(List<FlowNode> nodes) {
-        return Diagram.reachable(nodes, node -> from(node).stream()
-                .filter(this::isForward)
-                .map(Edge::to)
-                .toList());
+        return Diagram.reachable(
+                nodes,
+                node -> from(node).stream()
+                        .filter(this::isForward)
+                        .map(Edge::to)
+                        .toList());
     }
 
     /** Returns the nodes that lead to one of these without going round a loop. */
@@ -132,8 +136,9 @@ final class FlowGraph {
             if (!open.contains(head)) {
                 continue;
             }
-            Set<FlowNode> component =
-                    Diagram.reachable(List.of(head), node -> incoming.getOrDefault(node, List.of()).stream()
+            Set<FlowNode> component = Diagram.reachable(
+                    List.of(head),
+                    node -> incoming.getOrDefault(node, List.of()).stream()
                             .filter(edge -> open.contains(edge.from()) && inside.test(edge))
                             .map(Edge::from)
                             .toList());

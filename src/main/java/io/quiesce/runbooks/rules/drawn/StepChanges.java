@@ -51,7 +51,8 @@ public record StepChanges(List<DroppedSteps> dropped, List<ChangedStep> changed)
     public record ChangedStep(String process, String name, boolean added, List<ChangedField> fields) {}
 
     /** A value is null if that version lacks the field. */
-    public record ChangedField(String name, @Nullable String before, @Nullable String after) {}
+    public record ChangedField(
+            String name, @Nullable String before, @Nullable String after) {}
 
     /** @param before returns the earlier text of the file that holds a process, and {@code after} the new one */
     public static StepChanges between(
@@ -78,8 +79,9 @@ public record StepChanges(List<DroppedSteps> dropped, List<ChangedStep> changed)
     /** Parses each file once, however many processes it holds. */
     private static Function<String, Optional<Diagram>> parsing(Function<String, Optional<String>> texts) {
         Map<String, Map<String, Diagram>> parsed = new HashMap<>();
-        return id -> texts.apply(id).map(text -> parsed.computeIfAbsent(text, DiagramDifference::readAll)
-                .get(id));
+        return id -> texts.apply(id)
+                .map(text ->
+                        parsed.computeIfAbsent(text, DiagramDifference::readAll).get(id));
     }
 
     private static List<Diagram> calledFrom(List<String> processes, Function<String, Optional<Diagram>> diagrams) {

@@ -19,8 +19,7 @@ import org.camunda.bpm.impl.juel.Node;
  */
 public final class AllowedAccess {
 
-    public static final Set<String> EXECUTION_PROPERTIES = AllowedMarkup.words(
-            """
+    public static final Set<String> EXECUTION_PROPERTIES = AllowedMarkup.words("""
             id parentId processInstanceId rootProcessInstanceId processDefinitionId tenantId businessKey
             processBusinessKey activityId activityInstanceId parentActivityInstanceId currentActivityId
             currentActivityName currentTransitionId variables variablesLocal processInstance superExecution

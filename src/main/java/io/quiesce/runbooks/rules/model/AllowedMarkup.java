@@ -17,8 +17,7 @@ public final class AllowedMarkup {
     private static final Set<String> CAMUNDA =
             Set.of("http://camunda.org/schema/1.0/bpmn", "http://activiti.org/bpmn", "http://www.camunda.com/fox");
 
-    private static final Set<String> BPMN_ELEMENTS = words(
-            """
+    private static final Set<String> BPMN_ELEMENTS = words("""
             definitions process documentation extensionElements message signal error escalation itemDefinition
             collaboration participant participantMultiplicity messageFlow laneSet lane childLaneSet flowNodeRef
             category categoryValue categoryValueRef group textAnnotation text association
@@ -37,13 +36,11 @@ public final class AllowedMarkup {
             linkEventDefinition source target terminateEventDefinition compensateEventDefinition
             cancelEventDefinition""");
 
-    private static final Set<String> CAMUNDA_ELEMENTS = words(
-            """
+    private static final Set<String> CAMUNDA_ELEMENTS = words("""
             properties property inputOutput inputParameter outputParameter list value map entry in out
             failedJobRetryTimeCycle potentialStarter formData formField validation constraint""");
 
-    private static final Set<String> CAMUNDA_ATTRIBUTES_ANYWHERE = words(
-            """
+    private static final Set<String> CAMUNDA_ATTRIBUTES_ANYWHERE = words("""
             modelerTemplate modelerTemplateVersion modelerTemplateIcon diagramRelationId
             async asyncBefore asyncAfter exclusive jobPriority""");
 

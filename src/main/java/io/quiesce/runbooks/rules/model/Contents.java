@@ -92,10 +92,12 @@ public record Contents(
 
     /** Returns the ids of the given processes and of all that they call, directly or indirectly. */
     private static Set<String> reached(Map<String, Diagram> diagrams, Stream<Diagram> from) {
-        Set<Diagram> reached = Diagram.reachable(from.toList(), diagram -> diagram.calledIds().stream()
-                .map(diagrams::get)
-                .filter(Objects::nonNull)
-                .toList());
+        Set<Diagram> reached = Diagram.reachable(
+                from.toList(),
+                diagram -> diagram.calledIds().stream()
+                        .map(diagrams::get)
+                        .filter(Objects::nonNull)
+                        .toList());
         return reached.stream().map(Diagram::id).collect(Collectors.toSet());
     }
 

@@ -91,9 +91,10 @@ public final class Diagram {
 
     private void indexReaders(FlowElement element) {
         for (String text : Expressions.findInElement(this, element)) {
-            Expressions.read(text).variables().forEach(variable -> readers.computeIfAbsent(
-                            variable, any -> new ArrayList<>())
-                    .add(new Reader(element, text)));
+            Expressions.read(text)
+                    .variables()
+                    .forEach(variable -> readers.computeIfAbsent(variable, any -> new ArrayList<>())
+                            .add(new Reader(element, text)));
         }
     }
 
@@ -297,8 +298,9 @@ public final class Diagram {
     /** Returns the element's input parameters by name, in the file's order. */
     public static Map<String, CamundaInputParameter> inputs(BaseElement element) {
         Map<String, CamundaInputParameter> inputs = new LinkedHashMap<>();
-        extensions(element, CamundaInputOutput.class).forEach(mapping -> mapping.getCamundaInputParameters()
-                .forEach(input -> inputs.put(String.valueOf(input.getCamundaName()), input)));
+        extensions(element, CamundaInputOutput.class)
+                .forEach(mapping -> mapping.getCamundaInputParameters()
+                        .forEach(input -> inputs.put(String.valueOf(input.getCamundaName()), input)));
         return inputs;
     }
 

@@ -39,9 +39,10 @@ public record EditedFiles(Contents contents) {
                 .findFirst()
                 .map(call -> moved(violation, call))
                 .or(() -> Optional.of(blameCaller(violation)).filter(found -> !found.equals(violation)));
-        return atCall.map(List::of).orElseGet(() -> edited.stream()
-                .map(diagram -> moved(violation, new Located<>(diagram, diagram.process())))
-                .toList());
+        return atCall.map(List::of)
+                .orElseGet(() -> edited.stream()
+                        .map(diagram -> moved(violation, new Located<>(diagram, diagram.process())))
+                        .toList());
     }
 
     private boolean isEdited(String file) {

@@ -48,9 +48,11 @@ public final class ReadFiles {
                 unread.put(file, content.text());
             }
         });
-        diagrams.values().forEach(diagram -> diagram.all(CallActivity.class).forEach(call -> calls.computeIfAbsent(
-                        String.valueOf(call.getCalledElement()), any -> new ArrayList<>())
-                .add(new Located<>(diagram, call))));
+        diagrams.values()
+                .forEach(diagram -> diagram.all(CallActivity.class)
+                        .forEach(call -> calls.computeIfAbsent(
+                                        String.valueOf(call.getCalledElement()), any -> new ArrayList<>())
+                                .add(new Located<>(diagram, call))));
     }
 
     /** The executable processes, by id. */

@@ -95,8 +95,9 @@ final class AnswerDestinations {
 
     /** Whether every change in the element only finishes work that another step has begun. */
     private boolean settles(Destination place) {
-        return changingSteps(place.diagram(), place.node()).allMatch(step -> contents.steps().all().stream()
-                .anyMatch(other -> other.order().followedBy().contains(step.bean())));
+        return changingSteps(place.diagram(), place.node())
+                .allMatch(step -> contents.steps().all().stream()
+                        .anyMatch(other -> other.order().followedBy().contains(step.bean())));
     }
 
     private List<Violation> notToldApart() {

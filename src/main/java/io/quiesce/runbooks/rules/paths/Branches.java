@@ -22,8 +22,8 @@ final class Branches {
      */
     static List<Path> finishedPaths(List<Path> ends, Map<String, Set<ParallelBranch>> forks, WorkBudget budget) {
         Map<ParallelBranch, List<Path>> byBranch = new HashMap<>();
-        ends.forEach(
-                path -> path.branches().forEach(branch -> byBranch.computeIfAbsent(branch, any -> new ArrayList<>())
+        ends.forEach(path -> path.branches()
+                .forEach(branch -> byBranch.computeIfAbsent(branch, any -> new ArrayList<>())
                         .add(path)));
         return ends.stream()
                 .filter(path -> path.branches().stream().noneMatch(ParallelBranch::isOfEvent))
@@ -33,9 +33,10 @@ final class Branches {
 
     /** Whether each pair of flows can be reached at the same time, on parallel branches of one run. */
     static boolean meet(Collection<List<Path>> flows) {
-        return flows.stream().allMatch(flow -> flows.stream()
-                .allMatch(other -> flow == other
-                        || flow.stream().anyMatch(path -> other.stream().anyMatch(path::isBeside))));
+        return flows.stream()
+                .allMatch(flow -> flows.stream()
+                        .allMatch(other -> flow == other
+                                || flow.stream().anyMatch(path -> other.stream().anyMatch(path::isBeside))));
     }
 
     private static Optional<Path> withOthers(

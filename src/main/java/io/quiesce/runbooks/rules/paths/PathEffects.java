@@ -220,10 +220,12 @@ public final class PathEffects {
 
     /** Returns the steps in an activity and its called phases that other steps need before or after them. */
     Set<String> orderedStepsIn(Diagram diagram, FlowNode activity) {
-        return orderedStepsByActivity.computeIfAbsent(activity, any -> contents.tasksWithin(diagram, activity)
-                .flatMap(task -> Diagram.bean(task).stream())
-                .filter(bean -> needed.contains(bean) || settledBy.containsKey(bean))
-                .collect(Collectors.toCollection(LinkedHashSet::new)));
+        return orderedStepsByActivity.computeIfAbsent(
+                activity,
+                any -> contents.tasksWithin(diagram, activity)
+                        .flatMap(task -> Diagram.bean(task).stream())
+                        .filter(bean -> needed.contains(bean) || settledBy.containsKey(bean))
+                        .collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     /** Whether an activity contains a step that must handle groups of nodes one after the other. */

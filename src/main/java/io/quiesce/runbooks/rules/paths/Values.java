@@ -121,9 +121,11 @@ final class Values {
     }
 
     private Set<String> setWithin(Diagram diagram, SubProcess scope) {
-        return setWithin.computeIfAbsent(scope, any -> diagram.subtreeOf(scope, FlowNode.class)
-                .flatMap(node -> live.mayBeWrittenBy(diagram, node).stream())
-                .collect(Collectors.toSet()));
+        return setWithin.computeIfAbsent(
+                scope,
+                any -> diagram.subtreeOf(scope, FlowNode.class)
+                        .flatMap(node -> live.mayBeWrittenBy(diagram, node).stream())
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns the path on a parallel branch. Another branch may overwrite an editor's variable at any time. */

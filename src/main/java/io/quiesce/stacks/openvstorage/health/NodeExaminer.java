@@ -52,8 +52,7 @@ public final class NodeExaminer {
     private static final String WHAT = "the probe of a node's health";
 
     /** Each disk of ALBA must be a mount; its directory names the ASD. */
-    private static final String DISKS =
-            """
+    private static final String DISKS = """
             section disks timeout -s KILL 10 ls -1 /mnt/alba-asd
             if [ "$rc" = 0 ]; then
               printf '%s\\n' "$out" | while IFS= read -r disk; do

@@ -36,8 +36,9 @@ public final class QueueProblems {
             QueueSample latest = answers.later().orElse(first);
             problems.addAll(unconnectedWorkers(answers, latest));
             missingRouterQueue(answers, latest).ifPresent(problems::add);
-            answers.later().ifPresent(later -> Queues.growing(first, later)
-                    .forEach(queue -> problems.add(growingQueue(answers, queue, first, later))));
+            answers.later()
+                    .ifPresent(later -> Queues.growing(first, later)
+                            .forEach(queue -> problems.add(growingQueue(answers, queue, first, later))));
         });
         return problems;
     }

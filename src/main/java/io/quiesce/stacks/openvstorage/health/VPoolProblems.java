@@ -47,8 +47,9 @@ final class VPoolProblems {
     /** @param known the keys of volumes that did not work before either, see {@code PreflightReadings.problemKeys} */
     static List<Problem> find(ClusterAnswers answers, Set<String> known, Map<String, String> earlierNames) {
         VPoolProblems rules = new VPoolProblems(answers, earlierNames);
-        answers.facts().forEach((target, facts) -> ExpectedServices.servedVPools(facts, answers.vpools())
-                .forEach(vpool -> rules.checkVPool(target, facts, vpool)));
+        answers.facts()
+                .forEach((target, facts) -> ExpectedServices.servedVPools(facts, answers.vpools())
+                        .forEach(vpool -> rules.checkVPool(target, facts, vpool)));
         VolumeSample sample = answers.volumeSample();
         rules.checkListings(sample);
         sample.volumesByVPool().forEach((vpool, volumes) -> {

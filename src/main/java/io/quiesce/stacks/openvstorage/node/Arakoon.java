@@ -47,8 +47,7 @@ public final class Arakoon {
      * Asks a member up to five times, because its state changes briefly during a write or an election. Falls back to
      * {@code --who-master}, which proves less, if Arakoon is older than 1.8.13 or does not know the member's name.
      */
-    private static final String STATE =
-            """
+    private static final String STATE = """
             state() {
               for try in 1 2 3 4 5; do
                 said=$(timeout -s KILL 10 arakoon --node-state "$1" -config "$2" 2>&1); code=$?

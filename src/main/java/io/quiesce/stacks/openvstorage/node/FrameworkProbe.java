@@ -32,8 +32,7 @@ public final class FrameworkProbe {
     private static final String WHAT = "the configuration of Open vStorage";
     private static final Pattern SETTING = Pattern.compile("([a-z_]+)\\s*=\\s*(.*)");
 
-    private static final String FROM_STORE =
-            """
+    private static final String FROM_STORE = """
             set -f
             get() { timeout -s KILL 30 ovs config get "ovs/$1"; }
             inside() {
@@ -57,15 +56,13 @@ public final class FrameworkProbe {
             fi
             """;
 
-    private static final String FROM_FILES =
-            """
+    private static final String FROM_FILES = """
             set -f
             described() { cat "/opt/OpenvStorage/config/arakoon/$1/$1.cfg"; }
             clusters
             """;
 
-    private static final String CLUSTERS =
-            """
+    private static final String CLUSTERS = """
             clusters() {
               for cluster in $(printf '%s\\n' $names | awk '!known[$0]++'); do
                 one=$(described "$cluster" 2>&1 </dev/null); rc=$?

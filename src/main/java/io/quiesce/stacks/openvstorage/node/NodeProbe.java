@@ -56,8 +56,7 @@ public final class NodeProbe {
      * Lists the units and their states, with systemd or upstart. It calls systemctl once for all states and once for
      * all process ids. Template units have neither and are skipped.
      */
-    private static final String SERVICES =
-            """
+    private static final String SERVICES = """
             services() {
               if [ "$init" = systemd ]; then
                 set -f
@@ -83,8 +82,7 @@ public final class NodeProbe {
             }
             """;
 
-    private static final String PROBES =
-            """
+    private static final String PROBES = """
             section clock date +%s.%N
             section id cat /etc/openvstorage_id
             section os-id cat /etc/machine-id

@@ -41,8 +41,7 @@ public final class RabbitMq {
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]+@[A-Za-z0-9_.-]+");
     private static final Pattern ANSI = Pattern.compile("\u001B\\[[0-9;]*[A-Za-z]");
 
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             out=$(timeout -s KILL 95 rabbitmqctl -q cluster_status --formatter json); rc=$?
             case $rc in 1|2|64) out=$(timeout -s KILL 95 rabbitmqctl cluster_status); rc=$? ;; esac
             printf '%s\\n' "$out"

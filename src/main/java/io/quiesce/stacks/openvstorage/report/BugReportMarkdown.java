@@ -116,8 +116,9 @@ final class BugReportMarkdown {
                 .list(new TreeMap<>(logs).keySet().stream().map(Markdown::code).toList());
         if (!missing.isEmpty()) {
             Map<String, List<String>> byReason = new TreeMap<>();
-            new TreeMap<>(missing).forEach((path, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>())
-                    .add(path));
+            new TreeMap<>(missing)
+                    .forEach((path, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>())
+                            .add(path));
             List<String> lines = new ArrayList<>();
             byReason.forEach((why, paths) -> lines.add(reason(why) + ": " + code(Naming.firstFew(paths, NAMED_NODES))));
             text.paragraph("Not attached:").list(lines);

@@ -41,8 +41,7 @@ public final class Logs {
     /** Limit for all logs of a node together. It is below the size at which the runner truncates a stream. */
     private static final int NODE_BYTES = 700 * 1024;
 
-    private static final String JOURNAL =
-            """
+    private static final String JOURNAL = """
             journal() {
               found=$(timeout -s KILL 20 journalctl -u "$1" -n "$2" --no-pager) || return
               printf '%s\\n' "$found" | tail -c "$3"

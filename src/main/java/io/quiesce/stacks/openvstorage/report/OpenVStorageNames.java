@@ -28,9 +28,7 @@ public final class OpenVStorageNames {
 
     /** See {@link StackNames#words}. */
     public static final Set<String> WORDS = Stream.concat(
-                    PROGRAMS.stream(),
-                    Stream.of(
-                            """
+                    PROGRAMS.stream(), Stream.of("""
             abm activating addresses alarms albaproxy asked asleep autostart backingstore begin blocked cdrom celery
             clock consumer crashed dead destroyed dev device dir disable disc disks domain done dtl enable end etcd
             exited failed false follows halted id idle in inactive ip is lines listing loaded look masked mds mirror mnt
@@ -38,9 +36,7 @@ public final class OpenVStorageNames {
             readonly refused remove running scheduled shareable shut shutdown size source stable steady stopped such
             synced systemd tasks true type unknown up upstart uptime uuid versions vm voldrv volumerouter vpool vswitchd
             waiting webapp yes
-            """
-                                    .strip()
-                                    .split("\\s+")))
+            """.strip().split("\\s+")))
             .collect(Collectors.toUnmodifiableSet());
 
     /** The id that Open vStorage gives a node. */

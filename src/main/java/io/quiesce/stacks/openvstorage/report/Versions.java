@@ -41,8 +41,7 @@ public final class Versions {
             "libvirt*",
             "qemu*");
 
-    private static final String PACKAGES =
-            """
+    private static final String PACKAGES = """
             packages() {
               if [ "$(command -v dpkg-query)" ]; then
                 timeout -s KILL 30 dpkg-query -W -f '${Package} ${Version}\\n' "$@"

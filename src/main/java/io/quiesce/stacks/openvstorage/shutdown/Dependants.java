@@ -87,9 +87,11 @@ record Dependants(PreflightReadings preflight, Target nodeToStop, Set<String> ow
             }
         }
         for (String address : preflight.nfsClients(nodeToStop).asOptional().orElse(Set.of())) {
-            preflight.nodeAt(address, nodeToStop).ifPresent(node -> usesByNode
-                    .computeIfAbsent(node, any -> new TreeSet<>())
-                    .add("NFS"));
+            preflight
+                    .nodeAt(address, nodeToStop)
+                    .ifPresent(node -> usesByNode
+                            .computeIfAbsent(node, any -> new TreeSet<>())
+                            .add("NFS"));
         }
         usesByNode.remove(nodeToStop);
         usesByNode.forEach((node, uses) -> findings.add(

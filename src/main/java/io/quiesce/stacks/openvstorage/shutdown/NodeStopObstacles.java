@@ -148,10 +148,12 @@ public final class NodeStopObstacles {
         Set<String> known = FrameworkConfiguration.merge(preflight.facts().values())
                 .clusters()
                 .keySet();
-        preflight.facts().forEach((node, facts) -> facts.arakoonClusters().stream()
-                .filter(cluster -> !known.contains(cluster))
-                .flatMap(cluster -> FrameworkProbe.whyUnreadable(facts, cluster).stream())
-                .forEach(why -> findings.add(blocks(node.node(), ShutdownCode.ARAKOON_UNREAD, why))));
+        preflight
+                .facts()
+                .forEach((node, facts) -> facts.arakoonClusters().stream()
+                        .filter(cluster -> !known.contains(cluster))
+                        .flatMap(cluster -> FrameworkProbe.whyUnreadable(facts, cluster).stream())
+                        .forEach(why -> findings.add(blocks(node.node(), ShutdownCode.ARAKOON_UNREAD, why))));
     }
 
     private void checkBrokers() {

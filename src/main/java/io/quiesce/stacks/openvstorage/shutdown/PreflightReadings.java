@@ -104,9 +104,10 @@ public record PreflightReadings(
         facts().forEach((target, facts) -> facts.arakoonClusters().stream()
                 .flatMap(name -> FrameworkProbe.whyUnreadable(facts, name).stream())
                 .forEach(why -> reasons.put(target.node(), why)));
-        NodeReadings.answers(arakoon).forEach((target, members) -> members.values().stream()
-                .filter(member -> member.standing() == MemberState.PaxosStanding.UNREADABLE)
-                .forEach(member -> reasons.put(target.node(), "Arakoon " + member.trouble())));
+        NodeReadings.answers(arakoon)
+                .forEach((target, members) -> members.values().stream()
+                        .filter(member -> member.standing() == MemberState.PaxosStanding.UNREADABLE)
+                        .forEach(member -> reasons.put(target.node(), "Arakoon " + member.trouble())));
         Stream.of(
                         NodeReadings.unreadable(rabbit),
                         NodeReadings.unreadable(arakoon),

@@ -18,8 +18,7 @@ final class DiskDefinitions {
      * Keeps only the elements and attributes that are read, since a source may carry a password. A drive on QEMU's own
      * command line is printed like a disk. For its forms, see block/openvstorage.c of openvstorage/qemu.
      */
-    static final String FILTER =
-            """
+    static final String FILTER = """
             disks() {
               v dumpxml "$1" 2>&1 </dev/null | awk -F "'" -v q="'" '
                 function option(name) {

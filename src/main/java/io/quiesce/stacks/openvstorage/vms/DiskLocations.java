@@ -28,8 +28,7 @@ record DiskLocations(
      * Needs the sections of the guests in {@code guests}. A process that waits for a hung FUSE mount cannot be killed. So
      * no path on such a mount is resolved, and {@code links} does not wait for the process that resolves the others.
      */
-    static final String PROBES =
-            """
+    static final String PROBES = """
             pools() {
               printf '%s\\n' "$guests" | awk -F "'" '/^.<source pool=/ && !seen[$2]++ { print $2 }' |
                 while IFS= read -r pool; do

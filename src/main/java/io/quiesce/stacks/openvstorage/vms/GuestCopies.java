@@ -54,13 +54,12 @@ public final class GuestCopies {
 
         /** Describes the other guest, such as {@code wiki01 runs on os-m1 with the same name}. */
         public String phrase() {
-            String shared =
-                    switch (likeness) {
-                        case UUID -> " with the same UUID";
-                        case DISK -> " with the same disk " + disk;
-                        case NAME -> " with the same name";
-                        case UNKNOWN -> ", and the disks of the two could not be compared";
-                    };
+            String shared = switch (likeness) {
+                case UUID -> " with the same UUID";
+                case DISK -> " with the same disk " + disk;
+                case NAME -> " with the same name";
+                case UNKNOWN -> ", and the disks of the two could not be compared";
+            };
             return "%s %s on %s%s".formatted(other.name(), isActive ? "runs" : "is to start", other.node(), shared);
         }
     }

@@ -26,16 +26,14 @@ final class MachineStartScript {
     private static final String WHAT = "the start of a virtual machine";
 
     /** After a start, prints the exit code of virsh, the machine's new state and the output of virsh. */
-    static final String SCRIPT =
-            """
+    static final String SCRIPT = """
             if [ "$state" != 'shut off' ]; then printf 'is %%s\\n' "$state"; exit 0; fi
             said=$(timeout -s KILL %d virsh -c qemu:///system start "$id" 2>&1); rc=$?
             one=$(v dominfo "$id" 2>&1) || { printf 'lost %%s\\n' "$one"; exit 0; }
             printf 'tried %%s\\n' "$rc"
             printf '%%s\\n' "$one" | awk 'sub(/^State: */, "")'
             printf '%%s\\n' "$said"
-            """
-                    .formatted(START_TIMEOUT.toSeconds());
+            """.formatted(START_TIMEOUT.toSeconds());
 
     private MachineStartScript() {}
 

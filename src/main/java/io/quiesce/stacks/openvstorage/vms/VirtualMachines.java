@@ -42,8 +42,7 @@ public final class VirtualMachines {
     private static final String WHAT = "the list of virtual machines";
 
     /** {@code look} sets {@code one} and {@code rc} to dominfo's output and exit code, {@code id} to name or UUID. */
-    private static final String VIRSH =
-            """
+    private static final String VIRSH = """
             v() { timeout -s KILL 30 virsh -c qemu:///system "$@"; }
             info() {
               id=$1; one=$(v dominfo "$1" 2>&1 </dev/null); rc=$?
@@ -62,8 +61,7 @@ public final class VirtualMachines {
             """;
 
     /** Finds NFS clients (kernel or Ganesha) by open connections to port 2049. {@code tcp6} exists only with IPv6. */
-    private static final String LIST =
-            """
+    private static final String LIST = """
             section nfs awk '$4 == "01" && $2 ~ /:0801$/ {print $3}' /proc/net/tcp*
             guests=
             section list v list --all --name
@@ -79,15 +77,12 @@ public final class VirtualMachines {
             fi
             if [ -n "$guests" ]; then
             printf '%s\\n' "$guests"
-            """
-                    + DiskLocations.PROBES
-                    + "fi\n";
+            """ + DiskLocations.PROBES + "fi\n";
 
     /**
      * Reads the machine's state before a change. If the lookup fails, prints a keyword and a reason and exits with 0.
      */
-    private static final String READ_STATE =
-            """
+    private static final String READ_STATE = """
             look "$domain"
             if [ "$rc" != 0 ]; then printf 'unknown %s\\n' "$one"; exit 0; fi
             state=$(printf '%s\\n' "$one" | awk 'sub(/^State: */, "")')
@@ -96,15 +91,13 @@ public final class VirtualMachines {
 
     private static final String UNLESS_OFF = "if [ \"$state\" = 'shut off' ]; then printf 'off\\n'; exit 0; fi\n";
 
-    private static final String ASK =
-            """
+    private static final String ASK = """
             if [ "$state" = 'in shutdown' ]; then printf 'asked\\n'; exit 0; fi
             if [ "$state" = paused ] || [ "$state" = pmsuspended ]; then printf 'asleep %s\\n' "$state"; exit 0; fi
             if said=$(v shutdown "$id" 2>&1); then printf 'asked\\n'; else printf 'refused %s\\n' "$said"; fi
             """;
 
-    private static final String DESTROY =
-            """
+    private static final String DESTROY = """
             if said=$(v destroy "$id" 2>&1); then printf 'destroyed\\n'; else printf 'refused %s\\n' "$said"; fi
             """;
 

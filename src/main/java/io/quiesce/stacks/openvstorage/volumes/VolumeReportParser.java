@@ -83,8 +83,8 @@ final class VolumeReportParser {
         String file = json.path("disk").asText();
         Optional<String> volume = text(json, "id").map(id -> vpool + "/" + id);
         Optional<String> guest = text(json, "machine");
-        volume.ifPresent(
-                key -> disks.put(key, file + guest.map(name -> " of " + name).orElse("")));
+        volume.ifPresent(key ->
+                disks.put(key, file + guest.map(name -> " of " + name).orElse("")));
         guest.ifPresent(name -> guestDisks.add(new VolumeDependencies.GuestDisk(name, file, volume)));
     }
 

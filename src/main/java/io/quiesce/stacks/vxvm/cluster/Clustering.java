@@ -43,8 +43,7 @@ public final class Clustering {
      * probe the group's resources before it takes a request, so the script waits for that too.
      */
     @SuppressWarnings("InlineFormatString") // a script of this length would bury its method
-    private static final String JOIN_UNDER_VCS =
-            """
+    private static final String JOIN_UNDER_VCS = """
 
             log=/var/VRTSvcs/log/engine_A.log
             runs() { [ "$(%s 2>/dev/null | awk 'END { print $NF }')" = RUNNING ]; }
@@ -103,13 +102,11 @@ public final class Clustering {
      * @param group the CVM service group; empty without VCS
      */
     public Reading<ChangeReceipt> leave(Target on, Actor actor, String group, String system) {
-        Command leave =
-                switch (actor) {
-                    case VCS ->
-                        Command.change(LEAVE, VeritasPath.prependTo(leaveUnderVcs(group, system)), LAUNCH_DEADLINE);
-                    case NONE -> Command.longChange(LEAVE, VeritasPath.prependTo(STOP_NODE), LAUNCH_DEADLINE);
-                    case SERVICEGUARD, UNCLEAR -> throw wrongActor("leave", on, actor);
-                };
+        Command leave = switch (actor) {
+            case VCS -> Command.change(LEAVE, VeritasPath.prependTo(leaveUnderVcs(group, system)), LAUNCH_DEADLINE);
+            case NONE -> Command.longChange(LEAVE, VeritasPath.prependTo(STOP_NODE), LAUNCH_DEADLINE);
+            case SERVICEGUARD, UNCLEAR -> throw wrongActor("leave", on, actor);
+        };
         return ChangeReceipt.sendUnlessKilled(runner, on, leave.describedAs("Leave the cluster"));
     }
 

@@ -68,8 +68,9 @@ public record Witness(String name, Member view) {
     }
 
     private boolean isIn(Set<Integer> mask, String host) {
-        return mask.stream().flatMap(id -> view.ids().findByCvmId(id).stream()).anyMatch(entry -> entry.host()
-                .equals(host));
+        return mask.stream()
+                .flatMap(id -> view.ids().findByCvmId(id).stream())
+                .anyMatch(entry -> entry.host().equals(host));
     }
 
     /** Returns the CVM ids that are in the member mask but are not joined according to the node map. */

@@ -183,10 +183,12 @@ final class ClusterFindings {
 
     /** Warns of a member on which VCS does not run. For the leaving node, {@link GroupFindings} blocks instead. */
     private void checkVcsRuns(Witness member) {
-        List<String> witnesses = Witness.names(joined, witness -> witness.view()
-                .vcs()
-                .filter(vcs -> !vcs.runsOn(member.view().host()))
-                .isPresent());
+        List<String> witnesses = Witness.names(
+                joined,
+                witness -> witness.view()
+                        .vcs()
+                        .filter(vcs -> !vcs.runsOn(member.view().host()))
+                        .isPresent());
         if (!witnesses.isEmpty() && !(leaving && member.name().equals(node))) {
             findings.add(needsConsent(member.name(), CvmCode.NO_CLUSTER_MANAGER, witnesses)
                     .withKind("no cluster manager"));

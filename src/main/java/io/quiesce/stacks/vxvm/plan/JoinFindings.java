@@ -71,8 +71,9 @@ public final class JoinFindings {
 
     private void checkNode(Member member, boolean somethingIsToBePutBack) {
         Membership membership = member.membership();
-        if (members.stream().flatMap(other -> other.vcs().stream()).anyMatch(vcs -> vcs.frozenSystems()
-                .contains(member.host()))) {
+        if (members.stream()
+                .flatMap(other -> other.vcs().stream())
+                .anyMatch(vcs -> vcs.frozenSystems().contains(member.host()))) {
             findings.add(blocks(node, VcsCode.SYSTEM_FROZEN));
         }
         if (membership.isMember()) {

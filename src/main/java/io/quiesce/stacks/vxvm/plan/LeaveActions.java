@@ -64,9 +64,10 @@ public final class LeaveActions {
                         requests.stream().flatMap(rows::forRequest),
                         rows.restarts(GroupRequest.restartedApplications(requests)))
                 .map(action -> action.doneBy("haltServiceGroups"));
-        Stream<PlannedAction> others = plan.applications().stream().map(name -> withLine(
-                        new PlannedAction(plan.node(), "stop " + name), name, applications, Application::halt)
-                .doneBy("haltOtherApplications"));
+        Stream<PlannedAction> others = plan.applications().stream()
+                .map(name -> withLine(
+                                new PlannedAction(plan.node(), "stop " + name), name, applications, Application::halt)
+                        .doneBy("haltOtherApplications"));
         return Stream.concat(groups, others).toList();
     }
 

@@ -92,8 +92,10 @@ public final class MemberProbe {
         return Reading.of(result, exited -> {
             Sections sections = Probes.withEmptyGroups(Sections.read(WHAT, exited));
             List<String> failures = probes.failures(sections, Set.of("nodestate", "nidmap", "mode"), Set.of());
-            return Probes.readUnless(failures, exited, () -> new MemberAnswers(probes, sections)
-                    .member(target.node(), exited, needsMonitor));
+            return Probes.readUnless(
+                    failures,
+                    exited,
+                    () -> new MemberAnswers(probes, sections).member(target.node(), exited, needsMonitor));
         });
     }
 

@@ -237,8 +237,9 @@ final class OpenAnswers {
 
     private Map<String, MountObstacle> obstacles() {
         Map<String, MountObstacle> obstacles = new HashMap<>();
-        mounts.rows().stream().filter(row -> row.volume().isPresent()).forEach(row -> mounts.obstacle(row)
-                .ifPresent(found -> obstacles.putIfAbsent(row.point(), found)));
+        mounts.rows().stream()
+                .filter(row -> row.volume().isPresent())
+                .forEach(row -> mounts.obstacle(row).ifPresent(found -> obstacles.putIfAbsent(row.point(), found)));
         return obstacles;
     }
 

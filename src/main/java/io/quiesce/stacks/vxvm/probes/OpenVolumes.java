@@ -22,8 +22,7 @@ import java.util.function.Predicate;
 public final class OpenVolumes {
 
     /** Adds the block and raw devices of a group's open volumes to the arguments of lsof. */
-    private static final String OPEN_DEVICES =
-            """
+    private static final String OPEN_DEVICES = """
             for v in $(printf '%s\\n' "$out" | awk '$1 == "Volume:" {v = $2} $1 == "flags:" && $2 == "open" {print v}'); do
               set -- "$@" "/dev/vx/dsk/$g/$v" "/dev/vx/rdsk/$g/$v"
             done
@@ -33,8 +32,7 @@ public final class OpenVolumes {
      * Loops over the mount points of a group's volumes. Each is used as a printf format, which decodes the kernel's
      * octal escapes. Percent signs are therefore doubled first.
      */
-    private static final String EACH_MOUNT =
-            """
+    private static final String EACH_MOUNT = """
             for e in $(printf '%s\\n' "$table" | awk -v g="$g" \\
                 'index($0, " /dev/vx/dsk/" g "/") {gsub(/%/, "%%", $5); print $5}'); do
               p=$(printf "$e."); p=${p%.}
@@ -43,8 +41,7 @@ public final class OpenVolumes {
             """;
 
     /** Oracle Disk Manager opens database files in the kernel. For its users, lsof shows only the driver's device. */
-    private static final String ODM_DEVICES =
-            """
+    private static final String ODM_DEVICES = """
             if [ "$rc" = 0 ]; then
               for f in $out; do set -- "$@" "/dev/odm/$f"; done
             fi

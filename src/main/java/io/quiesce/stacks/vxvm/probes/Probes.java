@@ -45,9 +45,8 @@ final class Probes {
     static final int NO_RECORD = 11;
 
     /** An SSH login lacks the Veritas directories on its PATH. Serviceguard's is added to detect that product. */
-    private static final String BEGIN = "PATH=\"$PATH:" + VeritasPath.DIRECTORIES
-            + ":/usr/local/cmcluster/bin\"; export PATH\n"
-            + """
+    private static final String BEGIN =
+            "PATH=\"$PATH:" + VeritasPath.DIRECTORIES + ":/usr/local/cmcluster/bin\"; export PATH\n" + """
             set -f
             ask() {
               part=$1; shift
@@ -60,8 +59,7 @@ final class Probes {
      * The inner shell collects the output, so that a program which hangs in the kernel and survives KILL holds none of
      * our pipes. A loop does not repeat a probe that has timed out.
      */
-    private static final String SIDE_ASK =
-            """
+    private static final String SIDE_ASK = """
             hung=
             side_ask() {
               part=$1; shift
@@ -78,8 +76,7 @@ final class Probes {
     private static final int MAX_MAIN_TIMEOUTS = 4;
 
     /** Loops over the groups that {@code DiskGroup.readableNames} returns, using the preceding {@code vxdg list}. */
-    private static final String EACH_GROUP =
-            """
+    private static final String EACH_GROUP = """
             for g in $(printf '%s\\n' "$out" | awk '$2 ~ /^enabled,/ && $2 ~ /,shared(,|$)/ {print $1}'); do
               section group printf '%s\\n' "$g"
             """;

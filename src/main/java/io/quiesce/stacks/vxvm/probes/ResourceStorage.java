@@ -26,8 +26,7 @@ record ResourceStorage(
         AttributeTable table, Supplier<Optional<List<DiskGroup>>> diskGroups, Supplier<Optional<MountTable>> mounts) {
 
     /** Follows the probe of the resources. Holds if any but a CFSMount has a mount point or a disk group. */
-    static final String IF_NEEDED =
-            """
+    static final String IF_NEEDED = """
             if printf '%s\\n' "$out" | awk '$2 == "MountPoint" || $2 == "DiskGroup" {n++}
                 $2 == "Type" && $4 == "CFSMount" {n--} END {exit n <= 0}'; then
             """;

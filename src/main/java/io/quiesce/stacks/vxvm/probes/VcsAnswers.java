@@ -41,8 +41,7 @@ final class VcsAnswers {
     static final String ENGINE = "haclus -value EngineShutdown";
 
     /** Follows the probe of the groups. The limits of the systems matter only if it holds. */
-    static final String IF_PREREQUISITES =
-            """
+    static final String IF_PREREQUISITES = """
             if printf '%s\\n' "$out" | awk '$2 == "Prerequisites" && NF > 3 {n++} END {exit !n}'; then
             """;
 
@@ -128,8 +127,10 @@ final class VcsAnswers {
         Map<String, Map<String, Long>> byGroup = new TreeMap<>();
         groups.rows().stream()
                 .filter(row -> row.attribute().equals("Prerequisites"))
-                .forEach(row -> byGroup.put(row.object(), SystemLimits.readNumbers(row.value(), () -> groups.printed()
-                        .refuse(row.line(), "names and numbers"))));
+                .forEach(row -> byGroup.put(
+                        row.object(),
+                        SystemLimits.readNumbers(
+                                row.value(), () -> groups.printed().refuse(row.line(), "names and numbers"))));
         return byGroup;
     }
 
@@ -229,9 +230,9 @@ final class VcsAnswers {
 
     /** {@code serverA 0 serverB 1}: each system with its priority. VCS prefers the lowest number. */
     private List<String> systems(String group) {
-        Map<String, Long> priorities =
-                SystemLimits.readNumbers(groups.value(group, "SystemList"), () -> groups.printed()
-                        .lacks("the SystemList of " + group + " as names and priorities"));
+        Map<String, Long> priorities = SystemLimits.readNumbers(
+                groups.value(group, "SystemList"),
+                () -> groups.printed().lacks("the SystemList of " + group + " as names and priorities"));
         return priorities.keySet().stream()
                 .sorted(Comparator.comparing(priorities::get))
                 .toList();

@@ -45,11 +45,13 @@ public record ServicesOfMembers(Map<String, Reading<Member>> readings, Map<Strin
     /** Omits the CVM group, which would only repeat the list of members. */
     private Services parallelGroups() {
         Map<String, Reading<List<String>>> online = new TreeMap<>();
-        readings.forEach((node, probed) -> online.put(node, probed.map(member -> member.vcs().stream()
-                .flatMap(vcs -> vcs.groups().stream())
-                .filter(group -> group.parallel() && !group.isCvm() && group.isOnline(member.host()))
-                .map(ServiceGroup::name)
-                .toList())));
+        readings.forEach((node, probed) -> online.put(
+                node,
+                probed.map(member -> member.vcs().stream()
+                        .flatMap(vcs -> vcs.groups().stream())
+                        .filter(group -> group.parallel() && !group.isCvm() && group.isOnline(member.host()))
+                        .map(ServiceGroup::name)
+                        .toList())));
         return Services.of("parallel service group", Placement.FIXED, START_GROUP, online);
     }
 
@@ -96,8 +98,9 @@ public record ServicesOfMembers(Map<String, Reading<Member>> readings, Map<Strin
         CheckReport report = new CheckReport("Volumes and groups", storage.cluster());
         for (CheckResult problem : problems) {
             report.object(problem.name(), "");
-            problem.nodes().forEach(cell -> report.node(cell.name(), cell.detail())
-                    .object(cell.name() + ": " + cell.detail(), ""));
+            problem.nodes()
+                    .forEach(cell ->
+                            report.node(cell.name(), cell.detail()).object(cell.name() + ": " + cell.detail(), ""));
             Optional.ofNullable(problem.advice()).ifPresent(report::advice);
         }
         String sentences = (problems.isEmpty() ? results : problems)

@@ -13,8 +13,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class VxvmNamesForMask implements StackNames {
 
-    private static final Set<String> WORDS = Set.of(
-            """
+    private static final Set<String> WORDS = Set.of("""
             aborted at attribute blocks cds cfs cfsmount child clean closed cm co cvm cvmcluster cvmvoldg dc deleted dep
             detached dg disabled dm dsk enabled exited faulted fencing filename firm flags frozen gab gen hard id in
             inactive information initiated is jeopardy joined joiners joining leavers leaving llt logging logonly look
@@ -23,9 +22,7 @@ public final class VxvmNamesForMask implements StackNames {
             reconfig recovered region relationship resource rfsm rl running rv rw sc sd seqnum since size soft sp st
             starting stopping sv systemlist taskid tfrozen type unknown used value vcs veritas visible vol vt vx
             vxconfigd vxfen vxfs vxvm
-            """
-                    .strip()
-                    .split("\\s+"));
+            """.strip().split("\\s+"));
 
     /**
      * Matches the host names in the output of {@code hastatus -sum}, {@code vxclustadm nidmap}, {@code vxdctl -c mode}

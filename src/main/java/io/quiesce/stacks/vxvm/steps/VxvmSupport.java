@@ -119,9 +119,10 @@ public final class VxvmSupport implements StackSupport {
         if (!context.cluster().stack().equals(Vxvm.STACK)) {
             return Optional.empty();
         }
-        return checkPowerOffPreconditions(context, going).or(() -> going.stream()
-                .flatMap(target -> veto(context, target).stream())
-                .findFirst());
+        return checkPowerOffPreconditions(context, going)
+                .or(() -> going.stream()
+                        .flatMap(target -> veto(context, target).stream())
+                        .findFirst());
     }
 
     private Optional<Failure> veto(StepContext context, Target node) {

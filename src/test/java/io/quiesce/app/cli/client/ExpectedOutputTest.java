@@ -80,9 +80,7 @@ class ExpectedOutputTest {
 
     @Test
     void check() throws IOException {
-        Files.writeString(
-                folder.resolve("wrong.yml"),
-                """
+        Files.writeString(folder.resolve("wrong.yml"), """
                 quiesce:
                   clusters:
                     - name: web

@@ -64,10 +64,11 @@ class RemoteCommandsTest {
                         "the description",
                         Files.readString(Path.of("src/main/resources/io/quiesce/core/api/openapi.json")))
                 .path("paths");
-        assertThat(server.requests).allSatisfy(request -> assertThat(paths.properties())
-                .as("%s %s", request.method(), request.path())
-                .anyMatch(route -> request.path().matches(route.getKey().replaceAll("\\{\\w+}", "[^/]+"))
-                        && route.getValue().has(request.method().toLowerCase())));
+        assertThat(server.requests)
+                .allSatisfy(request -> assertThat(paths.properties())
+                        .as("%s %s", request.method(), request.path())
+                        .anyMatch(route -> request.path().matches(route.getKey().replaceAll("\\{\\w+}", "[^/]+"))
+                                && route.getValue().has(request.method().toLowerCase())));
     }
 
     private Session call(String input, boolean terminal, String line) {
@@ -228,11 +229,13 @@ class RemoteCommandsTest {
 
     @Test
     void aServerThatStaysAwayIsGivenUp() {
-        assertThatThrownBy(() ->
-                        Session.capture(Map.of(), "", false, console -> new Polling(console, Duration.ofMillis(60))
-                                .<Integer>read(() -> {
-                                    throw new RequestFailedException(RequestFailedException.NO_ANSWER, "away");
-                                })))
+        assertThatThrownBy(() -> Session.capture(
+                        Map.of(),
+                        "",
+                        false,
+                        console -> new Polling(console, Duration.ofMillis(60)).<Integer>read(() -> {
+                            throw new RequestFailedException(RequestFailedException.NO_ANSWER, "away");
+                        })))
                 .hasMessage("away");
     }
 
@@ -397,8 +400,9 @@ class RemoteCommandsTest {
     void anIdStaysInItsPlaceInThePath() {
         assertThat(script("follow ..").exitCode()).isEqualTo(Exit.USAGE);
         assertThat(script("follow a/b?$1").exitCode()).isEqualTo(Exit.FAULT);
-        assertThat(server.requests).singleElement().satisfies(request -> assertThat(request.path())
-                .endsWith("/runs/a%2Fb%3F%241"));
+        assertThat(server.requests)
+                .singleElement()
+                .satisfies(request -> assertThat(request.path()).endsWith("/runs/a%2Fb%3F%241"));
     }
 
     @Test

@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckCommandTest {
 
-    private static final String INVENTORY =
-            """
+    private static final String INVENTORY = """
             quiesce:
               clusters:
                 - name: web
@@ -33,8 +32,7 @@ class CheckCommandTest {
     @Test
     void needsNoKeyAndRunsNoSecretCommandWithoutConnect() throws IOException {
         Path ran = folder.resolve("ran");
-        Session check = check(
-                """
+        Session check = check("""
                 quiesce:
                   ssh: { identity: absent, known-hosts: absent, passphrase-command: touch %1$s }
                   clusters:
@@ -45,8 +43,7 @@ class CheckCommandTest {
                         - name: web-1
                           address: 127.0.0.1
                           power: { ipmi: { address: 127.0.0.1, user: a, password-file: absent } }
-                """
-                        .formatted(ran));
+                """.formatted(ran));
 
         assertThat(check.exitCode()).as(check.out()).isZero();
         assertThat(check.out()).endsWith("is valid: 1 cluster, 1 node.\n");

@@ -45,10 +45,11 @@ class CheckInTheLabIT {
         try (Lab lab = Lab.start(folder, new LabOptions(0.05))) {
             Session check = Session.of("check", "--connect", "--json", "--inventory=" + lab.inventory());
 
-            assertThat(check.json().findValues("tools")).isNotEmpty().allSatisfy(tools -> assertThat(
-                            text(tools, "status"))
-                    .as(text(tools, "problem"))
-                    .isEqualTo("OK"));
+            assertThat(check.json().findValues("tools"))
+                    .isNotEmpty()
+                    .allSatisfy(tools -> assertThat(text(tools, "status"))
+                            .as(text(tools, "problem"))
+                            .isEqualTo("OK"));
         }
     }
 

@@ -45,10 +45,7 @@ class ImportCommandTest {
                 "--fact=rack");
 
         assertThat(session.exitCode()).as(session.out()).isZero();
-        assertThat(output)
-                .content()
-                .endsWith(
-                        """
+        assertThat(output).content().endsWith("""
                         quiesce:
                           clusters:
                             - name: storage
@@ -93,11 +90,7 @@ class ImportCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     -J j@b:2200                                      | jump: "j@b:2200"
                     -qJj@b,k@c -J other@d                            | jump: "j@b,k@c"
                     -o 'ProxyJump j@b'                               | jump: j@b
@@ -118,11 +111,7 @@ class ImportCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     ansible_host            | {{ ansible_host }}
                     ansible_host            | {{ db_password }}
                     ansible_host            | {{ undefined }}
@@ -241,10 +230,7 @@ class ImportCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     [web]                                                             | not the JSON
                     {"all": {"hosts": ["a"]}}                                         | not the JSON
                     {"_meta": {"hostvars": {}}, "all": {"children": ["ungrouped"]}}   | has no host

@@ -70,8 +70,11 @@ class InitCommandTest {
         init("ceph ce-1=192.0.2.1:2222=mon,osd ce-2=b=osd");
 
         assertThat(cluster().nodes())
-                .extracting(Node::name, Node::address, Node::port, node -> node.roles()
-                        .size())
+                .extracting(
+                        Node::name,
+                        Node::address,
+                        Node::port,
+                        node -> node.roles().size())
                 .containsExactly(tuple("ce-1", "192.0.2.1", 2222, 2), tuple("ce-2", "b", 22, 1));
     }
 

@@ -56,9 +56,7 @@ class NodeProberTest {
 
     @BeforeEach
     void readNode(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("inventory.yml"),
-                """
+        Path file = Files.writeString(folder.resolve("inventory.yml"), """
                 quiesce:
                   clusters:
                     - name: c

@@ -31,9 +31,7 @@ class CiExampleIT {
 
     @BeforeEach
     void checkOut() throws IOException {
-        Files.writeString(
-                repository.resolve("inventory.yml"),
-                """
+        Files.writeString(repository.resolve("inventory.yml"), """
                 quiesce:
                   ssh: { identity: /absent/key, known-hosts: /absent/known_hosts }
                   clusters:

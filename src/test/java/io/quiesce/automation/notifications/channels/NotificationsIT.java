@@ -163,12 +163,15 @@ class NotificationsIT {
 
         answer(task, "approve");
         await().atMost(PATIENCE).until(() -> alerts(task).stream().anyMatch(NotificationsIT::isOver));
-        await().atMost(PATIENCE).until(() -> notes(jdbc, run).stream()
-                .anyMatch(note -> note.contains("by mail") && note.contains("has ended")));
+        await().atMost(PATIENCE)
+                .until(() -> notes(jdbc, run).stream()
+                        .anyMatch(note -> note.contains("by mail") && note.contains("has ended")));
 
-        assertThat(alerts(task)).hasSizeGreaterThanOrEqualTo(4).last().satisfies(over -> assertThat(
-                        over.at("/annotations/description").asText())
-                .contains("jane answered: approve"));
+        assertThat(alerts(task))
+                .hasSizeGreaterThanOrEqualTo(4)
+                .last()
+                .satisfies(over ->
+                        assertThat(over.at("/annotations/description").asText()).contains("jane answered: approve"));
         assertThat(alerts(task))
                 .extracting(alert -> alert.get("labels"))
                 .containsOnly(alerts(task).get(0).get("labels"));
@@ -241,9 +244,11 @@ class NotificationsIT {
         MAIL.comeBack();
         String title = "test-ovs: The backup of T-7 begins";
         awaitMail("olga@example.org", title);
-        assertThat(mails("olga@example.org", title)).singleElement().satisfies(mail -> assertThat(mail.text())
-                .contains("Started by: anna", "Reason: new batteries", "Details: It takes {{hours}}.")
-                .contains("Open in Quiesce", "https://quiesce.example.org/runs/" + run));
+        assertThat(mails("olga@example.org", title))
+                .singleElement()
+                .satisfies(mail -> assertThat(mail.text())
+                        .contains("Started by: anna", "Reason: new batteries", "Details: It takes {{hours}}.")
+                        .contains("Open in Quiesce", "https://quiesce.example.org/runs/" + run));
         assertThat(HOOKS.at("/api/v2/alerts"))
                 .filteredOn(alerts -> alerts.at("/0/labels/alertname").asText().equals("QuiesceMessage"))
                 .isNotEmpty()
@@ -277,9 +282,10 @@ class NotificationsIT {
         String run = runs.start(Diagrams.oneStep(), "is stuck", Map.of("cluster", "test-ovs"));
         String incident = runs.awaitIncident(run).getId();
 
-        await().atMost(PATIENCE).until(() -> mails("olga@example.org", "stuck and needs attention").stream()
-                .anyMatch(mail -> mail.text().contains("nobody thought of <this>")
-                        && mail.text().contains("https://quiesce.example.org/runs/" + run)));
+        await().atMost(PATIENCE)
+                .until(() -> mails("olga@example.org", "stuck and needs attention").stream()
+                        .anyMatch(mail -> mail.text().contains("nobody thought of <this>")
+                                && mail.text().contains("https://quiesce.example.org/runs/" + run)));
         mended.set(true);
         work.retryAll(run);
 
@@ -294,9 +300,7 @@ class NotificationsIT {
         repository
                 .createDeployment()
                 .addModelInstance("test.bpmn", diagram)
-                .addString(
-                        "forms/shows-failure.form",
-                        """
+                .addString("forms/shows-failure.form", """
                         {"type": "default", "id": "shows-failure", "schemaVersion": 16, "components": [
                          {"type": "text", "id": "Text_Failure",
                           "text": "### {{cluster}}: {{failure.step}} failed\\n\\n**{{failure.node}}:** {{failure.text}}"}]}""")
@@ -307,9 +311,10 @@ class NotificationsIT {
                 "cluster", "test-ovs", "failure", SpinValues.jsonValue(failure).create());
         String run = runtime.startProcessInstanceByKey("wentWrong", variables).getId();
 
-        await().atMost(PATIENCE).until(() -> mails("olga@example.org", task(run)).stream()
-                .anyMatch(mail -> mail.subject().equals("test-ovs: Power off nodes failed: approve or reject?")
-                        && mail.text().contains("Details: n3: It did not go off.")));
+        await().atMost(PATIENCE)
+                .until(() -> mails("olga@example.org", task(run)).stream()
+                        .anyMatch(mail -> mail.subject().equals("test-ovs: Power off nodes failed: approve or reject?")
+                                && mail.text().contains("Details: n3: It did not go off.")));
     }
 
     @Test
@@ -319,8 +324,9 @@ class NotificationsIT {
 
         runtime.deleteProcessInstance(run, "not today");
 
-        await().atMost(PATIENCE).until(() -> mails("olga@example.org", "/runs/" + run).stream()
-                .anyMatch(mail -> mail.subject().endsWith("\"deleted\" has ended: Deleted: not today")));
+        await().atMost(PATIENCE)
+                .until(() -> mails("olga@example.org", "/runs/" + run).stream()
+                        .anyMatch(mail -> mail.subject().endsWith("\"deleted\" has ended: Deleted: not today")));
     }
 
     @Test
@@ -331,15 +337,19 @@ class NotificationsIT {
         String title = "unknown-cluster: Power failure: the shutdown cannot begin";
         for (String address : List.of("olga@example.org", "omar@example.org", "mary@example.org")) {
             awaitMail(address, title);
-            assertThat(mails(address, title)).singleElement().satisfies(mail -> assertThat(mail.text())
-                    .contains("Details: This cluster has no shutdown runbook that Quiesce can start."));
+            assertThat(mails(address, title))
+                    .singleElement()
+                    .satisfies(mail -> assertThat(mail.text())
+                            .contains("Details: This cluster has no shutdown runbook that Quiesce can start."));
         }
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(HOOKS.at("/api/v2/alerts"))
-                .filteredOn(
-                        alerts -> alerts.at("/0/annotations/summary").asText().equals(title))
-                .singleElement()
-                .satisfies(alerts ->
-                        assertThat(alerts.at("/0/labels/severity").asText()).isEqualTo("critical")));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(HOOKS.at("/api/v2/alerts"))
+                        .filteredOn(alerts ->
+                                alerts.at("/0/annotations/summary").asText().equals(title))
+                        .singleElement()
+                        .satisfies(alerts -> assertThat(
+                                        alerts.at("/0/labels/severity").asText())
+                                .isEqualTo("critical")));
     }
 
     @Test

@@ -31,9 +31,7 @@ class NotificationTextTest {
 
     @Test
     void saysSinceWhenAndWhoMayAnswer() {
-        assertThat(NotificationText.lines(SampleNotifications.question()))
-                .isEqualTo(
-                        """
+        assertThat(NotificationText.lines(SampleNotifications.question())).isEqualTo("""
                         Cluster: ovs-east
                         Runbook: Open vStorage: shut down environment
                         Since: 2026-03-01 03:00:00 UTC

@@ -9,10 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuestionTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     Task_Ask | review | retry accept | expected one of approve-plan, confirm-force
                     Task_Ask | custom | confirm refuse | is reserved for confirm-force
                     Task_Ask | long-wait | approve reject | is reserved for approve-plan

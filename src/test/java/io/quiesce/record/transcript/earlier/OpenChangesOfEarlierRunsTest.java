@@ -40,13 +40,10 @@ class OpenChangesOfEarlierRunsTest {
     }
 
     private void sent(String id, String outcome, boolean kept) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                 insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line, input, sent_at,
                     outcome, kept)
-                values (?, 'run', 'work', 'step', 'olga', 'hosts', 'db-1', 'act', 'line', '', ?, ?, ?)""")
-                .params(id, THEN, outcome, kept)
-                .update();
+                values (?, 'run', 'work', 'step', 'olga', 'hosts', 'db-1', 'act', 'line', '', ?, ?, ?)""").params(id, THEN, outcome, kept).update();
     }
 
     private List<String> upgrade() {

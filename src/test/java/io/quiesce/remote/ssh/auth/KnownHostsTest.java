@@ -48,8 +48,10 @@ final class KnownHostsTest {
         assertThat(hosts.check("M1", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
         assertThat(hosts.check("m2", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyUnknown.class);
         assertThat(hosts.check("m1", 22, TWO))
-                .isInstanceOfSatisfying(HostKeyVerdict.KeyChanged.class, c -> assertThat(c.expected())
-                        .containsExactly("ssh-ed25519 " + ONE.fingerprint() + " (line 1)"));
+                .isInstanceOfSatisfying(
+                        HostKeyVerdict.KeyChanged.class,
+                        c -> assertThat(c.expected())
+                                .containsExactly("ssh-ed25519 " + ONE.fingerprint() + " (line 1)"));
     }
 
     @Test
@@ -145,8 +147,9 @@ final class KnownHostsTest {
         KnownHosts hosts = KnownHosts.parse(List.of("@revoked " + line("*", ONE), line("m1", ONE)));
 
         assertThat(hosts.check("m1", 22, ONE))
-                .isInstanceOfSatisfying(HostKeyVerdict.KeyChanged.class, c -> assertThat(c.revoked())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        HostKeyVerdict.KeyChanged.class,
+                        c -> assertThat(c.revoked()).isTrue());
     }
 
     @Test

@@ -500,16 +500,17 @@ class DiagnosisTest {
         cluster.listing = Optional.of(unreachable());
         MASTERS.forEach(m -> cluster.rabbit.put(m, read(new Down("nodedown"))));
 
-        assertThat(cluster.problems()).hasSize(3).allMatch(p -> p.subject()
-                .equals(ProblemSubject.of("rabbitmq-server")));
+        assertThat(cluster.problems())
+                .hasSize(3)
+                .allMatch(p -> p.subject().equals(ProblemSubject.of("rabbitmq-server")));
     }
 
     // Arakoon
 
     @Test
     void aClusterWithoutAMasterIsAFault() {
-        MASTERS.forEach(
-                m -> cluster.arakoon.put(m, read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m2")))));
+        MASTERS.forEach(m ->
+                cluster.arakoon.put(m, read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m2")))));
 
         assertThat(only().subject()).hasToString("Arakoon ovsdb");
         assertThat(only().state()).startsWith("without a master: m1 is looking for a master (Wait_for_promises)");

@@ -55,9 +55,7 @@ class NodeExaminerTest {
                 .program("mountpoint", "case $1 in /mnt/vp1|*/a1) exit 0 ;; esac; exit 32")
                 .program("ls", "echo \"ls: cannot access '$2': No such file or directory\" >&2; exit 2")
                 .program("arakoon", "echo Stable_master")
-                .program(
-                        "service",
-                        """
+                .program("service", """
                         [ "$2" = status ] || exit 9
                         [ "$SYSTEMD_PAGER" = cat ] || exit 8
                         case $1 in
@@ -142,8 +140,9 @@ class NodeExaminerTest {
     void aServiceProgramThatIsMissingIsNoStoppedService() {
         host.without("/bin/service");
 
-        assertThat(basics().daemons()).hasSize(2).allSatisfy((name, daemon) -> assertThat(daemon.asOptional())
-                .isEmpty());
+        assertThat(basics().daemons())
+                .hasSize(2)
+                .allSatisfy((name, daemon) -> assertThat(daemon.asOptional()).isEmpty());
     }
 
     @Test

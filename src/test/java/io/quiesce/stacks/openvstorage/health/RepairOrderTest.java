@@ -194,8 +194,8 @@ class RepairOrderTest {
 
     @Test
     void withoutAnArakoonMasterNothingAboveIsStarted() {
-        MASTERS.forEach(
-                m -> cluster.arakoon.put(m, read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m2")))));
+        MASTERS.forEach(m ->
+                cluster.arakoon.put(m, read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m2")))));
         cluster.service("e1", "ovs-support-agent", "failed");
 
         assertThat(next()).isEqualTo(new NextRepairs(List.of(), true));
@@ -235,9 +235,12 @@ class RepairOrderTest {
                     next = RepairOrder.next(broken.problems(), counts)) {
                 List<Problem> problems = broken.problems();
                 for (Repair repair : next.batch()) {
-                    assertThat(Layer.prerequisiteOf(repair.service())).satisfies(gate -> assertThat(problems)
-                            .noneMatch(p -> p.where().equals(repair.target().node())
-                                    && Optional.of(p.subject().toString()).equals(gate)));
+                    assertThat(Layer.prerequisiteOf(repair.service()))
+                            .satisfies(gate -> assertThat(problems)
+                                    .noneMatch(p ->
+                                            p.where().equals(repair.target().node())
+                                                    && Optional.of(p.subject().toString())
+                                                            .equals(gate)));
                     assertThat(counts.merge(repair, 1, Integer::sum)).isLessThanOrEqualTo(RepairOrder.TRIES);
                     if (random.nextInt(3) > 0) {
                         broken.service(repair.target().node(), repair.service(), "start/running");

@@ -26,8 +26,7 @@ class ArakoonTest {
 
     private static final Target M1 = new Target("ovs", "m1");
 
-    private static final String DATABASE =
-            """
+    private static final String DATABASE = """
             case $* in
               "--node-state M1 -config /opt/OpenvStorage/config/arakoon/ovsdb/ovsdb.cfg") %s ;;
               *) exit 9 ;;
@@ -92,14 +91,11 @@ class ArakoonTest {
     @ParameterizedTest
     @CsvSource({"M1, LEADS", "M2, FOLLOWS"})
     void takesTheMastersNameFromAnArakoonThatIsTooOldToSayMore(String leader, PaxosStanding standing) {
-        host.program(
-                "arakoon",
-                """
+        host.program("arakoon", """
                         case $* in
                           --node-state*) echo "arakoon: unknown option '--node-state'." >&2; exit 2 ;;
                           "--who-master -config /opt/OpenvStorage/config/arakoon/ovsdb/ovsdb.cfg") echo %s ;;
-                        esac"""
-                        .formatted(leader));
+                        esac""".formatted(leader));
 
         assertThat(ovsdb()).isEqualTo(new MemberState(standing, false, leader));
     }
@@ -117,9 +113,7 @@ class ArakoonTest {
         Fixtures.NodeBuilder node = Fixtures.node("M1").services("ovs-arakoon-config", "ovs-arakoon-ovsdb");
         node.era = ReleaseEra.CONFIG_STORE;
         host.file("/opt/OpenvStorage/config/arakoon_cacc.ini", "[global]\ncluster_id = my-store\n")
-                .program(
-                        "arakoon",
-                        """
+                .program("arakoon", """
                         case $4 in
                           /opt/OpenvStorage/config/arakoon_cacc.ini) echo Stable_master ;;
                           'arakoon://my-store/ovs/arakoon/ovsdb/config?ini=%2Fopt%2FOpenvStorage%2Fconfig%2Farakoon_cacc.ini') echo Slave_steady_state ;;

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FrameworkProbeTest {
 
     private static final Target M1 = new Target("ovs", "m1");
-    private static final String MEMBERS =
-            """
+    private static final String MEMBERS = """
             [global]
             cluster_id = %s
             cluster = M1,M2
@@ -55,12 +54,9 @@ class FrameworkProbeTest {
 
     @Test
     void readsTheMembersOfEachClusterWhateverItIsCalled() {
-        FrameworkConfiguration frameworkConfiguration = read(
-                host(
-                        """
+        FrameworkConfiguration frameworkConfiguration = read(host("""
                         ovs/framework/arakoon_clusters) echo '{"ovsdb": "my-db", "voldrv": "voldrv"}' ;;
-                        ovs/arakoon/my-db/config|ovs/arakoon/be1-abm/config) cat /members ;;"""),
-                node("ovs-arakoon-be1-abm"));
+                        ovs/arakoon/my-db/config|ovs/arakoon/be1-abm/config) cat /members ;;"""), node("ovs-arakoon-be1-abm"));
 
         assertThat(frameworkConfiguration.clusters()).isEqualTo(Map.of("config", BOTH, "my-db", BOTH, "be1-abm", BOTH));
         assertThat(frameworkConfiguration.outside()).isEmpty();
@@ -68,8 +64,7 @@ class FrameworkProbeTest {
 
     @Test
     void knowsWhatRunsOnOtherMachinesAndTakesNoPasswordAlong() {
-        SimulatedHost host = host(
-                """
+        SimulatedHost host = host("""
                 ovs/framework/messagequeue) printf '{"password": "secret",\\n "metadata": {"internal": false}}' ;;
                 ovs/framework/memcache) echo '{"metadata": {"internal": true}}' ;;""");
 

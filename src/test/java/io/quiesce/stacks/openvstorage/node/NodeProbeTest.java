@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeProbeTest {
 
     private static final Target M1 = new Target("ovs", "m1");
-    private static final String INITCTL =
-            """
+    private static final String INITCTL = """
             tty1 start/running, process 900
             ovs-workers start/running, process 16308
             ovs-watcher-framework start/pre-start, process 1014
@@ -96,9 +95,7 @@ class NodeProbeTest {
                 .file("/etc/machine-id", "0123456789abcdef\n")
                 .file("/opt/OpenvStorage/config/arakoon_cacc.ini", "[global]\ncluster_id = config\n")
                 .program("ovs", "[ \"$3\" = ovs/framework/hosts/3K6zCllKaoL5gXUY/type ] && echo '\"EXTRA\"'")
-                .program(
-                        "systemctl",
-                        """
+                .program("systemctl", """
                         case "$1" in
                           list-unit-files) echo 'ovs-workers.service enabled'; echo 'ssh.service enabled'
                             echo 'ovs-at@.service static'

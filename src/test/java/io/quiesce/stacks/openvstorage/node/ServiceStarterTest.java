@@ -28,8 +28,7 @@ class ServiceStarterTest {
     private static final Target M1 = new Target("ovs", "m1");
 
     /** A job's state lies in a file; a start of a running job and a stop or restart of a stopped one fail. */
-    private static final String UPSTART =
-            """
+    private static final String UPSTART = """
             echo "$*" >> "$root/effects"
             state=$(cat /state)
             case $2 in
@@ -174,9 +173,7 @@ class ServiceStarterTest {
 
     @Test
     void doesNotWaitForADaemonThatHoldsItsOutput() {
-        host.program(
-                "service",
-                """
+        host.program("service", """
                 case $2 in
                   status) if [ -e "$root/up" ]; then echo 'nginx is running.'; else echo 'nginx is not running ... failed!'; fi ;;
                   start) sleep 25 & : > "$root/up" ;;

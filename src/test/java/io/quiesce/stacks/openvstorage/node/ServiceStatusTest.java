@@ -166,8 +166,7 @@ class ServiceStatusTest {
 
     @Test
     void readsRabbitOfVersion3_2ByTheBrokerAndNotByItsProcess() {
-        String up =
-                """
+        String up = """
                 Status of node 'rabbit@ctl01' ...
                 [{pid,1234},
                  {running_applications,[{rabbit,"RabbitMQ","3.2.4"},
@@ -176,8 +175,7 @@ class ServiceStatusTest {
                 ...done.
                 """;
         String withoutBroker = up.replace("{rabbit,\"RabbitMQ\",\"3.2.4\"},", "");
-        String down =
-                """
+        String down = """
                 Status of node 'rabbit@ctl01' ...
                 Error: unable to connect to node 'rabbit@ctl01': nodedown
 

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 class BrokerProbeTest {
 
     private static final CommandResult UP = exited(0, "@up 0\n|125.70 480.11\n@end 0\n", "");
-    private static final String WHOLE =
-            """
+    private static final String WHOLE = """
             [{nodes,[{disc,[rabbit@m1,rabbit@m2,rabbit@m3]}]},
              {running_nodes,[rabbit@m3,rabbit@m1]},
              {partitions,[]}]

@@ -334,8 +334,9 @@ class BrokerStartTest {
             }
             next = next(broker("m3", one, up), broker("m2", two, up), broker("m1", three, up));
         }
-        assertThat(List.of("m3", "m2", "m1")).allSatisfy(node -> assertThat(tried)
-                .filteredOn(repair -> repair.target().equals(at(node)))
-                .hasSizeLessThanOrEqualTo(BrokerStart.TRIES));
+        assertThat(List.of("m3", "m2", "m1"))
+                .allSatisfy(node -> assertThat(tried)
+                        .filteredOn(repair -> repair.target().equals(at(node)))
+                        .hasSizeLessThanOrEqualTo(BrokerStart.TRIES));
     }
 }

@@ -87,8 +87,7 @@ class QueuesTest {
 
     @Test
     void readsTheListOfVersion3_2() {
-        String list =
-                """
+        String list = """
                 Listing queues ...
                 celery@cmp01.celery.pidbox\t0
                 celeryev.402b9bcb-077b-4c4f-9f02-3f6649670988\t0

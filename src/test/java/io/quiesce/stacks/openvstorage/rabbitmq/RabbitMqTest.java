@@ -131,8 +131,9 @@ class RabbitMqTest {
     @ParameterizedTest
     @ValueSource(strings = {"stopped-self", "stopped-self-json"})
     void readsAnUnreachableBrokerAsDown(String name) {
-        assertThat(recorded(name)).isInstanceOfSatisfying(Down.class, d -> assertThat(d.why())
-                .contains("unable to perform an operation on node"));
+        assertThat(recorded(name))
+                .isInstanceOfSatisfying(
+                        Down.class, d -> assertThat(d.why()).contains("unable to perform an operation on node"));
     }
 
     /** The broker runs, so a start would not help. Its health is unknown. */
@@ -150,8 +151,7 @@ class RabbitMqTest {
 
     @Test
     void readsTheTermOfVersion3_2() {
-        Answering state = answering(
-                """
+        Answering state = answering("""
                 Cluster status of node rabbit@ctl01 ...
                 [{nodes,[{disc,[rabbit@ctl01,rabbit@ctl02,rabbit@ctl03]}]},
                  {running_nodes,[rabbit@ctl03,rabbit@ctl01,rabbit@ctl02]},
@@ -165,8 +165,7 @@ class RabbitMqTest {
 
     @Test
     void readsQuotedNamesThatWrapAndRamNodesAndAPartition() {
-        Answering state = answering(
-                """
+        Answering state = answering("""
                 Cluster status of node 'rabbit@ctrl-grav-02' ...
                 [{nodes,[{disc,['rabbit@ctrl-grav-02','rabbit@ctrl-roub-01',
                                 'rabbit@ctrl-stras-03']},
@@ -187,8 +186,7 @@ class RabbitMqTest {
 
     @Test
     void aNodeThatIsDownIsNoAlarmThoughVersion3_6ListsItThere() {
-        Answering state = answering(
-                """
+        Answering state = answering("""
                 [{nodes,[{disc,[rabbitmq@tower2,rabbitmq@tower3]}]},
                  {running_nodes,[rabbitmq@tower2]},
                  {cluster_name,<<"x">>},
@@ -201,8 +199,7 @@ class RabbitMqTest {
 
     @Test
     void readsTheJsonOfVersion3_7() {
-        Answering state = answering(
-                """
+        Answering state = answering("""
                         {"nodes":{"disc":["rabbit@a","rabbit@b"],"ram":["rabbit@c"]},"running_nodes":["rabbit@a","rabbit@c"],
                          "cluster_name":"x","partitions":[],"alarms":{"rabbit@a":[],"rabbit@b":["nodedown"],"rabbit@c":["disk"]}}
                         """);
@@ -220,8 +217,7 @@ class RabbitMqTest {
 
     @Test
     void takesRunningNodesApartThatVersion4_1RunsTogether() {
-        Answering state = answering(
-                """
+        Answering state = answering("""
                 {"disk_nodes":["rabbit@a","rabbit@ab","rabbit@c"],"running_nodes":"rabbit@arabbit@ab","partitions":{}}
                 """);
 
@@ -231,8 +227,7 @@ class RabbitMqTest {
 
     @Test
     void readsADownNodeOfVersion3() {
-        String err =
-                """
+        String err = """
                 Error: unable to connect to node 'rabbit@ovs-node02-1604': nodedown
 
                 DIAGNOSTICS

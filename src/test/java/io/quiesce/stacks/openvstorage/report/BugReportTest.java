@@ -56,9 +56,7 @@ class BugReportTest {
 
     @Test
     void saysAllThatATrackerNeeds() {
-        assertThat(report("stopped", "no\n").markdown())
-                .isEqualTo(
-                        """
+        assertThat(report("stopped", "no\n").markdown()).isEqualTo("""
                 # ovs: services with open issues
 
                 The health check found problems.

@@ -56,8 +56,10 @@ class RestartPlanTest {
     }
 
     private static void needsConsent(List<Finding> findings, RestartCode code, Object... values) {
-        assertThat(findings).singleElement().satisfies(finding -> assertThat(finding)
-                .isEqualTo(Finding.needsConsent(finding.subject(), code, values)));
+        assertThat(findings)
+                .singleElement()
+                .satisfies(finding ->
+                        assertThat(finding).isEqualTo(Finding.needsConsent(finding.subject(), code, values)));
     }
 
     @Test

@@ -75,10 +75,7 @@ class GuestCopiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     # wiki's disk             | other | uuid | state    | its disk                  | wiki  | likeness
     /mnt/vp1/a.raw            | wiki  | 1    | RUNNING  | /mnt/vp1/a.raw            | MOVED | UUID
     /mnt/vp1/a.raw            | docs  | 1    | PAUSED   | ?                         | MOVED | UUID

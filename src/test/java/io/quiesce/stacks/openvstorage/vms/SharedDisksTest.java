@@ -23,24 +23,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedDisksTest {
     private static final List<VPool> VPOOLS =
             List.of(new VPool("vp1", "/mnt/vp1", "/1.json"), new VPool("vp2", "/mnt/vp2", "/2.json"));
-    private static final String VIRSH =
-            """
+    private static final String VIRSH = """
             case $3 in
               list) cat /name ;;
               dominfo) printf 'Name: %s\\nState: %s\\n' "$4" "$(cat /state)" ;;
               dumpxml) cat /xml ;;
               pool-dumpxml) printf "<pool type='dir'>\\n  <name>%s</name>\\n  <target>\\n    <path>%s</path>\\n" "$4" "$(cat "/pools/$4")" ;;
             esac""";
-    private static final String MOUNTS =
-            """
+    private static final String MOUNTS = """
             /dev/sda1 / ext4 rw 0 0
             vp1 /mnt/vp1 fuse.volumedriver_fs rw 0 0
             filer:/export/ /srv/nfs nfs4 rw,clientaddr=10.0.0.1,addr=10.0.0.50 0 0
             10.0.0.50:/export/vms /srv/my\\040vms nfs rw,addr=10.0.0.50 0 0
             other:/export /srv/other nfs4 rw,addr=10.0.0.51 0 0
             """;
-    private static final String SOCKETS =
-            """
+    private static final String SOCKETS = """
             for at in 03 13; do echo "LISTEN 0 128 10.0.0.1:262$at *:* users:((\\"volumedriver_fs\\",pid=7$at,fd=45))"; done""";
 
     @TempDir
@@ -79,11 +76,7 @@ class SharedDisksTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
     HELD | file='/mnt/vp1/a.raw'     | file='/srv/top.qcow2'><backingStore type='file'><source file='/mnt/vp1/a.raw'/><backingStore/
     FREE | file='/mnt/vp1/a.raw'     | file='/srv/b.raw'><mirror type='file'><source file='/mnt/vp1/a.raw'/
     HELD | file='/mnt/vp1/a.raw'     | file='/srv/it&apos;s &amp; link'

@@ -35,8 +35,7 @@ class VirtualMachinesTest {
     private static final Target N1 = new Target("ovs", "n1");
 
     /** Domains are files "state autostart" below /vms; changes are written to /effects. */
-    private static final String VIRSH =
-            """
+    private static final String VIRSH = """
             [ "$1 $2" = '-c qemu:///system' ] || exit 9
             shift 2
             verb=$1
@@ -129,9 +128,7 @@ class VirtualMachinesTest {
 
     @Test
     void readsHowAGuestUsesEachDisk() {
-        host.file(
-                "/xml",
-                """
+        host.file("/xml", """
                 <domain type='kvm' id='1'>
                   <devices>
                     <disk type='file' device='disk'>
@@ -472,8 +469,9 @@ class VirtualMachinesTest {
     void startsNothingThatIsNotThereOrIsMeantForAnother() {
         assertThat(start("nosuch")).isEqualTo(new MachineStart.MachineGone());
         assertThat(start("7"))
-                .isInstanceOfSatisfying(MachineStart.LibvirtRefused.class, refused -> assertThat(refused.said())
-                        .contains("web01"));
+                .isInstanceOfSatisfying(
+                        MachineStart.LibvirtRefused.class,
+                        refused -> assertThat(refused.said()).contains("web01"));
         assertThat(host.read("/effects")).isEmpty();
     }
 

@@ -38,8 +38,7 @@ class VPoolProbeTest {
     private static final VPool VP = new VPool("vp1", "/mnt/vp1", "/conf/vp1.json");
     private static final String RAW = "/mnt/vp1/quiesce-r1-m1.raw";
     private static final String XML = "/mnt/vp1/quiesce-r1-m1.xml";
-    private static final String IN_THE_TREE =
-            """
+    private static final String IN_THE_TREE = """
             echo "%1$s $*" >> "$root/effects"
             n=$#
             while [ $n -gt 0 ]; do

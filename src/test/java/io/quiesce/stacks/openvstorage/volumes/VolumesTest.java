@@ -134,15 +134,13 @@ class VolumesTest {
     void restartsOnlyWhatNobodyRunsAndTellsOnlyOfThat() throws IOException {
         String stopped = "'faults': {'info': ['MaxRedirectsExceededException', 'volumeInfo']%s}";
         String refused = stopped.formatted(", 'restart': ['RuntimeError', 'got fault response restartVolume']");
-        vp1(
-                """
+        vp1("""
                 'runs': {'owner': 'vp1M1', 'snapshots': [], 'halted': true},
                 'stopped': {'owner': 'vp1M2', 'snapshots': [], %s},
                 'refused': {'owner': 'vp1M2', 'snapshots': [], %s},
                 'excepted': {'owner': 'vp1M2', 'snapshots': [], %1$s},
                 'away': {'owner': 'vp1M3', 'snapshots': [], 'faults': {'info': ['RuntimeError', 'failed to send XMLRPC request']}}
-                """
-                        .formatted(stopped.formatted(""), refused));
+                """.formatted(stopped.formatted(""), refused));
 
         Reading<VolumeReport> seen = volumes.restart(N1, List.of(VP1), Set.of("excepted"));
 
@@ -158,9 +156,7 @@ class VolumesTest {
     @Test
     void namesAVolumeByItsDiskFileAndVirtualMachine() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': [], 'path': '/db.raw'}, 'b': {'owner': 'vp1M1', 'snapshots': []}");
-        host.file(
-                        "/domains/db.xml",
-                        """
+        host.file("/domains/db.xml", """
                         <domain type='kvm'><name>db &amp; co</name><devices>
                           <disk type='file'><source file='/mnt/vp1/db.raw'/></disk>
                           <disk type='file'><source file='/mnt/vp1/gone.raw'/></disk>
@@ -253,8 +249,7 @@ class VolumesTest {
 
     @Test
     void listsOwnVolumesWithDetailsAndOthersWithTheirOwner() {
-        vp1(
-                """
+        vp1("""
                 'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'hourly', 'in_backend': true},
                                                       {'name': 'quiesce-1-x', 'in_backend': true}]},
                 'b': {'owner': 'vp1M2', 'snapshots': []},
@@ -370,9 +365,7 @@ class VolumesTest {
     /** The client first looks for the Arakoon master, and waits for each member that hangs. */
     @Test
     void aClientThatConnectsSlowlyHidesNoVolume() {
-        host.file(
-                "/volumes.json",
-                """
+        host.file("/volumes.json", """
                 {"seconds to connect": 1.5, "/conf/vp1.json": {
                   "a": {"owner": "vp1M2", "snapshots": [], "faults": {"info": "hangs"}},
                   "b": {"owner": "vp1M1", "snapshots": []}}}""");
@@ -384,9 +377,7 @@ class VolumesTest {
 
     @Test
     void aClientThatCanTellAsksAboutNoVolumeOfOthers() {
-        host.file(
-                "/volumes.json",
-                """
+        host.file("/volumes.json", """
                 {"release 6": {}, "/conf/vp1.json": {
                   "a": {"owner": "vp1M1", "snapshots": []},
                   "b": {"owner": "vp1M2", "snapshots": [], "faults": {"info": ["RuntimeError", "it was asked"]}}}}
@@ -402,9 +393,7 @@ class VolumesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, Volumes.MAX_IDS})
     void tellsAStoppedVolumeFromAMovedOneWithRelease6(int further) {
-        host.file(
-                "/volumes.json",
-                """
+        host.file("/volumes.json", """
                 {"release 6": {}, "/conf/vp1.json": {
                   "moved": {"owner": "vp1M2", "snapshots": []},
                   "stopped": {"owner": "vp1M1", "stopped": true, "faults": {"info": ["MaxRedirectsExceededException", "volumeInfo"]}}}}
@@ -465,8 +454,7 @@ class VolumesTest {
 
     @Test
     void aFaultThatHidesAnExistingSnapshotCountsAsBegun() {
-        vp1(
-                """
+        vp1("""
                 'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'quiesce-4711-flush', 'in_backend': true}],
                       'faults': {'create': ['RuntimeError', 'got fault response snapshotCreate']}}
                 """);
@@ -476,8 +464,7 @@ class VolumesTest {
 
     @Test
     void saysSoWhenASnapshotStays() {
-        vp1(
-                """
+        vp1("""
                 'a': {'owner': 'vp1M1', 'sticky': true, 'snapshots': [{'name': 'quiesce-4711-flush', 'in_backend': true}]},
                 'b': {'owner': 'vp1M1', 'snapshots': [{'name': 'quiesce-4711-flush', 'in_backend': true}],
                       'faults': {'delete': ['RuntimeError', 'clones']}}
@@ -500,8 +487,7 @@ class VolumesTest {
 
     @Test
     void seesThatSomebodysSnapshotIsStillOnItsWay() {
-        vp1(
-                """
+        vp1("""
                 'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'x', 'in_backend': true}, {'name': 'y', 'in_backend': false}]},
                 'b': {'owner': 'vp1M1', 'snapshots': [{'name': 'x', 'in_backend': true}]},
                 'c': {'owner': 'vp1M1', 'snapshots': []}
@@ -536,8 +522,7 @@ class VolumesTest {
 
         host.file(
                 "/volumedriver/storagerouter/storagerouterclient.py",
-                host.read("/volumedriver/storagerouter/storagerouterclient.py")
-                        + """
+                host.read("/volumedriver/storagerouter/storagerouterclient.py") + """
 
                         class Client(object):
                             def __init__(self, ip, volume):

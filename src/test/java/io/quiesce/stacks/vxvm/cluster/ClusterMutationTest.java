@@ -33,8 +33,11 @@ class ClusterMutationTest {
 
     @Test
     void aReconfigurationNeverReadsAsQuiet() {
-        hold(Samples.NODESTATE_SWITCHING, NodeState::read, (text, read) -> assertThat(read.isQuiet())
-                .isEqualTo(!text.contains("reconfig:") && !text.contains("switching")));
+        hold(
+                Samples.NODESTATE_SWITCHING,
+                NodeState::read,
+                (text, read) -> assertThat(read.isQuiet())
+                        .isEqualTo(!text.contains("reconfig:") && !text.contains("switching")));
 
         String leaving = Samples.NODESTATE_OLD.replace("leavers=0x0", "leavers=0x2");
         hold(leaving, NodeState::read, (text, read) -> {
@@ -111,10 +114,11 @@ class ClusterMutationTest {
         hold(Samples.PORTS, GabPorts::read, (text, read) -> {
             assertThat(read.members()).hasSize((int)
                     text.lines().filter(line -> line.contains("membership")).count());
-            right.members().forEach((port, ids) -> lines(Samples.PORTS).stream()
-                    .filter(line -> line.startsWith("Port " + port) && line.contains("membership"))
-                    .filter(line -> lines(text).contains(line))
-                    .forEach(line -> assertThat(read.members()).containsEntry(port, ids)));
+            right.members()
+                    .forEach((port, ids) -> lines(Samples.PORTS).stream()
+                            .filter(line -> line.startsWith("Port " + port) && line.contains("membership"))
+                            .filter(line -> lines(text).contains(line))
+                            .forEach(line -> assertThat(read.members()).containsEntry(port, ids)));
         });
     }
 
@@ -122,9 +126,13 @@ class ClusterMutationTest {
     void fencingNeverReadsAsSettled() {
         String fencing =
                 Samples.FENCING.replace("node   1 in state  8 (running)", "node   1 in state  4 (fencing out)");
-        hold(fencing, FencingState::isUnsettled, (text, read) -> assertThat(text)
-                .isEqualTo("settled"));
-        hold(Samples.FENCING, FencingState::isUnsettled, (text, read) -> assertThat(read)
-                .isTrue());
+        hold(
+                fencing,
+                FencingState::isUnsettled,
+                (text, read) -> assertThat(text).isEqualTo("settled"));
+        hold(
+                Samples.FENCING,
+                FencingState::isUnsettled,
+                (text, read) -> assertThat(read).isTrue());
     }
 }

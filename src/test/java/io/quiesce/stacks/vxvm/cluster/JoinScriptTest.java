@@ -149,8 +149,7 @@ class JoinScriptTest {
                   *) exec $awk "$@";;
                 esac
                 if [ "$1" = -v ]; then exec $awk -v "$2" "$3" "$last"; else exec $awk "$1" "$last"; fi
-                """
-                .formatted(Path.of("/usr/bin/awk").toRealPath());
+                """.formatted(Path.of("/usr/bin/awk").toRealPath());
     }
 
     private int join() throws IOException, InterruptedException {

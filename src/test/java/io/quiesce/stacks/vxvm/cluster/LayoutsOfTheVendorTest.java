@@ -36,8 +36,7 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void nodestateWithOneMaskIndented() {
-        String text =
-                """
+        String text = """
                 state: cluster member
                         nodeId=1
                         masterId=0
@@ -56,8 +55,7 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void nodestateWithTwoMasksWhileTheMasterMoves() {
-        String text =
-                """
+        String text = """
                 state: cluster member
                 nodeId=2
                 masterId=2
@@ -128,8 +126,7 @@ class LayoutsOfTheVendorTest {
     @ParameterizedTest
     @ValueSource(strings = {"mapalign=32 maplen=1024 (enabled)", "mapalign=32\n          maplen=1024 (enabled)"})
     void recordsOfVolumesWithLongLinesWrappedOrNot(String endOfLogging) {
-        String text =
-                """
+        String text = """
                 Disk group: tankdg
 
                 Volume:   orders
@@ -147,8 +144,7 @@ class LayoutsOfTheVendorTest {
                           path=/dev/vx/dsk/tankdg/orders
                 perms:    user=root group=root mode=0600
                 guid:     {00c0ffee-1dd2-11b2-8000-0a0b0c0d0e0f}
-                """
-                        .formatted(endOfLogging);
+                """.formatted(endOfLogging);
 
         assertThat(VolumeRecords.read("tankdg", lines(text)))
                 .containsExactly(new SharedVolume("tankdg", "orders", false, "ENABLED", "ACTIVE", VolumeLog.DRL));
@@ -157,8 +153,7 @@ class LayoutsOfTheVendorTest {
     /** The log of a volume looks like this after its disk has failed. */
     @Test
     void recordsOfAVolumeThatIsDetached() {
-        String text =
-                """
+        String text = """
                 Disk group: tankdg
 
                 Volume:   orders_dcl
@@ -175,9 +170,7 @@ class LayoutsOfTheVendorTest {
 
     /** The column behind the name is the volume set in one version, and the usage type in an older one. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                """
+    @ValueSource(strings = {"""
                 V  NAME     RVG/VSET/CO      KSTATE     STATE     LENGTH     READPOL      PREFPLEX      UTYPE
                 PL  NAME     VOLUME      KSTATE     STATE     LENGTH     LAYOUT      NCOL/WID      MODE
                 DC  NAME     PARENTVOL      LOGVOL
@@ -187,8 +180,7 @@ class LayoutsOfTheVendorTest {
                 sd  tank01-01     orders-01      tank01     0     40960     0      c2t0d0      ENA
 
                 v  returns     -      ENABLED     ACTIVE     20480     SELECT      -       fsgen
-                """,
-                """
+                """, """
                 Disk group: tankdg
                 DG  NAME     NCONFIG  NLOG    MINORS    GROUP-ID
                 V   NAME     USETYPE  KSTATE  STATE     LENGTH  READPOL  PREFPLEX
@@ -198,16 +190,14 @@ class LayoutsOfTheVendorTest {
                 v  orders    fsgen    ENABLED ACTIVE    40960   SELECT   -
                 pl orders-01 orders   ENABLED ACTIVE    40960   CONCAT   -        RW
                 v  returns   gen      ENABLED ACTIVE    20480   SELECT   -
-                """
-            })
+                """})
     void tablesOfRecords(String text) {
         assertThat(RecordTable.read("tankdg", lines(text)).volumes()).containsExactlyInAnyOrder("orders", "returns");
     }
 
     @Test
     void tableWithAVolumeSet() {
-        String text =
-                """
+        String text = """
                 dg tankdg all        all      31000    1300000001.17.amber
                 dm t0        array0_1 auto    32.00m   20000.00m -
                 sd t0-01 year1-01 t0 0.00m 9000.00m 0.00m array0_1 ENA
@@ -244,8 +234,7 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void portsOfGabInJeopardy() {
-        String text =
-                """
+        String text = """
                 GAB Port Memberships
                 ============================================================
                 Port a gen 5f0001 membership 01
@@ -265,16 +254,14 @@ class LayoutsOfTheVendorTest {
                         + "B  cvm             birch                Y          N               OFFLINE\n"
             })
     void summaryOfVcsWithAndWithoutServiceGroups(String groups) {
-        String text =
-                """
+        String text = """
 
                 -- SYSTEM STATE
                 -- System               State                Frozen
 
                 A  amber                RUNNING              0
                 A  birch                REMOTE_BUILD         1
-                """
-                        + groups;
+                """ + groups;
 
         assertThat(SystemSummary.read(lines(text)).states())
                 .isEqualTo(Map.of("amber", "RUNNING", "birch", "REMOTE_BUILD"));
@@ -283,18 +270,12 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void attributesWithAndWithoutBars() {
-        AttributeTable groups = AttributeTable.read(
-                "hagrp -state",
-                lines(
-                        """
+        AttributeTable groups = AttributeTable.read("hagrp -state", lines("""
                         #Group       Attribute             System     Value
                         shop_sg      State                 amber      |ONLINE|
                         shop_sg      State                 birch      |OFFLINE|
                         """));
-        AttributeTable resources = AttributeTable.read(
-                "hares -state",
-                lines(
-                        """
+        AttributeTable resources = AttributeTable.read("hares -state", lines("""
                         #Resource    Attribute             System     Value
                         shop-nic-proxy State               amber      ONLINE
                         """));
@@ -305,10 +286,7 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void attributesThatAreEmptyOrALongList() {
-        AttributeTable table = AttributeTable.read(
-                "hagrp -display",
-                lines(
-                        """
+        AttributeTable table = AttributeTable.read("hagrp -display", lines("""
                         #Group       Attribute             System     Value
                         shop_sg      SourceFile            global     ./main.cf
                         shop_sg      SysDownPolicy         global

@@ -57,10 +57,7 @@ class VcsAnswersTest {
 
     @Test
     void readsTheSampleOfTheReference() {
-        AttributeTable table = AttributeTable.read(
-                VcsAnswers.STATES,
-                lines(
-                        """
+        AttributeTable table = AttributeTable.read(VcsAnswers.STATES, lines("""
                         #Group       Attribute             System     Value
                         kc_sg        State                 xha239194  |ONLINE|
                         kc_sg        State                 xha239195  |OFFLINE|
@@ -71,10 +68,7 @@ class VcsAnswersTest {
 
     @Test
     void readsTheSystemsOfAGlobalCluster() {
-        AttributeTable table = AttributeTable.read(
-                VcsAnswers.STATES,
-                lines(
-                        """
+        AttributeTable table = AttributeTable.read(VcsAnswers.STATES, lines("""
                         #Group     Attribute  System           Value
                         payroll    State      localclus:ash    |ONLINE|
                         payroll    State      localclus:birch  |OFFLINE|
@@ -138,8 +132,7 @@ class VcsAnswersTest {
 
     @Test
     void readsWhereAGroupIsDisabledOrAutodisabled() {
-        groups +=
-                """
+        groups += """
                 cvm Enabled global 0
                 ora_sg Enabled serverA 1
                 ora_sg Enabled serverB 0

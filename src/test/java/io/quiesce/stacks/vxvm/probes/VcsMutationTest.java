@@ -36,8 +36,10 @@ class VcsMutationTest {
 
     @Test
     void anEngineThatPromptsNeverReadsAsEnabled() {
-        hold("PromptClusStop\n", VcsAnswers::engineShutdown, (text, read) -> assertThat(read)
-                .isNotEqualTo("Enable"));
+        hold(
+                "PromptClusStop\n",
+                VcsAnswers::engineShutdown,
+                (text, read) -> assertThat(read).isNotEqualTo("Enable"));
     }
 
     @Test
@@ -73,11 +75,14 @@ class VcsMutationTest {
 
     @Test
     void aDependencyNeverDisappears() {
-        hold(Samples.DEPENDENCIES, found -> vcs(Map.of("dependencies", found)), (text, read) -> assertThat(filled(text))
-                .isEqualTo(read.groups().stream()
-                                .mapToLong(group -> group.requires().size())
-                                .sum()
-                        + 1));
+        hold(
+                Samples.DEPENDENCIES,
+                found -> vcs(Map.of("dependencies", found)),
+                (text, read) -> assertThat(filled(text))
+                        .isEqualTo(read.groups().stream()
+                                        .mapToLong(group -> group.requires().size())
+                                        .sum()
+                                + 1));
     }
 
     private static void statesAreSaid(String text, Vcs read) {

@@ -218,8 +218,9 @@ class GroupPlannerPropertyTest {
             Map<String, Set<String>> expected = new TreeMap<>();
             before.forEach((group, systems) -> expected.put(group, new TreeSet<>(systems)));
             done.forEach(move -> expected.get(move.group()).remove(move.origin(HOST)));
-            done.stream().filter(move -> !move.to().isEmpty()).forEach(move -> expected.get(move.group())
-                    .add(move.to()));
+            done.stream()
+                    .filter(move -> !move.to().isEmpty())
+                    .forEach(move -> expected.get(move.group()).add(move.to()));
             return expected;
         }
 

@@ -135,8 +135,7 @@ class BindMountsTest {
     @Test
     void theSourceIsStoredAndEarlierRecordsHaveNone() {
         ClusterMount bind = last(ROOT, FILES, INBOX);
-        String earlier =
-                """
+        String earlier = """
                 {"volume":"dg/vol","point":"/data","checkpoint":"","lock":false,"lockKey":"","primary":"","options":"rw"}""";
 
         assertThat(Json.read("a mount", Json.write(bind), ClusterMount.class)).isEqualTo(bind);

@@ -244,9 +244,11 @@ class ChangeCommandsTest {
         clustering.join(VX1, Actor.VCS, "g", "s");
         clustering.join(new Target("vx", "vx2"), Actor.NONE, "", "s");
 
-        assertThat(nodes.lines()).hasSize(11).allSatisfy(line -> assertThat(line)
-                .doesNotContain("force", "abortnode", "hastop", "deport", "vxvol", "fuser")
-                .doesNotContainPattern("umount.* -f"));
+        assertThat(nodes.lines())
+                .hasSize(11)
+                .allSatisfy(line -> assertThat(line)
+                        .doesNotContain("force", "abortnode", "hastop", "deport", "vxvol", "fuser")
+                        .doesNotContainPattern("umount.* -f"));
     }
 
     @Test

@@ -296,9 +296,10 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     new Holder(HolderKind.PROCESS, "pid 2 (collectord, user collect)"),
                     new Holder(HolderKind.PROCESS, "pid 3 (rman, user oracle)"));
 
-            assertThat(graver()).singleElement().satisfies(finding -> assertThat(
-                            finding.values().get("programs"))
-                    .containsExactly("pid 3 (rman, user oracle)"));
+            assertThat(graver())
+                    .singleElement()
+                    .satisfies(finding ->
+                            assertThat(finding.values().get("programs")).containsExactly("pid 3 (rman, user oracle)"));
         }
 
         @Test

@@ -15,8 +15,7 @@ class PlexRecordsTest {
 
     private static final String VOLUME = "v  orders - ENABLED ACTIVE 4096 SELECT - fsgen\n";
 
-    private static final String LAYERED =
-            """
+    private static final String LAYERED = """
             dm d1 sdb auto 65536 8192 -
             dm d2 amber_sdb auto 65536 8192 REMOTE
             v  orders       fsgen      ENABLED  ACTIVE  4096  SELECT  orders-03
@@ -30,8 +29,7 @@ class PlexRecordsTest {
 
     @Test
     void aSubdiskBelongsToThePlexAboveItEvenIfThatNameIsCut() {
-        Layout layout = read(
-                """
+        Layout layout = read("""
                 Disk group: dg
                 PL  NAME     VOLUME   KSTATE  STATE     LENGTH  LAYOUT   NCOL/WID MODE
                 dm  tank12   c1t1d0   sliced  559       1044400 -
@@ -83,8 +81,7 @@ class PlexRecordsTest {
 
     @Test
     void stoppedVolumesAndLoosePlexesAreLeftOut() {
-        Layout layout = read(
-                """
+        Layout layout = read("""
                 pl spare-01 - DISABLED - 4096 CONCAT - RW
                 v  old - DISABLED CLEAN 4096 SELECT - fsgen
                 pl old-01 old DISABLED CLEAN 4096 CONCAT - RW
@@ -95,8 +92,7 @@ class PlexRecordsTest {
 
     @Test
     void onlyADiskThatTheNodeReachesItselfIsLocal() {
-        Layout layout = read(
-                """
+        Layout layout = read("""
                 dm d1 sdb auto 65536 8192 NOHOTUSE
                 dm d2 amber_sdb auto 65536 8192 REMOTE
                 dm d3 - - - - NODEVICE
@@ -110,9 +106,7 @@ class PlexRecordsTest {
 
     @Test
     void theMirrorsOfALayeredVolumeAreThoseOfItsSubvolumes() {
-        Layout layout = read(
-                LAYERED
-                        + """
+        Layout layout = read(LAYERED + """
                 v  orders-L01   fsgen      ENABLED  ACTIVE  4096  SELECT  -
                 pl orders-P01   orders-L01 ENABLED  ACTIVE  4096  CONCAT  -   RW
                 sd d1-02        orders-P01 d1       0       4096  0       sdb ENA

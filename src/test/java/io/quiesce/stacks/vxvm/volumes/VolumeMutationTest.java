@@ -24,8 +24,9 @@ class VolumeMutationTest {
             long headers =
                     text.lines().filter(line -> line.matches("\\s*NAME\\s.*")).count();
             assertThat(read).hasSize((int) (filled(text) - headers));
-            read.stream().filter(group -> !group.shared()).forEach(group -> assertThat(text)
-                    .containsPattern(group.name() + "\\s+enabled(,cds)?\\s"));
+            read.stream()
+                    .filter(group -> !group.shared())
+                    .forEach(group -> assertThat(text).containsPattern(group.name() + "\\s+enabled(,cds)?\\s"));
         });
     }
 
@@ -76,8 +77,10 @@ class VolumeMutationTest {
             assertThat(read).allSatisfy(task -> assertThat(text).contains(task.type() + "/"));
         });
         for (String whole : List.of(Samples.STATISTICS, Samples.STATISTICS_SHORT)) {
-            hold(whole, found -> RecoveryCount.read("dg", found), (text, read) -> assertThat(read)
-                    .hasSize((int) text.lines()
+            hold(
+                    whole,
+                    found -> RecoveryCount.read("dg", found),
+                    (text, read) -> assertThat(read).hasSize((int) text.lines()
                             .filter(line -> line.strip().startsWith("vol "))
                             .count()));
         }
@@ -98,8 +101,10 @@ class VolumeMutationTest {
 
     @Test
     void aHolderNeverDisappears() {
-        hold(Samples.EXPORTS, HostUses::exports, (text, read) -> assertThat(read)
-                .hasSize((int) filled(text)));
+        hold(
+                Samples.EXPORTS,
+                HostUses::exports,
+                (text, read) -> assertThat(read).hasSize((int) filled(text)));
         hold(Samples.SWAPS, HostUses::swaps, (text, read) -> assertThat(read).hasSize((int) filled(text) - 1));
         hold(Samples.LOOPS, HostUses::loops, (text, read) -> assertThat(read).hasSize((int) filled(text)));
         hold(Samples.FILES, OpenFiles::read, (text, read) -> {

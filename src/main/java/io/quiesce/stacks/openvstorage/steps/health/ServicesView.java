@@ -82,9 +82,9 @@ record ServicesView(
     /** Returns the nodes on which each vPool does not work. */
     private static Map<String, Set<String>> deadVPools(List<Problem> problems) {
         Map<String, Set<String>> nodes = new TreeMap<>();
-        problems.forEach(
-                problem -> problem.deadVPools().forEach(vpool -> nodes.computeIfAbsent(vpool, any -> new TreeSet<>())
-                        .add(problem.where())));
+        problems.forEach(problem -> problem.deadVPools()
+                .forEach(vpool ->
+                        nodes.computeIfAbsent(vpool, any -> new TreeSet<>()).add(problem.where())));
         return nodes;
     }
 

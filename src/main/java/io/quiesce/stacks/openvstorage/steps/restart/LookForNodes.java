@@ -132,8 +132,9 @@ final class LookForNodes implements Step {
     private static Map<Target, String> unreadable(Map<Target, Reading<NodeBasics>> readings, String group) {
         Map<Target, String> reasons = NodeReadings.unreadable(readings);
         if (!group.equals("masters")) {
-            NodeReadings.answers(readings).forEach((target, basics) -> basics.whyDisksAreUnreadable()
-                    .ifPresent(why -> reasons.put(target, why)));
+            NodeReadings.answers(readings)
+                    .forEach((target, basics) ->
+                            basics.whyDisksAreUnreadable().ifPresent(why -> reasons.put(target, why)));
         }
         return reasons;
     }

@@ -45,15 +45,14 @@ final class RestartSelection {
      * @throws StepRefusedException if the group or the position is invalid; a missing selection never means all nodes
      */
     static List<Target> select(RestartPlan plan, String group, String position) {
-        List<String> nodes =
-                switch (group) {
-                    case "backends" -> plan.backends();
-                    case "extras" -> plan.extras();
-                    case "masters" -> List.of(PowerOffSelection.master(plan.masters(), position, SKIPPING));
-                    default ->
-                        throw PowerOffSelection.refusal(
-                                "The group is '%s', expected backends, masters or extras.".formatted(group), SKIPPING);
-                };
+        List<String> nodes = switch (group) {
+            case "backends" -> plan.backends();
+            case "extras" -> plan.extras();
+            case "masters" -> List.of(PowerOffSelection.master(plan.masters(), position, SKIPPING));
+            default ->
+                throw PowerOffSelection.refusal(
+                        "The group is '%s', expected backends, masters or extras.".formatted(group), SKIPPING);
+        };
         return Target.listOf(plan.cluster(), nodes);
     }
 }

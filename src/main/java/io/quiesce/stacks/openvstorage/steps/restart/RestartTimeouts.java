@@ -12,7 +12,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param offWithin how long a node may take to lose its power after it was cut off
  */
 @ConfigurationProperties("quiesce.start")
-record RestartTimeouts(@DefaultValue("15m") Duration answerWithin, @DefaultValue("1m") Duration offWithin) {
+record RestartTimeouts(
+        @DefaultValue("15m") Duration answerWithin,
+        @DefaultValue("1m") Duration offWithin) {
 
     RestartTimeouts {
         if (answerWithin.isNegative() || answerWithin.isZero() || offWithin.isNegative() || offWithin.isZero()) {

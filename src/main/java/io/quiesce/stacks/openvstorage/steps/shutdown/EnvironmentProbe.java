@@ -84,8 +84,10 @@ final class EnvironmentProbe {
         Map<Target, Reading<VolumeReport>> silent = new TreeMap<>();
         NodeProbe probe = new NodeProbe(context.runner(), context.clock());
         Map<Target, Reading<Optional<Reading<VolumeReport>>>> visits = context.fanOut()
-                .runOnEach(OpenVStorage.targets(cluster), target -> Reading.readable(() -> probe.read(target))
-                        .map(facts -> volumes(cluster, target, facts, context.runner())));
+                .runOnEach(
+                        OpenVStorage.targets(cluster),
+                        target -> Reading.readable(() -> probe.read(target))
+                                .map(facts -> volumes(cluster, target, facts, context.runner())));
         visits.forEach((target, visit) -> {
             if (visit instanceof Reading.NotRead<?> failed) {
                 (NodeReadings.isUnreadable(failed) ? reports : silent)
@@ -131,8 +133,9 @@ final class EnvironmentProbe {
             boolean isMaster = roles.contains(OpenVStorage.MASTER);
             return new ProbedNode(
                     node,
-                    readIf(isMaster || roles.contains(OpenVStorage.EXTRA), () -> new VirtualMachines(runner)
-                            .list(target)),
+                    readIf(
+                            isMaster || roles.contains(OpenVStorage.EXTRA),
+                            () -> new VirtualMachines(runner).list(target)),
                     Optional.empty(),
                     Optional.empty(),
                     readIf(isFull && isMaster, () -> new RabbitMq(runner).status(target)));

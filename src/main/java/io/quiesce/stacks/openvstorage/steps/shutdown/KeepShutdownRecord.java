@@ -30,8 +30,10 @@ final class KeepShutdownRecord implements JavaDelegate {
     public void execute(DelegateExecution execution) {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         ShutdownPreflightResult preflightResult = plans.requireApproved(runId, ShutdownPreflightResult.class);
-        records.change(runId, record -> record.withCluster(
-                        preflightResult.roles(), preflightResult.services(), preflightResult.known())
-                .withLeftOut(preflightResult.plan().leftOut()));
+        records.change(
+                runId,
+                record -> record.withCluster(
+                                preflightResult.roles(), preflightResult.services(), preflightResult.known())
+                        .withLeftOut(preflightResult.plan().leftOut()));
     }
 }

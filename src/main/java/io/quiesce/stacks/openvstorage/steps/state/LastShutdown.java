@@ -77,8 +77,9 @@ public final class LastShutdown {
 
     /** Describes the last restart that brought the environment back. */
     public Optional<String> describeLastRestart(String cluster) {
-        return lastRestart(cluster).map(run -> "a restart of %s that ended at %s"
-                .formatted(person(run), TimeFormat.text(run.getEndTime().toInstant())));
+        return lastRestart(cluster)
+                .map(run -> "a restart of %s that ended at %s"
+                        .formatted(person(run), TimeFormat.text(run.getEndTime().toInstant())));
     }
 
     /** The last run that brought the environment back. */

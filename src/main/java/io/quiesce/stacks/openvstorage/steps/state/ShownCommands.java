@@ -15,8 +15,7 @@ public final class ShownCommands {
             "service %s start  # with systemctl where there is systemd".formatted(NodeFacts.RABBITMQ_SERVICE);
     public static final String REPAIR =
             "service ‹name› start  # or restart; only for a service that is down, and with systemctl where there is systemd";
-    public static final String FLUSH =
-            """
+    public static final String FLUSH = """
             python2.7 - begin ‹volumes›  # the volumedriver's client: create_snapshot on each volume
             python2.7 - poll ‹volumes›   # info_snapshot, until each snapshot is in the backend
             python2.7 - end ‹volumes›    # delete_snapshot""";

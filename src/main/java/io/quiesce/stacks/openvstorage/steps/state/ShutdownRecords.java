@@ -90,9 +90,11 @@ public final class ShutdownRecords {
     public void requireSecondFlush(String runId, List<MachineToStop> writers) {
         Set<String> down = participants.forRun(runId).absentFor(Absence.LOST);
         down.addAll(records.find(runId).stoppedNodes());
-        records.update(runId, record -> record.withMachines(writers)
-                .withSecondFlush(SecondFlushState.DUE)
-                .withProgress(record.progress().afterWrites(down)));
+        records.update(
+                runId,
+                record -> record.withMachines(writers)
+                        .withSecondFlush(SecondFlushState.DUE)
+                        .withProgress(record.progress().afterWrites(down)));
     }
 
     /**
@@ -182,9 +184,10 @@ public final class ShutdownRecords {
     public Map<String, String> findStoppingRuns(String cluster) {
         Set<String> stillOff = seen.findShutDown(cluster);
         Map<String, String> runs = new TreeMap<>();
-        latest(cluster).forEach(dated -> dated.record().stoppedNodes().stream()
-                .filter(stillOff::contains)
-                .forEach(node -> runs.putIfAbsent(node, dated.run())));
+        latest(cluster)
+                .forEach(dated -> dated.record().stoppedNodes().stream()
+                        .filter(stillOff::contains)
+                        .forEach(node -> runs.putIfAbsent(node, dated.run())));
         return runs;
     }
 

@@ -111,12 +111,14 @@ record GuestsToRestart(
         List<String> unread = findUnread(listings, sight);
         Map<MachineToStart, Verdict> missing = findMissing(listings);
         Map<Target, List<VirtualMachine>> due = new TreeMap<>();
-        NodeReadings.answers(listings).forEach((target, listing) -> listing.machines().stream()
-                .filter(machine -> Optional.ofNullable(missing.get(new MachineToStart(target.node(), machine.name())))
-                        .filter(verdict -> verdict.standing() == Standing.FREE)
-                        .isPresent())
-                .forEach(machine ->
-                        due.computeIfAbsent(target, any -> new ArrayList<>()).add(machine)));
+        NodeReadings.answers(listings)
+                .forEach((target, listing) -> listing.machines().stream()
+                        .filter(machine -> Optional.ofNullable(
+                                        missing.get(new MachineToStart(target.node(), machine.name())))
+                                .filter(verdict -> verdict.standing() == Standing.FREE)
+                                .isPresent())
+                        .forEach(machine -> due.computeIfAbsent(target, any -> new ArrayList<>())
+                                .add(machine)));
         Map<MachineToStart, String> held =
                 new HashMap<>(due.isEmpty() || !unread.isEmpty() ? Map.of() : holdBack.apply(due));
         List<Copy> copies = missing.values().stream()

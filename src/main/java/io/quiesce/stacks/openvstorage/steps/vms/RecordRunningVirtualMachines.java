@@ -45,8 +45,9 @@ final class RecordRunningVirtualMachines implements Step {
         List<MachineToStop> crashed = context.approvedPlan(ShutdownPreflightResult.class).plan().machines().stream()
                 .filter(guest -> lost.contains(guest.node()))
                 .toList();
-        records.change(context.runId(), record -> record.withMachines(machines.asPlanned())
-                .withMachinesUnlessMoved(crashed));
+        records.change(
+                context.runId(),
+                record -> record.withMachines(machines.asPlanned()).withMachinesUnlessMoved(crashed));
         return Outcome.done();
     }
 }

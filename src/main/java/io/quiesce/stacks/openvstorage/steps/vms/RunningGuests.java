@@ -56,10 +56,11 @@ public record RunningGuests(
             }
         });
         running.values().removeIf(List::isEmpty);
-        boolean mayHaveNfsClients = readings.values().stream().anyMatch(reading -> reading.asOptional()
-                .flatMap(listing -> listing.nfsClients().asOptional())
-                .filter(Set::isEmpty)
-                .isEmpty());
+        boolean mayHaveNfsClients = readings.values().stream()
+                .anyMatch(reading -> reading.asOptional()
+                        .flatMap(listing -> listing.nfsClients().asOptional())
+                        .filter(Set::isEmpty)
+                        .isEmpty());
         return new RunningGuests(running, failed, mayHaveNfsClients);
     }
 

@@ -52,8 +52,9 @@ final class VPoolGuard {
             vpools.forEach(vpool -> test(target, vpool, node, probes.getOrDefault(target, Map.of()))
                     .ifPresent(fault -> faults.put(vpool, "the vPool %s %s".formatted(vpool.name(), fault))));
             if (!faults.isEmpty()) {
-                guests.getOrDefault(target, List.of()).forEach(guest -> faultUnder(guest, faults)
-                        .ifPresent(fault -> held.put(new MachineToStart(target.node(), guest.name()), fault)));
+                guests.getOrDefault(target, List.of())
+                        .forEach(guest -> faultUnder(guest, faults)
+                                .ifPresent(fault -> held.put(new MachineToStart(target.node(), guest.name()), fault)));
             }
         });
         return held;

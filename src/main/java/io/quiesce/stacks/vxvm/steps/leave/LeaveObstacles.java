@@ -29,9 +29,10 @@ final class LeaveObstacles {
         before.groups().flatMap(LeaveObstacles::vcsObstacle).ifPresent(obstacles::add);
         before.groups().flatMap(Reading::asOptional).ifPresent(vcs -> {
             obstacles.addAll(groupsOnTheirWay(plan, vcs));
-            before.moved().forEach(name -> vcs.group(name)
-                    .flatMap(group -> undoneMove(group, plan.host()))
-                    .ifPresent(obstacles::add));
+            before.moved()
+                    .forEach(name -> vcs.group(name)
+                            .flatMap(group -> undoneMove(group, plan.host()))
+                            .ifPresent(obstacles::add));
         });
         if (before.volumeUsage() instanceof NotRead<VolumeUsage> silent) {
             obstacles.add("the state of the volumes could not be read: %s".formatted(silent.why()));

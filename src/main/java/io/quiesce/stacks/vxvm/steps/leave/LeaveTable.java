@@ -46,10 +46,11 @@ final class LeaveTable {
         this.now = now.truncatedTo(ChronoUnit.MILLIS);
         node.asOptional()
                 .ifPresentOrElse(this::addOwnView, () -> rows.add(row(plan.node(), MEMBERSHIP, false, UNREAD)));
-        new TreeMap<>(survivors).forEach((name, reading) -> reading.asOptional()
-                .ifPresentOrElse(
-                        view -> addWitness(new Witness(name, view)),
-                        () -> rows.add(row(name, MEMBERSHIP, false, UNREAD))));
+        new TreeMap<>(survivors)
+                .forEach((name, reading) -> reading.asOptional()
+                        .ifPresentOrElse(
+                                view -> addWitness(new Witness(name, view)),
+                                () -> rows.add(row(name, MEMBERSHIP, false, UNREAD))));
     }
 
     private void addOwnView(Member view) {

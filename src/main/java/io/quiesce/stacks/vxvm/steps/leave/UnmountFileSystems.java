@@ -98,8 +98,11 @@ final class UnmountFileSystems implements Step {
                 ? List.of()
                 : round.forcedLeaveConsent().uncovered(HeldVolumes.users(plan.node(), open));
         Unmounting next = Unmounting.next(
-                plan, mountedOnlyHere(round, plan, open), open, notAgreed, request -> byVcs.orElseThrow()
-                        .closeIfDone(request));
+                plan,
+                mountedOnlyHere(round, plan, open),
+                open,
+                notAgreed,
+                request -> byVcs.orElseThrow().closeIfDone(request));
         if (next instanceof Unmounting.AskVcs ask) {
             return byVcs.orElseThrow().workOn(ask.request());
         }

@@ -64,8 +64,9 @@ final class SampleServiceGroups implements Step {
             return "No service group is starting or stopping.";
         }
         return Stream.concat(
-                        rows.stream().map(row -> "The service group %s is %s on %s"
-                                .formatted(row.what(), row.state(), row.node())),
+                        rows.stream()
+                                .map(row -> "The service group %s is %s on %s"
+                                        .formatted(row.what(), row.state(), row.node())),
                         vcs.troubles().stream().map(ResourceTrouble::clause))
                 .collect(Collectors.joining(". ", "", "."));
     }

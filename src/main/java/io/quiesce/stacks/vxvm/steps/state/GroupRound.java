@@ -98,10 +98,11 @@ public final class GroupRound {
             return Optional.of(round.unanswered(silent));
         }
         GroupRound groups = new GroupRound(round, reading.orElseThrow(), work);
-        return groups.failIfDisturbed().or(() -> requests.stream()
-                .filter(request -> !groups.closeIfDone(request))
-                .findFirst()
-                .map(groups::workOn));
+        return groups.failIfDisturbed()
+                .or(() -> requests.stream()
+                        .filter(request -> !groups.closeIfDone(request))
+                        .findFirst()
+                        .map(groups::workOn));
     }
 
     /** Ends a step whose requests are all done. */

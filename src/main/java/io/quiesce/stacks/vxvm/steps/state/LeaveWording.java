@@ -47,9 +47,11 @@ public final class LeaveWording {
 
     private static List<HeldVolume> volumes(Reading<VolumeUsage> volumeUsage) {
         List<HeldVolume> held = new ArrayList<>();
-        volumeUsage.asOptional().ifPresent(seen -> new TreeMap<>(seen.holders())
-                .forEach((volume, holders) -> holders.forEach(holder -> held.add(
-                        new HeldVolume(volume, holder.name(), holder.kind().label())))));
+        volumeUsage
+                .asOptional()
+                .ifPresent(seen -> new TreeMap<>(seen.holders())
+                        .forEach((volume, holders) -> holders.forEach(holder -> held.add(new HeldVolume(
+                                volume, holder.name(), holder.kind().label())))));
         return held;
     }
 }

@@ -92,8 +92,10 @@ final class MountGuard {
         if (move.contents().applications().stream().noneMatch(one -> one.node().equals(node))) {
             return Optional.empty();
         }
-        return withUsage(node, usage -> new PeerApplications(round)
-                .halt(move, node, HeldVolumes.ofGroup(usage, group).allHolders()));
+        return withUsage(
+                node,
+                usage -> new PeerApplications(round)
+                        .halt(move, node, HeldVolumes.ofGroup(usage, group).allHolders()));
     }
 
     private Optional<Outcome> withUsage(String node, Function<VolumeUsage, Optional<Outcome>> check) {

@@ -41,7 +41,11 @@ import org.jspecify.annotations.Nullable;
  * exception.
  */
 public record NodeRound(
-        NodeRounds rounds, String step, StepContext context, Target node, @Nullable String whatSkipMeans) {
+        NodeRounds rounds,
+        String step,
+        StepContext context,
+        Target node,
+        @Nullable String whatSkipMeans) {
 
     private static final String CHANGES = "changes";
 
@@ -166,9 +170,11 @@ public record NodeRound(
 
     /** Starts an application that a run has stopped on the node, unless it has moved. Empty once that is done. */
     public Optional<Outcome> startApplication(Application application) {
-        Optional<Outcome> unfinished =
-                change(ApplicationChange.Verb.START, application, Optional::empty, () -> rounds.secondCopyGuard()
-                        .veto(context, application, node.node()));
+        Optional<Outcome> unfinished = change(
+                ApplicationChange.Verb.START,
+                application,
+                Optional::empty,
+                () -> rounds.secondCopyGuard().veto(context, application, node.node()));
         if (unfinished.isEmpty()) {
             closeChange(ChangeKind.APPLICATION, application.name());
         }

@@ -143,8 +143,11 @@ public final class PeerPreflight {
      */
     public List<GroupMove> keep(
             List<GroupMove> moves, List<ClusterMount> mounts, List<String> applications, Predicate<GroupMove> mayStay) {
-        List<GroupMove> kept = vcs().map(vcs -> GroupReturns.keep(moves, vcs, host, mayStay.and(move -> mounts.stream()
-                        .noneMatch(mount -> MountOrder.restsOn(mount, move)))))
+        List<GroupMove> kept = vcs().map(vcs -> GroupReturns.keep(
+                        moves,
+                        vcs,
+                        host,
+                        mayStay.and(move -> mounts.stream().noneMatch(mount -> MountOrder.restsOn(mount, move)))))
                 .orElse(moves);
         kept.stream()
                 .filter(move -> move.stays() && !move.points().isEmpty() && !applications.isEmpty())

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param taken what the run puts back; null in plans of earlier releases, which only name the run of the leave
  */
-public record RejoinPreflightResult(RejoinPlan plan, List<Finding> findings, @Nullable LeaveRecord taken)
-        implements PreflightResult.WithPlan {
+public record RejoinPreflightResult(
+        RejoinPlan plan, List<Finding> findings, @Nullable LeaveRecord taken) implements PreflightResult.WithPlan {
 
     public static final String REJOIN = "vxvm-rejoin";
 

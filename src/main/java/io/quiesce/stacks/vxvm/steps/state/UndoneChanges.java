@@ -90,15 +90,20 @@ public final class UndoneChanges {
     }
 
     private void closeMounts(StepContext context, Target node, String host) {
-        if (Stream.of(MOUNT, PRIMARY).allMatch(kind -> changes.names(node.cluster(), node.node(), kind)
-                .isEmpty())) {
+        if (Stream.of(MOUNT, PRIMARY)
+                .allMatch(
+                        kind -> changes.names(node.cluster(), node.node(), kind).isEmpty())) {
             return;
         }
         new ClusterMembers(context).readVolumeUsage(node).asOptional().ifPresent(seen -> {
             close(context, node, MOUNT, point -> seen.mountAt(point).isPresent());
-            close(context, node, PRIMARY, point -> seen.mountAt(point)
-                    .filter(mount -> mount.primary().equals(host))
-                    .isPresent());
+            close(
+                    context,
+                    node,
+                    PRIMARY,
+                    point -> seen.mountAt(point)
+                            .filter(mount -> mount.primary().equals(host))
+                            .isPresent());
         });
     }
 }

@@ -12,7 +12,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param settleFor how long a resynchronisation may need to appear after a leave; the nodes are then probed again
  */
 @ConfigurationProperties("quiesce.vxvm")
-public record VxvmSettings(@DefaultValue("10m") Duration doneWithin, @DefaultValue("10s") Duration settleFor) {
+public record VxvmSettings(
+        @DefaultValue("10m") Duration doneWithin,
+        @DefaultValue("10s") Duration settleFor) {
 
     public VxvmSettings {
         if (doneWithin.isNegative() || doneWithin.isZero() || settleFor.isNegative()) {

@@ -26,10 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AbsentVolumesTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     # flushed on e2 | e2           | e3         | go-on | finding
     true            | SHUT_DOWN    |            | false | FLUSHED_BEFORE e2
     true            | SHUT_DOWN    | SHUT_DOWN  | false | FLUSHED_BEFORE e2

@@ -38,10 +38,7 @@ class FlushAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     # volume | state       | excused | holds the nodes up
     a        | FLUSHED     | nothing | false
     a        | CLEANED     | nothing | false

@@ -49,8 +49,7 @@ class CurrentNodeStatesTest {
                 |/dev/sda1 100 50 50 50%% /
                 @up 1
                 @end 0
-                """
-                .formatted(unit);
+                """.formatted(unit);
     }
 
     private CurrentNodeStates look(Target... targets) {
@@ -68,8 +67,9 @@ class CurrentNodeStatesTest {
 
         CurrentNodeStates now = look(E1, B1);
 
-        assertThat(now.facts().values()).hasSize(2).allSatisfy(reading -> assertThat(reading)
-                .isInstanceOf(Reading.Read.class));
+        assertThat(now.facts().values())
+                .hasSize(2)
+                .allSatisfy(reading -> assertThat(reading).isInstanceOf(Reading.Read.class));
         assertThat(now.machines()).containsOnlyKeys(E1);
         assertThat(now.machines().get(E1))
                 .isEqualTo(new Reading.Read<>(new MachineListing(true, List.of(), new Reading.Read<>(Set.of()))));
@@ -92,8 +92,10 @@ class CurrentNodeStatesTest {
 
         Reading<NodeFacts> reading = look(E1).facts().get(E1);
 
-        assertThat(reading).isInstanceOfSatisfying(Reading.NotRead.class, failed -> assertThat(failed.why())
-                .contains("odd unit"));
+        assertThat(reading)
+                .isInstanceOfSatisfying(
+                        Reading.NotRead.class,
+                        failed -> assertThat(failed.why()).contains("odd unit"));
     }
 
     @Test

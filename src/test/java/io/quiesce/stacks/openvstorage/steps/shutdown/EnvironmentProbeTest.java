@@ -43,14 +43,11 @@ class EnvironmentProbeTest {
                 .program("ls", "echo \"ls: cannot access '$2': No such file or directory\" >&2; exit 2")
                 .program("service", "echo \"$1 start/running, process 1\"")
                 .program("rabbitmqctl", "echo 'Error: unable to connect to node rabbit@m1: nodedown' >&2; exit 2")
-                .program(
-                        "ovs",
-                        """
+                .program("ovs", """
                         case $3 in
                           */type) echo MASTER ;;
                           */messagequeue) echo '{"metadata": {"internal": %s}}' ;;
-                        esac"""
-                                .formatted(internal));
+                        esac""".formatted(internal));
 
         StepContext context = new StepContext(
                 "run", "work", "Task_Survey", "olga", Map.of(), 0, Instant.EPOCH, host, ServicesForSteps.BARE);

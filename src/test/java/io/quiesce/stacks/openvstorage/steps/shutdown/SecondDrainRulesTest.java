@@ -50,10 +50,7 @@ class SecondDrainRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     # first round | asked off | answer | recovered | missed writes | new snapshots
     true          |           | ''     |           | false         | false
     true          |           | retry  |           | true          | true

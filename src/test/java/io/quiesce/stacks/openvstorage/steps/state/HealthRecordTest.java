@@ -64,13 +64,10 @@ class HealthRecordTest {
 
     @Test
     void readsTheJsonOfAnEarlierRelease() {
-        HealthRecord record = Json.read(
-                "the record",
-                """
+        HealthRecord record = Json.read("the record", """
                 {"since": null, "queues": null, "tried": [], "probed": [], "problems": [{"severity": "FAULT", "where": "ovs",
                  "subject": "Arakoon ovsdb", "state": "without a master: ", "expected": "led by a master", "mayPass": true,
-                 "repairs": []}]}""",
-                HealthRecord.class);
+                 "repairs": []}]}""", HealthRecord.class);
 
         assertThat(record.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.subject()).isEqualTo(ProblemSubject.of("Arakoon ovsdb"));

@@ -133,8 +133,11 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).prints(listed("web02 running"));
         isStarted("web01", "tried 137\nshut off\n");
 
-        assertThat(start(THREE)).hasEntrySatisfying(E1, why -> assertThat(why)
-                .contains("web01: libvirt did not finish the start", "no other was tried"));
+        assertThat(start(THREE))
+                .hasEntrySatisfying(
+                        E1,
+                        why -> assertThat(why)
+                                .contains("web01: libvirt did not finish the start", "no other was tried"));
         assertThat(startsOn("e1")).containsExactly("web01");
     }
 

@@ -45,9 +45,11 @@ class SampleRecoveryTest {
                 new StepContext(RUN, "work", "Task_Sample", "olga", Map.of(), 0, Instant.EPOCH, null, services));
 
         assertThatFailure(outcome).hasReason(NOT_IN_INVENTORY).mentions("vx");
-        assertThatNoException().isThrownBy(() -> new LeaveFailureRule(records)
-                .check(RUN, "abandon", new DecisionScope("sampleRecovery", Set.of())));
-        assertThatExceptionOfType(RequestRefused.class).isThrownBy(() -> new LeaveFailureRule(records)
-                .check(RUN, "abandon", new DecisionScope("verifyLeave", Set.of())));
+        assertThatNoException()
+                .isThrownBy(() -> new LeaveFailureRule(records)
+                        .check(RUN, "abandon", new DecisionScope("sampleRecovery", Set.of())));
+        assertThatExceptionOfType(RequestRefused.class)
+                .isThrownBy(() -> new LeaveFailureRule(records)
+                        .check(RUN, "abandon", new DecisionScope("verifyLeave", Set.of())));
     }
 }
