@@ -92,7 +92,7 @@ final class LabView {
     private static void putCommands(ObjectNode view, List<Journal.Entry> journal) {
         view.put("commands", journal.size());
         if (!journal.isEmpty()) {
-            view.putPOJO("last", journal.get(journal.size() - 1));
+            view.putPOJO("last", journal.getLast());
         }
     }
 

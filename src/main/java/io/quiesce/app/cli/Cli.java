@@ -108,7 +108,7 @@ public final class Cli {
             return Exit.OK;
         }
         List<CommandLine> path = parsed.asCommandLineList();
-        CommandLine last = path.get(path.size() - 1);
+        CommandLine last = path.getLast();
         if (path.size() == 1 || !last.getSubcommands().isEmpty()) {
             throw new ParameterException(
                     last,

@@ -51,7 +51,7 @@ public record Sections(List<Section> all) {
             header = Optional.of(next);
         }
         header.ifPresent(h -> sections.add(section(h, lines)));
-        if (sections.isEmpty() || !sections.get(sections.size() - 1).name().equals("end")) {
+        if (sections.isEmpty() || !sections.getLast().name().equals("end")) {
             String output = exited.err().text().isBlank()
                     ? exited.out().text()
                     : exited.err().text();

@@ -47,7 +47,7 @@ public record Remainder(String unit, long total, List<RemainingCount> samples, L
     }
 
     private long numberLeft() {
-        return samples.get(samples.size() - 1).left();
+        return samples.getLast().left();
     }
 
     private String amount() {

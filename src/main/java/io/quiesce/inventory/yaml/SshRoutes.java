@@ -111,7 +111,7 @@ final class SshRoutes {
         if (hops.isEmpty()) {
             return Optional.empty();
         }
-        Hop last = hops.get(hops.size() - 1);
+        Hop last = hops.getLast();
         if (last.own().user().isEmpty() && config(node).isEmpty()) {
             last.at()
                     .ifPresent(

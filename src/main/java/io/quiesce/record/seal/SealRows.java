@@ -200,7 +200,7 @@ final class SealRows {
 
     /** Returns the numbers of the seals in ascending order, and loads them only as they are read. */
     Stream<Long> seals(long after, long upTo) {
-        return Stream.iterate(page(after, upTo), page -> !page.isEmpty(), page -> page(page.get(page.size() - 1), upTo))
+        return Stream.iterate(page(after, upTo), page -> !page.isEmpty(), page -> page(page.getLast(), upTo))
                 .flatMap(List::stream);
     }
 

@@ -98,7 +98,7 @@ final class Sealer {
                     return added.isEmpty() || moreRecords;
                 }
                 head = added.get();
-                after = events.get(events.size() - 1).no();
+                after = events.getLast().no();
             }
             return true;
         } finally {

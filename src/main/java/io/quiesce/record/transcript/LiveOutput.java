@@ -55,7 +55,7 @@ public final class LiveOutput {
                 .map(first -> new Lines(
                         first.firstLine(),
                         parts.stream().map(Lines::text).collect(Collectors.joining()),
-                        parts.get(parts.size() - 1).bytes()));
+                        parts.getLast().bytes()));
     }
 
     /**

@@ -170,7 +170,7 @@ public final class TranscribingRunner implements CommandRunner {
             return false;
         }
         List<String> lines = exited.out().lines();
-        return !lines.isEmpty() && lines.get(lines.size() - 1).strip().equals(Transcript.NOTHING_LEFT);
+        return !lines.isEmpty() && lines.getLast().strip().equals(Transcript.NOTHING_LEFT);
     }
 
     private CommandResult sendWithLine(

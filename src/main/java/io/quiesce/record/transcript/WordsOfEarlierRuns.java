@@ -82,7 +82,7 @@ final class WordsOfEarlierRuns implements JavaMigration {
         List<EarlierText> portion = List.of(new EarlierText(0, "", ""));
         while (!portion.isEmpty()) {
             portion = jdbc.sql(select + " fetch first " + AT_ONCE + " rows only")
-                    .param(portion.get(portion.size() - 1).number())
+                    .param(portion.getLast().number())
                     .query((row, index) -> new EarlierText(row.getLong(1), row.getString(2), row.getString(3)))
                     .list();
             portion.forEach(said -> words.save(said.runId(), cut.apply(said.text())));

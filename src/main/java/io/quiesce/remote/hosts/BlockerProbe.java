@@ -105,7 +105,7 @@ public final class BlockerProbe {
 
     private static Reading<List<Blocker>> parse(Exited exited) {
         List<String> lines = exited.out().lines();
-        if (lines.isEmpty() || !lines.get(lines.size() - 1).equals(END)) {
+        if (lines.isEmpty() || !lines.getLast().equals(END)) {
             return new Reading.NotRead<>("its output is incomplete, " + Reading.endingText(exited), exited);
         }
         return new Reading.Read<>(

@@ -100,7 +100,7 @@ public record Boot(
 
     private static Reading<Boot> parse(Exited exited) {
         List<String> lines = exited.out().lines().stream().map(String::strip).toList();
-        if (lines.size() < LINES || !lines.get(lines.size() - 1).equals(END)) {
+        if (lines.size() < LINES || !lines.getLast().equals(END)) {
             return new Reading.NotRead<>("its output is incomplete, " + Reading.endingText(exited), exited);
         }
         List<String> rest = lines.subList(LINES - 1, lines.size());

@@ -39,7 +39,7 @@ final class Connections implements AutoCloseable {
         this.beforeIdleClose = beforeIdleClose;
         this.atSweep = atSweep;
         this.connector = new Connector(settings, this::pool, background, watch);
-        long sweep = Math.max(50, Math.min(10_000, settings.idleClose().toMillis() / 3));
+        long sweep = Math.clamp(settings.idleClose().toMillis() / 3, 50, 10_000);
         watch.scheduleWithFixedDelay(this::sweep, sweep, sweep, TimeUnit.MILLISECONDS);
         watch.scheduleWithFixedDelay(this::cutSilent, 1, 1, TimeUnit.SECONDS);
     }

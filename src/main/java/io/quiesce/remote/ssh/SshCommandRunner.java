@@ -332,7 +332,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
             return -1;
         }
         List<String> lines = exited.out().lines();
-        String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1).strip();
+        String last = lines.isEmpty() ? "" : lines.getLast().strip();
         return last.matches("\\d{1,6}") ? Integer.parseInt(last) : -1;
     }
 

@@ -94,7 +94,7 @@ public final class SentChanges {
      */
     public Optional<SentChange> pollLatestDelivered(StepContext context, Target target, Command change) {
         List<Recorded> own = own(context, target, change);
-        if (own.isEmpty() || own.get(own.size() - 1).wasAnswered()) {
+        if (own.isEmpty() || own.getLast().wasAnswered()) {
             return pollLatest(context, target, change);
         }
         Command arrival = change.withId(own.get(0).commandId()).arrivalProbe();

@@ -72,7 +72,7 @@ public final class SkippedPatches {
         if (ofChild.isEmpty()) {
             return Optional.empty();
         }
-        Decision last = ofChild.get(ofChild.size() - 1);
+        Decision last = ofChild.getLast();
         return decisions
                 .findLatest(
                         child.parentId(),

@@ -39,7 +39,7 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
     }
 
     Sample latest() {
-        return samples.get(samples.size() - 1);
+        return samples.getLast();
     }
 
     DrainVerdict verdict() {

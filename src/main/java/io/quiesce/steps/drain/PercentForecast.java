@@ -19,7 +19,7 @@ final class PercentForecast {
      */
     static Optional<Duration> estimate(List<SampledRows> samples) {
         Duration longest = Duration.ZERO;
-        for (DrainRow row : samples.get(samples.size() - 1).rows()) {
+        for (DrainRow row : samples.getLast().rows()) {
             Optional<Duration> left = timeLeft(row.what(), samples);
             if (left.isEmpty()) {
                 return Optional.empty();
@@ -30,7 +30,7 @@ final class PercentForecast {
     }
 
     private static Optional<Duration> timeLeft(String what, List<SampledRows> samples) {
-        SampledRows last = samples.get(samples.size() - 1);
+        SampledRows last = samples.getLast();
         Double now = last.percent(what);
         if (now == null) {
             return Optional.empty();

@@ -59,8 +59,7 @@ record ProcessStop(
     Optional<String> processCount() {
         if (result instanceof Exited exited && exited.ok()) {
             List<String> lines = exited.out().lines();
-            return Optional.of(
-                    lines.isEmpty() ? "" : lines.get(lines.size() - 1).strip());
+            return Optional.of(lines.isEmpty() ? "" : lines.getLast().strip());
         }
         return Optional.empty();
     }

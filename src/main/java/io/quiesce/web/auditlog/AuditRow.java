@@ -108,6 +108,6 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
             return lines.size() + " entries";
         }
         return (newest().isPoll() ? "since " : lines.size() + " changes since ")
-                + lines.get(lines.size() - 1).time().substring(0, "00:00".length());
+                + lines.getLast().time().substring(0, "00:00".length());
     }
 }

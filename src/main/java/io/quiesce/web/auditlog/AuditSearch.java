@@ -54,7 +54,7 @@ public final class AuditSearch {
     public record Found(List<Tab> tabs, List<AuditEntry> entries, boolean older, Optional<Instant> searchedSince) {
 
         public String lastNumber() {
-            return Long.toString(entries.get(entries.size() - 1).no());
+            return Long.toString(entries.getLast().no());
         }
     }
 

@@ -205,8 +205,8 @@ public final class RunExportReader {
     /** Reads each batch only when the iteration reaches it. */
     private Iterator<ListedCommand> allCommands(String runId, UnaryOperator<String> names) {
         List<ListedCommand> first = evidence.commandsInFull(runId, -1, BATCH_SIZE, names);
-        UnaryOperator<List<ListedCommand>> following = batch ->
-                evidence.commandsInFull(runId, batch.get(batch.size() - 1).no(), BATCH_SIZE, names);
+        UnaryOperator<List<ListedCommand>> following =
+                batch -> evidence.commandsInFull(runId, batch.getLast().no(), BATCH_SIZE, names);
         return Stream.iterate(first, batch -> !batch.isEmpty(), following)
                 .flatMap(List::stream)
                 .iterator();

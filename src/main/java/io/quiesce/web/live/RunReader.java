@@ -127,7 +127,7 @@ public final class RunReader {
     }
 
     private static int bounded(int commands) {
-        return Math.max(0, Math.min(commands, MAX_COMMANDS));
+        return Math.clamp(commands, 0, MAX_COMMANDS);
     }
 
     private RunProgress progress(String runId, List<HistoricProcessInstance> instances, int entries) {
@@ -204,7 +204,7 @@ public final class RunReader {
         if (drains.isEmpty()) {
             return null;
         }
-        String name = wanted != null && drains.contains(wanted) ? wanted : drains.get(drains.size() - 1);
+        String name = wanted != null && drains.contains(wanted) ? wanted : drains.getLast();
         return evidence.drain(runId, name, MAX_SAMPLES);
     }
 }

@@ -282,8 +282,6 @@ public record RunSummary(
         List<TimelineSpan> phases =
                 active.stream().filter(span -> span.kind() == SpanKind.phase).toList();
         List<TimelineSpan> named = phases.isEmpty() ? active : phases;
-        return named.isEmpty()
-                ? run.runbook().name()
-                : named.get(named.size() - 1).name();
+        return named.isEmpty() ? run.runbook().name() : named.getLast().name();
     }
 }

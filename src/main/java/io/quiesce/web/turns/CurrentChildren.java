@@ -89,9 +89,8 @@ final class CurrentChildren {
 
     /** Returns when the earliest pending reboot times out. A retry restarts the timeout at the start of its step. */
     private Optional<Instant> timeoutOfReboot(ChildRun child, List<TimelineSpan> spans, List<NodeReboot> reboots) {
-        Instant stepBegan = spans.isEmpty()
-                ? child.startedAt()
-                : spans.get(spans.size() - 1).started();
+        Instant stepBegan =
+                spans.isEmpty() ? child.startedAt() : spans.getLast().started();
         return inventory.cluster(child.cluster()).stream()
                 .flatMap(cluster -> reboots.stream()
                         .filter(reboot -> reboot.runId().equals(child.id())

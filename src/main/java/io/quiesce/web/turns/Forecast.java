@@ -38,8 +38,8 @@ public record Forecast(Instant end, int unreached, long fastestMillis, long slow
             end = start.plus(usual);
             start = end.plus(rest);
         }
-        return Optional.of(new Forecast(
-                end, left, took.get(0).toMillis(), took.get(took.size() - 1).toMillis()));
+        return Optional.of(
+                new Forecast(end, left, took.get(0).toMillis(), took.getLast().toMillis()));
     }
 
     private static Stream<ChildRun> runs(Series series, TurnState state) {

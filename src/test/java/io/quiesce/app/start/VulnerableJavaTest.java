@@ -14,16 +14,16 @@ class VulnerableJavaTest {
 
     @ParameterizedTest
     @CsvSource({
-        "17.0.15+6-Debian-1deb12u1, amd64, '', true",
-        "17.0.21.0.3, x86_64, '', true",
-        "17.0.21.1, amd64, '', false",
-        "17.0.21.1+2, amd64, '', false",
-        "17.0.22, amd64, '', false",
-        "21.0.13+8, amd64, '', true",
+        "25.0.3+9-LTS, amd64, '', true",
+        "25.0.5.0.3, x86_64, '', true",
+        "25.0.5.1, amd64, '', false",
+        "25.0.5.1+2, amd64, '', false",
+        "25.0.6, amd64, '', false",
+        "27.0.1+8, amd64, '', true",
         "26.0.2, amd64, '', true",
         "28, amd64, '', false",
-        "17.0.15, aarch64, '', false",
-        "17.0.15, amd64, -XX:-UseBASE64Intrinsics, false"
+        "25.0.3, aarch64, '', false",
+        "25.0.3, amd64, -XX:-UseBASE64Intrinsics, false"
     })
     void exposureDependsOnVersionProcessorAndOption(
             String version, String architecture, String option, boolean isExposed) {

@@ -232,7 +232,7 @@ final class AnsibleImport {
 
     private void omit(String host, Kind kind, String what) {
         List<String> hosts = omitted.computeIfAbsent(new Cause(kind, what), cause -> new ArrayList<>());
-        if (hosts.isEmpty() || !hosts.get(hosts.size() - 1).equals(host)) {
+        if (hosts.isEmpty() || !hosts.getLast().equals(host)) {
             hosts.add(host);
         }
     }

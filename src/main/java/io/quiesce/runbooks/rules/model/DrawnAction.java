@@ -55,7 +55,7 @@ public record DrawnAction(
 
     /** The id of its task. */
     public String element() {
-        return path.get(path.size() - 1);
+        return path.getLast();
     }
 
     /** The bean name of the step. */

@@ -184,7 +184,7 @@ public final class BugReportProbe {
 
     /** Returns the KiB to collect per log for this many nodes. An issue tracker accepts only a few MiB at once. */
     public static int kibPerLog(int nodes) {
-        return Math.max(MIN_KIB_PER_LOG, Math.min(MAX_KIB_PER_LOG, KIB_OF_ALL / Math.max(1, nodes)));
+        return Math.clamp(KIB_OF_ALL / Math.max(1, nodes), MIN_KIB_PER_LOG, MAX_KIB_PER_LOG);
     }
 
     /** Sanitises a name that came from a host, so that the file cannot be unpacked outside the archive's folder. */

@@ -47,7 +47,7 @@ final class VolumeReportParser {
         }
         if (!ended) {
             throw new UnreadableOutputException(
-                    WHAT, printed.isEmpty() ? "" : printed.get(printed.size() - 1), "'end' with the line count");
+                    WHAT, printed.isEmpty() ? "" : printed.getLast(), "'end' with the line count");
         }
         return new VolumeReport(
                 listed,

@@ -45,7 +45,7 @@ public record Witnesses(List<Witness> trusted, List<String> distrustReasons) {
     }
 
     private static int needed(int members) {
-        return Math.max(1, Math.min(NEEDED, members));
+        return Math.clamp(members, 1, NEEDED);
     }
 
     /** Describes how many of the required witnesses are fit, and why the others are not. */

@@ -270,7 +270,7 @@ final class Probes {
             if (section.name().equals("group")) {
                 groups.add(new DiskGroupSections(section.firstLine(), new ArrayList<>()));
             } else if (!groups.isEmpty()) {
-                groups.get(groups.size() - 1).parts().add(section);
+                groups.getLast().parts().add(section);
             }
         }
         return groups;

@@ -163,7 +163,7 @@ public record GroupRequest(Kind kind, GroupMove move, String program, List<Group
         List<String> missing = group.resources().missing(move.contents().online(), system);
         return missing.isEmpty() || !group.isActive(system) || group.isMovingAsAWhole(system)
                 ? GroupCommand.online(group.name(), system)
-                : GroupCommand.startResource(missing.get(missing.size() - 1), system);
+                : GroupCommand.startResource(missing.getLast(), system);
     }
 
     /**

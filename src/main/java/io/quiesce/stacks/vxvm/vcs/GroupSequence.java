@@ -37,7 +37,7 @@ public record GroupSequence(List<GroupMove> moves, String host) {
 
     private static boolean awaitsLast(GroupRequest start, GroupMove move) {
         List<GroupMove> awaited = start.awaited();
-        return !awaited.isEmpty() && awaited.get(awaited.size() - 1).equals(move);
+        return !awaited.isEmpty() && awaited.getLast().equals(move);
     }
 
     private Stream<GroupRequest> takingAway(GroupMove move) {

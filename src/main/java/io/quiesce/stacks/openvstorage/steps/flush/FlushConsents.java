@@ -38,8 +38,7 @@ public final class FlushConsents {
         // an earlier release stored no list beside its samples
         Stream<String> unflushed = lists.findLatest(runId, SampleFlush.DRAIN)
                 .map(list -> list.objects().stream().map(ListedObject::key))
-                .orElseGet(() ->
-                        drains.read(samples.get(samples.size() - 1)).stream().map(row -> row.what()));
+                .orElseGet(() -> drains.read(samples.getLast()).stream().map(row -> row.what()));
         return new FlushConsent(findForced(runId), unflushed.collect(Collectors.toSet()));
     }
 
@@ -58,6 +57,6 @@ public final class FlushConsents {
                         .findLatest(runId, any -> true)
                         .filter(decision -> decision.isConfirmed(Decision.PROCEED))
                         .isPresent()
-                && (samples.isEmpty() || find(runId, samples).uncovered(samples.get(samples.size() - 1)) > 0);
+                && (samples.isEmpty() || find(runId, samples).uncovered(samples.getLast()) > 0);
     }
 }

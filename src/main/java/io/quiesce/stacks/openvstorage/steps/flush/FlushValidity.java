@@ -40,6 +40,6 @@ public final class FlushValidity {
     }
 
     private static Sample last(List<Sample> samples) {
-        return samples.get(samples.size() - 1);
+        return samples.getLast();
     }
 }

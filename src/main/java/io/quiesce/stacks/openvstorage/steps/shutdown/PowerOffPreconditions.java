@@ -106,7 +106,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
             List<String> promised = promisedVolumes();
             return promised.isEmpty() ? Optional.empty() : Optional.of(PowerOffSentences.noFlush(promised));
         }
-        long left = seen.consent().uncovered(seen.flush().get(seen.flush().size() - 1));
+        long left = seen.consent().uncovered(seen.flush().getLast());
         return left == 0 ? Optional.empty() : Optional.of(PowerOffSentences.notFlushed(left));
     }
 
