@@ -144,6 +144,8 @@ logging:
     org.apache: warn
     org.camunda: warn
     org.flywaydb: warn
+    # Flyway would warn at each start that this H2 is newer than any that it was tested with
+    org.flywaydb.core.internal.database.base.Database: error
     org.springframework: warn
     # why a start failed is said in one sentence, behind which this would repeat it in two thousand characters
     org.springframework.boot.web.server.servlet.context: error

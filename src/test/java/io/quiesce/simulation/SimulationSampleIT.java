@@ -55,6 +55,7 @@ class SimulationSampleIT extends Simulation {
             "ovs/reboot/Task_StartVirtualMachines-1/command-stalls/ovs-m1/skip/insist",
             "vxvm/reboot/Task_HaltOtherApplications-1/command-stalls/vb-2/skip/offline-anyway/insist",
             "ovs/reboot/Task_AskVirtualMachinesToStop-1/command-stalls/ovs-m1/skip/skip/insist",
+            "ovs/reboot/Task_RebootHosts-1-waits/engine-is-away/ovs-m1",
             "hosts/reboot/Task_DownloadPatches-1/command-stalls/db-1/skip",
             "hosts/battery/Task_ShutDownHosts-1/launch-is-lost/db-1",
             "vcs+clusterware/leave/Task_LeaveCluster-1/launch-is-lost/vb-2",

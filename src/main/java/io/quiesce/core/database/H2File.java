@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,8 +66,8 @@ public final class H2File {
                 path -> new SimpleDriverDataSource(
                         new RecoveringDriver(),
                         url.group(1) + path.toString().replaceFirst("\\.mv\\.db$", "") + url.group(3),
-                        address.getUsername(),
-                        address.getPassword())));
+                        Objects.toString(address.getUsername(), ""),
+                        Objects.toString(address.getPassword(), ""))));
     }
 
     /** Names the file whose existence says that this database has been copied to another. */
@@ -155,7 +156,7 @@ public final class H2File {
                 force(copy);
                 Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
                 // or a power cut could bring the old file back, without the commits that follow
-                force(folder().getParent());
+                force(file.resolveSibling("."));
             } finally {
                 FileSystemUtils.deleteRecursively(folder());
             }

@@ -74,6 +74,12 @@ public final class ChangeEntries {
         return database.sql(sql, commandId).single(Long.class) > 0;
     }
 
+    /** Whether this change was sent, and its node has not confirmed the start. */
+    public boolean isUnconfirmed(String commandId) {
+        String sql = "select count(*) from followed_job where command_id = ? and state = 'SENT'";
+        return database.sql(sql, commandId).single(Long.class) > 0;
+    }
+
     /** Whether a change of this work item may still be running. */
     public boolean hasRunning(String workId) {
         String sql = "select count(*) from followed_job where work_id = ? and state = 'RUNNING'";

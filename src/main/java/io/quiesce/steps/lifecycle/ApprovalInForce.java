@@ -154,7 +154,7 @@ final class ApprovalInForce implements ApprovalTerm {
         String id = context.jobId(target, change);
         return ChangeEntries.isFollowed(change)
                 && (entries.isLaunched(id)
-                        || (transcript.hasSent(context.runId(), target, change.withId(id))
+                        || (entries.isUnconfirmed(id)
                                 && context.runner()
                                                 .run(target, change.withId(id).arrivalProbe())
                                         instanceof Exited found

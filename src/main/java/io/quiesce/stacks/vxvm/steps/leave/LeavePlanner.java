@@ -40,6 +40,7 @@ import io.quiesce.steps.planning.ShownPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -139,7 +140,7 @@ public final class LeavePlanner {
                 running.add(application.name());
             }
         }
-        Reading<Member> leaving = readings.remove(node);
+        Reading<Member> leaving = Objects.requireNonNull(readings.remove(node));
         List<String> nodes = cluster.nodeNames();
         Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
         ResourceClaims claims = leaving.asOptional().flatMap(Member::vcs).isPresent()
