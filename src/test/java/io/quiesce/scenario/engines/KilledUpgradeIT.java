@@ -39,7 +39,7 @@ class KilledUpgradeIT {
     private record Contents(List<String> columns, List<Long> rows) {}
 
     @Test
-    void theFileHasTheOldOrTheNewFormatAndTheNextStartFinishes() throws IOException, InterruptedException {
+    void theFileHasTheOldOrTheNewFormatAndTheNextStartFinishes() throws IOException {
         processes.own(Forked.lab(directory, 0.05)).awaitPort();
         Path unpacked =
                 Files.createDirectories(directory.resolve("archive/lab")).getParent();
@@ -55,7 +55,9 @@ class KilledUpgradeIT {
         List<Contents> found = new ArrayList<>();
         for (int kill = 0; kill < KILLS; kill++) {
             Forked engine = openCopyOf(archive);
-            Thread.sleep(random.nextLong(millis * 5 / 4));
+            await().pollDelay(Duration.ofMillis(random.nextLong(millis * 5 / 4)))
+                    .atMost(Duration.ofMinutes(3))
+                    .until(() -> true);
             engine.kill();
 
             found.add(contentsOf(file()));
