@@ -85,7 +85,7 @@ class ClusterRightsStoriesIT extends ReservedClusterStory {
         assertThat(page("operator", "/")).doesNotContain("/start/hosts-").contains("Only members of start may");
         assertThat(page("auditor", "/")).doesNotContain("Only members of");
         assertThat(page(member("operator", "start"), "/"))
-                .containsPattern("/start/hosts-(shutdown|restart)\\?cluster=hosts")
+                .contains("/start/hosts-shutdown?cluster=hosts")
                 .doesNotContain("/start/site-");
         StoryRun run = started(SHUTDOWN);
         run.asks(PLAN).refuses("operator", "approve", "members of answer", "hosts");

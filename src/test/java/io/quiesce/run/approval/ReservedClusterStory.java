@@ -51,7 +51,7 @@ abstract class ReservedClusterStory extends SeriesStory<ScriptedCluster> {
     @BeforeEach
     @AfterEach
     void nothingIsHeldOrReported() {
-        List.of("cluster_hold", "approval_in_advance", "power_failure", "power_failure_run")
+        List.of("cluster_hold", "approval_in_advance", "power_failure", "power_failure_run", "refused_attempt")
                 .forEach(table -> jdbc.sql("delete from " + table).update());
     }
 
