@@ -149,12 +149,13 @@ class PlainStackIT {
                         .findValuesAsText("value"))
                 .containsExactly("test-plain");
 
+        int earlier = nodes.asked().size();
         String run = started();
         assertThat(rest.page("/runs/" + run)).contains("Look at a plain cluster", "test-plain", "a look");
         tasks.complete(runs.awaitTask(run, "Task_ReadIt").getId());
 
         awaitOver(run);
-        assertThat(nodes.asked())
+        assertThat(nodes.asked().stream().skip(earlier))
                 .filteredOn(asked -> asked.line().equals("uptime --plain"))
                 .extracting(asked -> asked.target().toString())
                 .containsExactly("test-plain/p2");

@@ -82,8 +82,8 @@ final class Keywords {
         }
         if (key.equals("kexalgorithms")) {
             return unless(
-                    !value.matches("((sntrup|mlkem)[^,]*,?)+"),
-                    "also a key exchange that is not post-quantum, such as curve25519-sha256");
+                    !value.matches("((sntrup|mlkem(?!768x25519))[^,]*,?)+"),
+                    "also mlkem768x25519-sha256 or curve25519-sha256");
         }
         if (key.equals("preferredauthentications")) {
             return unless(List.of(value.split(",")).contains("publickey"), "a list with publickey");

@@ -1,19 +1,15 @@
 package io.quiesce.remote.ssh;
 
-import com.hierynomus.sshj.key.KeyAlgorithm;
-import com.hierynomus.sshj.key.KeyAlgorithms;
 import io.quiesce.core.basics.Wildcards;
 import io.quiesce.inventory.SshOptions.AlgorithmKind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.DefaultConfig;
+import net.schmizz.sshj.SecurityProfile;
 import net.schmizz.sshj.common.Factory;
-import net.schmizz.sshj.common.KeyType;
-import net.schmizz.sshj.signature.SignatureRSA;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +31,7 @@ final class ClientConfigs {
 
     /**
      * Whether an algorithm list in the syntax of ssh_config allows an algorithm. A list that starts with {@code +} or
-     * {@code ^} allows all, since sshj offers the old algorithms by default.
+     * {@code ^} allows all, since the old algorithms are offered anyway.
      */
     static boolean allows(@Nullable String limit, String algorithm) {
         if (limit == null || limit.startsWith("+") || limit.startsWith("^")) {
@@ -47,7 +43,8 @@ final class ClientConfigs {
     }
 
     private static Config config(Map<AlgorithmKind, String> limits) {
-        DefaultConfig config = new DefaultConfig();
+        // storage runs on old systems, whose sshd may know only ssh-rsa and SHA-1
+        DefaultConfig config = new DefaultConfig(SecurityProfile.LEGACY);
         config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
         // HostKeyCheck does this: sshj knows no HostKeyAlias, and cannot fall back to a known plain key
         config.setVerifyHostKeyCertificates(false);
@@ -55,8 +52,7 @@ final class ClientConfigs {
                 allowed(config.getKeyExchangeFactories(), limits.get(AlgorithmKind.KEY_EXCHANGE)));
         config.setCipherFactories(allowed(config.getCipherFactories(), limits.get(AlgorithmKind.CIPHER)));
         config.setMACFactories(allowed(config.getMACFactories(), limits.get(AlgorithmKind.MAC)));
-        config.setKeyAlgorithms(
-                allowed(withRsaCertificates(config.getKeyAlgorithms()), limits.get(AlgorithmKind.HOST_KEY)));
+        config.setKeyAlgorithms(allowed(config.getKeyAlgorithms(), limits.get(AlgorithmKind.HOST_KEY)));
         // sshj logs every dropped connection as an error, but the command results already report it
         if (!LoggerFactory.getLogger("net.schmizz").isTraceEnabled()) {
             config.setLoggerFactory(new Silence());
@@ -66,23 +62,6 @@ final class ClientConfigs {
 
     private static <T> List<Factory.Named<T>> allowed(List<Factory.Named<T>> all, @Nullable String limit) {
         return all.stream().filter(one -> allows(limit, one.getName())).toList();
-    }
-
-    /** sshj knows RSA host certificates only with SHA-1, which current servers do not offer. */
-    private static List<Factory.Named<KeyAlgorithm>> withRsaCertificates(List<Factory.Named<KeyAlgorithm>> known) {
-        List<Factory.Named<KeyAlgorithm>> all = new ArrayList<>(known);
-        all.addAll(
-                Factory.Named.Util.getNames(known).indexOf("rsa-sha2-512"),
-                List.of(
-                        new KeyAlgorithms.Factory(
-                                "rsa-sha2-512-cert-v01@openssh.com",
-                                new SignatureRSA.FactoryRSASHA512(),
-                                KeyType.RSA_CERT),
-                        new KeyAlgorithms.Factory(
-                                "rsa-sha2-256-cert-v01@openssh.com",
-                                new SignatureRSA.FactoryRSASHA256(),
-                                KeyType.RSA_CERT)));
-        return all;
     }
 
     private static final class Silence implements net.schmizz.sshj.common.LoggerFactory {

@@ -31,8 +31,9 @@ final class ConnectFailures {
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
     /** sshj names the kind of algorithm, and then lists ours, the best first. */
+    /** Captures our first algorithm after the post-quantum one, which only recent servers could enable. */
     private static final Pattern NO_SETTLEMENT =
-            Pattern.compile("settlement of \\w*?(KeyExchange|HostKey|Cipher|MAC)\\w*: \\[([^,\\]]+)");
+            Pattern.compile("settlement of \\w*?(KeyExchange|HostKey|Cipher|MAC)\\w*: \\[(?:mlkem[^,]*, )?([^,\\]]+)");
 
     /** The keyword is the same in ssh_config and sshd_config. */
     private record AlgorithmSetting(AlgorithmKind kind, String keyword) {}

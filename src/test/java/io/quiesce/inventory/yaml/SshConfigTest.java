@@ -158,7 +158,7 @@ class SshConfigTest extends InventoryFolder {
     @CsvSource(delimiter = '|', textBlock = """
                     ProxyCommand sshpass -p secret ssh -W %h:%p gate | ProxyCommand
                     BindAddress 10.0.0.9 | BindAddress
-                    KexAlgorithms mlkem768x25519-sha256,sntrup761x25519-sha512 | KexAlgorithms
+                    KexAlgorithms mlkem1024nistp384-sha384,sntrup761x25519-sha512 | KexAlgorithms
                     RevokedHostKeys /revoked | RevokedHostKeys
                     CanonicalizeHostname yes | CanonicalizeHostname
                     PubkeyAuthentication no | PubkeyAuthentication

@@ -44,12 +44,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag(Part.STORIES)
@@ -562,9 +564,17 @@ final class SshCommandRunnerIT extends RealNodeContract {
         return listener.getLocalPort();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"mlkem768x25519", "dhg14"})
+    void reachesAServerWithOnlyANewOrOnlyAnOldKeyExchange(BuiltinDHFactories keyExchange) {
+        server.offerOnly(keyExchange);
+
+        assertThat(readOn("n1", "echo in")).isEqualTo(printed("in\n"));
+    }
+
     @Test
     void saysWhichAlgorithmToEnable() {
-        server.offerOnlyPostQuantumKeyExchange();
+        server.offerOnly(BuiltinDHFactories.sntrup761x25519_openssh);
 
         assertThat(runner.run(NODE, Command.readOnly(newId(), "true", PATIENT)))
                 .isInstanceOfSatisfying(NotStarted.class, not -> {

@@ -231,8 +231,8 @@ final class SshServerFixture implements AutoCloseable {
             told.getOrDefault(session.getUsername(), nobody -> {}).accept(moment);
         }
 
-        void offerOnlyPostQuantumKeyExchange() {
-            sshd.setKeyExchangeFactories(List.of(DHGServer.newFactory(BuiltinDHFactories.sntrup761x25519_openssh)));
+        void offerOnly(BuiltinDHFactories keyExchange) {
+            sshd.setKeyExchangeFactories(List.of(DHGServer.newFactory(keyExchange)));
         }
 
         void alsoShow(KeyPair key) {
