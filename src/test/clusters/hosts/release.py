@@ -14,7 +14,7 @@ def package() -> Path:
 
 
 def _build(target: Path) -> None:
-    for program, provider in {"git": "git", "javac": "default-jdk-headless", "mvn": "maven"}.items():
+    for program, provider in {"git": "git", "javac": "openjdk-25-jdk-headless", "mvn": "maven"}.items():
         if not shutil.which(program):
             raise HarnessError(f"missing: {program}, to build release {VERSION}: apt install {provider}")
     source, archive = target.with_suffix(".source"), target.with_suffix(".tar")

@@ -7,6 +7,8 @@ from .cluster import flag, is_in_dpkg
 from .judge import HostsTest
 
 LINTIAN = Image("lintian", ("lintian",))
+# The last release depends on the default Java, which is older than the one that today's needs.
+BOTH_JAVAS = Image("both-javas", ("default-jre-headless", *JAVA.packages), suite=JAVA.suite)
 JAR = "/usr/share/quiesce/quiesce.jar"
 UPGRADE = "sudo apt install ./quiesce.deb"
 
@@ -143,7 +145,7 @@ class Upgrade(HostsTest):
     def test_upgrade(self) -> None:
         """The last release has one finished run, and is patching the second host of a series."""
         self.spoil()
-        host, second = self.cluster.add_host("debian", JAVA), self.nodes[1]
+        host, second = self.cluster.add_host("debian", BOTH_JAVAS), self.nodes[1]
         self.cluster.boot()
         self.cluster.publish_update()
         quiesce = Quiesce(host)
