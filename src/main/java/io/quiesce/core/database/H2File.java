@@ -145,7 +145,7 @@ public final class H2File {
             if (original.tryLock() == null) {
                 throw new UnusableDatabaseException(file + " is in use. Stop the other server first.");
             }
-            log.info("Upgrading and compacting a copy of {}, which has {} MiB", file, original.size() >> 20);
+            log.info("Preparing the database in a copy of {}, which has {} MiB", file, original.size() >> 20);
             Path copy = folder().resolve(file.getFileName());
             try {
                 Files.createDirectory(

@@ -4,9 +4,10 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.DecisionScope;
 import io.quiesce.runbooks.questions.DecisionRule;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Refuses <i>Skip</i> after an approval has ended. The diagram would skip a step that the question was not about. */
+/** Allows only a retry or an abandon after an approval has ended. Any other answer, such as a skip or a wait, would renew the approval while it seems to be about the step. */
 @Component
 final class EndedApprovalRule implements DecisionRule {
 
@@ -17,9 +18,9 @@ final class EndedApprovalRule implements DecisionRule {
 
     @Override
     public void check(String runId, String choice, DecisionScope scope) {
-        if (choice.equals(Decision.SKIP)
+        if (!Set.of(Decision.RETRY, "abandon").contains(choice)
                 && scope.objects().stream().anyMatch(object -> object.startsWith(ApprovalInForce.OBJECT_PREFIX))) {
-            throw RequestRefused.wrong("Nothing can be skipped here. Retry to continue, or abandon the run.");
+            throw RequestRefused.wrong("The step has not failed. Retry to continue, or abandon the run.");
         }
     }
 }

@@ -64,7 +64,7 @@ class DowntimeStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(question.shows("failure").path("text").asText())
                 .contains("away for 72 h", "Answering now: db-1, db-2.", "Rebooted since the plan was made: db-2.");
         assertThat(hosts.off()).isEmpty();
-        question.refuses("operator", "skip", "Nothing can be skipped").answer("retry");
+        question.refuses("operator", "skip", "The step has not failed").answer("retry");
         run.endsAt(OFF);
         assertThat(run.decisions()).containsExactly("operator approve", "operator retry");
     }

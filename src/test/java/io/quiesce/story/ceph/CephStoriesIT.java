@@ -12,6 +12,7 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
 import io.quiesce.support.Part;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,21 @@ class CephStoriesIT extends Story<ScriptedCeph> {
 
         run.endsAt("End_ClusterIsOff");
         assertThat(run.ending()).contains("1 step");
+    }
+
+    @Test
+    void afterAnAbsenceOnlyARetryRenewsTheApproval() {
+        hosts.answer("check-no-clients", CRITICAL, "One client is left.");
+        StoryRun run = start(SHUTDOWN, Map.of("drainLimit", "PT10S")).approve();
+        run.asks(LONG_WAIT);
+
+        time.beAway(Duration.ofDays(3));
+        hosts.fix("check-no-clients");
+
+        StoryRun.Question question = run.asks("Task_ResolveFailure").because(StepFailureReason.DOWNTIME);
+        assertThat(hosts.changes()).containsExactly("run record-state", "halt ledger");
+        question.refuses("operator", "wait", "The step has not failed").answer("retry");
+        run.endsAt("End_ClusterIsOff");
     }
 
     @Test
