@@ -22,6 +22,11 @@ final class OutputFollowers {
     /** The pause between two reads, which bounds what a job can cost by printing. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /** Beyond this many jobs, the pause grows with their number, so that together they do not slow other runs. */
+    private static final double JOBS_PER_PAUSE = 8;
+
+    private static final double MAX_PAUSES = 5;
+
     /** How long a job is followed after the last poll. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -79,7 +84,8 @@ final class OutputFollowers {
             try {
                 Optional<Status> status = read();
                 while (status.filter(this::report).isPresent() && isWanted()) {
-                    Thread.sleep(PAUSE.toMillis());
+                    Thread.sleep(
+                            (long) (PAUSE.toMillis() * Math.clamp(followers.size() / JOBS_PER_PAUSE, 1, MAX_PAUSES)));
                     status = read();
                 }
                 // after trouble, the next poll must not follow at once and start a follower that meets the same

@@ -34,7 +34,7 @@ class ManyPatchesBench {
 
     private static final int PATCHES = 40;
     private static final int STREAMS = 50;
-    private static final int REPORTS = Integer.getInteger("reports", 5);
+    private static final int REPORTS = Integer.getInteger("reports", 9);
     private static final int WARM_UP = 2;
 
     private static final String CLUSTER = """
@@ -45,7 +45,7 @@ class ManyPatchesBench {
     Path directory;
 
     private final List<String> patched = names("patched", PATCHES);
-    private final List<String> onBattery = names("battery", WARM_UP + 2 * REPORTS);
+    private final List<String> onBattery = names("battery", WARM_UP + 3 * REPORTS);
     private final Map<String, Instant> reports = new LinkedHashMap<>();
     private int port;
 
@@ -59,12 +59,20 @@ class ManyPatchesBench {
                 List.of("--server.port=0", "--spring.datasource.url=" + Forked.database(directory)))) {
             port = engine.awaitPort();
             approveInAdvance();
-            onBattery.subList(0, WARM_UP + REPORTS).forEach(this::report);
+            onBattery.subList(0, WARM_UP).forEach(this::report);
+            part(onBattery, 0).forEach(this::report);
             try {
                 List<Run> patches = startPatches();
-                onBattery.subList(WARM_UP + REPORTS, onBattery.size()).forEach(this::report);
+                part(onBattery, 1).forEach(this::report);
                 timeFrontPage(patches);
                 assertThat(patches).noneMatch(Run::ended);
+                // the simulated hosts share the engine's cores, and a patch outlives its run
+                patches.forEach(run -> run.abort("operator", "bench"));
+                patches.forEach(run -> awaitSlowly(run::ended));
+                await().pollDelay(Duration.ofSeconds(20))
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> true);
+                part(onBattery, 2).forEach(this::report);
             } finally {
                 // the patches would outlive the lab
                 patched.forEach(cluster -> new LabHosts(port, cluster).reset());
@@ -72,16 +80,23 @@ class ManyPatchesBench {
         }
         List<Long> millis =
                 reports.keySet().stream().map(this::untilFirstChange).toList();
-        double alone = median(millis.subList(WARM_UP, WARM_UP + REPORTS));
-        double beside = median(millis.subList(WARM_UP + REPORTS, millis.size()));
+        double alone = median(part(millis, 0));
+        double beside = median(part(millis, 1));
+        double busyHosts = median(part(millis, 2));
         System.out.printf(
                 Locale.ROOT,
-                "from the report to the first change: %.0f ms alone, %.0f ms beside the patches, a ratio of %.2f; all: %s%n",
+                "from the report to the first change: %.0f ms alone, %.0f ms beside the runs, %.0f ms beside only their hosts; ratios %.2f and %.2f; all: %s%n",
                 alone,
                 beside,
+                busyHosts,
                 beside / alone,
+                beside / busyHosts,
                 millis);
-        assertThat(beside / alone).isLessThan(1.2);
+        assertThat(beside / busyHosts).isLessThan(1.2);
+    }
+
+    private static <T> List<T> part(List<T> all, int number) {
+        return all.subList(WARM_UP + number * REPORTS, WARM_UP + (number + 1) * REPORTS);
     }
 
     private static List<String> names(String prefix, int count) {
