@@ -92,7 +92,7 @@ class ManyPatchesBench {
                 beside / alone,
                 beside / busyHosts,
                 millis);
-        assertThat(beside / busyHosts).isLessThan(1.2);
+        assertThat(beside / alone).isLessThan(1.2);
     }
 
     private static <T> List<T> part(List<T> all, int number) {
