@@ -8,7 +8,10 @@ from plugin import Failure, last_line, listed
 
 STATUS, HOSTS, OSDS, MANAGERS, FILESYSTEMS = "status", "node ls", "osd dump", "mgr dump", "fs dump"
 PGS, RECORD, TREE, MONITORS = "pg dump pgs", "config-key dump quiesce/", "osd tree", "mon dump"
-GATEWAYS = {"rgw": "object gateway", "rgw-nfs": "NFS gateway", "tcmu-runner": "iSCSI gateway"}
+NFS = "orch ps --daemon_type nfs"
+GATEWAYS = {"rgw": "object gateway", "rgw-nfs": "NFS gateway", "tcmu-runner": "iSCSI gateway", "nvmeof": "NVMe-oF gateway"}
+# The status of a daemon in `orch ps`.
+RUNNING = 1
 NOT_JOINABLE = 1
 PING_SECONDS = 10
 MAX_HASTENED = 16
@@ -37,15 +40,17 @@ class Cluster:
                 for kind, hosts in self[HOSTS].items() for host, names in hosts.items() for name in names}
 
     def gateways(self) -> List[Tuple[str, str]]:
-        """Returns the service and the host of each gateway. Gateways of different zones do not replace each other."""
-        found = []
-        for kind, service in self[STATUS]["servicemap"]["services"].items():
-            for name, daemon in service["daemons"].items():
-                if kind in GATEWAYS and name != "summary":
-                    zone = daemon["metadata"].get("zone_name", "default")
-                    found.append((GATEWAYS[kind] + ("" if zone == "default" else f" of zone {zone}"),
-                                  daemon["metadata"]["hostname"]))
-        return found
+        """Returns the service and the host of each gateway that has registered with the manager."""
+        return [(GATEWAYS[kind] + _scope(kind, daemon["metadata"]), daemon["metadata"]["hostname"])
+                for kind, service in self[STATUS]["servicemap"]["services"].items() if kind in GATEWAYS
+                for name, daemon in service["daemons"].items() if name != "summary"]
+
+    def nfs_gateways(self) -> List[Tuple[str, str, bool]]:
+        """Returns the service and the host of each NFS gateway of cephadm, and whether it runs. These do not register."""
+        if "cephadm" not in self[STATUS]["mgrmap"]["modules"] or not any("nfs" in pool["application_metadata"] for pool in self.load(OSDS)["pools"]):
+            return []
+        return [(f"NFS gateway of {daemon.get('service_name', 'cephadm')}", self.inventory.name(daemon["hostname"]), daemon.get("status") == RUNNING)
+                for daemon in self.load(NFS)]
 
     def spellings(self, name: str) -> Set[str]:
         """Returns what Ceph calls a node. Its daemons need not agree on the domain."""
@@ -62,6 +67,9 @@ class Cluster:
     def daemons_on(self, names: Iterable[str]) -> Set[str]:
         hosts = {host for name in names for host in self.spellings(name)}
         return {daemon for daemon, host in self.placement().items() if host in hosts}
+
+    def runs_mds(self, name: str) -> bool:
+        return any(daemon.startswith("mds.") for daemon in self.daemons_on([name]))
 
     def require(self, names: Sequence[str]) -> None:
         """Ceph approves the stop of a daemon that does not exist, so a misspelt name must fail here."""
@@ -147,6 +155,14 @@ class Cluster:
         """Returns the state of each MDS that holds a rank."""
         return {f"mds.{mds['name']}": mds["state"] for mds in self.filesystems()[filesystem]["info"].values()
                 if mds["state"] != "up:standby-replay"}
+
+
+def _scope(kind: str, metadata: Mapping[str, str]) -> str:
+    """Gateways of different zones or groups do not replace each other."""
+    if kind == "nvmeof":
+        return " of group " + "/".join(filter(None, [metadata["pool_name"], metadata.get("group")]))
+    zone = metadata.get("zone_name", "default")
+    return "" if zone == "default" else f" of zone {zone}"
 
 
 def read(*queries: str, after: Sequence[Command] = ()) -> Cluster:

@@ -7,7 +7,7 @@ import copy
 import re
 import time
 from importlib import import_module
-from typing import List, Optional, Sequence
+from typing import List, Optional, Sequence, Set
 
 import copies
 import going
@@ -27,6 +27,12 @@ NEW_MANAGER_SECONDS = 15
 PEERING_SECONDS = 25
 # Each type of CRUSH bucket has its own health check, such as OSD_CHASSIS_DOWN. others_down() names the OSDs.
 BUCKET_DOWN = re.compile(r"OSD_\w+_DOWN")
+# The passing health checks that a drain can raise, by the kind of daemon that it has stopped.
+RAISED_BY = {"osd": re.compile(r"SLOW_OPS|OSD_SLOW_PING_TIME_\w+|CEPHADM_\w+"),
+             "mon": re.compile(r"SLOW_OPS|CEPHADM_\w+"),
+             "mds": re.compile(r"FS_\w+|MDS_\w+|CEPHADM_\w+")}
+# These last for seconds: PGs that merge, and a file system between its only MDS and the standby that takes over.
+BRIEF = {kinds.PEERING, "MDS_ALL_DOWN (HEALTH_ERR)"}
 
 
 def is_settling(cluster: Cluster, now: float) -> bool:
@@ -35,22 +41,23 @@ def is_settling(cluster: Cluster, now: float) -> bool:
     return age < SETTLING_SECONDS and bool(pgs.by_summary(cluster) or "MON_CLOCK_SKEW" in services.passing(cluster))
 
 
-def has_left(cluster: Cluster, hosts: Sequence[str]) -> bool:
-    """Tells whether these hosts are out of service, or on their way. A dead disk that is marked out does not count."""
-    down = cluster.monitors_down() + cluster.osds_missing()
-    prepared = [host for host, osds in record.of(cluster).hosts.items() if not osds or any(map(cluster.has_noout, osds))]
-    return bool(cluster.daemons_on(hosts).intersection(down) or set(hosts).intersection(prepared))
+def stopped_by_drain(cluster: Cluster, hosts: Sequence[str]) -> Set[str]:
+    """Returns the kinds of daemons that a recorded drain of these hosts has stopped. One that was down before does not count."""
+    before = record.of(cluster)
+    drained = [host for host in hosts if host in before.hosts]
+    down = cluster.daemons_on(drained).intersection(cluster.monitors_down() + cluster.osds_missing()).difference(before.down)
+    return {daemon.partition(".")[0] for daemon in down} | {"mds" for host in drained if host in before.with_mds and not cluster.runs_mds(host)}
 
 
 def discounted(cluster: Cluster, hosts: Sequence[str]) -> Cluster:
-    """Returns the cluster without our noout on these hosts, and without the health checks that their absence raises."""
+    """Returns the cluster without our noout on these hosts, and without the warnings that their drain can have raised."""
     view = Cluster({**cluster.answers, STATUS: copy.deepcopy(cluster[STATUS]), OSDS: copy.deepcopy(cluster[OSDS])},
                    cluster.inventory)
     for osd in (osd for host in hosts for osd in record.of(cluster).hosts.get(host, ()) if cluster.has_noout(osd)):
         view.all_osds()[osd]["state"].remove("noout")
-    passing = services.PASSING if has_left(cluster, hosts) else ()
+    raised = {code for kind in stopped_by_drain(cluster, hosts) for code in services.PASSING if RAISED_BY[kind].fullmatch(code)}
     view[STATUS]["health"]["checks"] = {code: each for code, each in cluster[STATUS]["health"]["checks"].items()
-                                        if code not in passing and not BUCKET_DOWN.fullmatch(code)}
+                                        if each["severity"] == "HEALTH_ERR" or not (code in raised or BUCKET_DOWN.fullmatch(code))}
     return view
 
 
@@ -68,7 +75,7 @@ def others_down(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
 def unrecovered(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
     """Stopped OSDs make PGs stale, peering and undersized. Only recovery is the sign of another cause then."""
     found = pgs.by_summary(cluster)
-    if not found or (has_left(cluster, hosts) and not any(state & pgs.RECOVERING for state, _ in cluster.pg_states())):
+    if not found or ("osd" in stopped_by_drain(cluster, hosts) and not any(state & pgs.RECOVERING for state, _ in cluster.pg_states())):
         return None
     missing = bool(cluster.osds_missing())
     is_brief = all(kinds.is_in_transition(state) or pgs.has_recovered(state, missing) for state, _ in cluster.pg_states())
@@ -125,7 +132,7 @@ def settled(hosts: Sequence[str]) -> Cluster:
         cluster = read(STATUS, HOSTS, OSDS, MANAGERS, FILESYSTEMS, RECORD)
         awaits_reports = time.monotonic() - begun < NEW_MANAGER_SECONDS and any(
             "unknown" in state for state, _ in cluster.pg_states())
-        if not awaits_reports and (has_left(cluster, hosts) or not is_settling(cluster, time.time())):
+        if not awaits_reports and (stopped_by_drain(cluster, hosts) or not is_settling(cluster, time.time())):
             break
         hasten_reports(cluster)
     return cluster
@@ -144,7 +151,7 @@ def main(nodes: List[str]) -> Result:
     try:
         for _ in polls(PEERING_SECONDS):
             result = ask(nodes)
-            if kinds.PEERING not in dict(result.objects):
+            if BRIEF.isdisjoint(dict(result.objects)):
                 break
         return result
     except NoQuorum:

@@ -10,8 +10,8 @@ from plugin import Failure
 
 KEY = "quiesce/before"
 FORMAT = 1
-# The scripts of 1.2 refuse a record with these fields, so they are written only if they are needed.
-OPTIONAL = ("standby_replay", "offline")
+# Written only if they are not empty.
+OPTIONAL = ("standby_replay", "offline", "with_mds")
 
 
 class Record(NamedTuple):
@@ -31,6 +31,8 @@ class Record(NamedTuple):
     # The ids of the file systems whose standby-replay Quiesce turned off, and of those that were down before.
     standby_replay: Sequence[int] = ()
     offline: Sequence[int] = ()
+    # Those of `hosts` that ran an MDS. Ceph forgets where a stopped one was.
+    with_mds: Sequence[str] = ()
 
     def exists(self) -> bool:
         return self.shutdown or bool(self.hosts)
@@ -38,6 +40,9 @@ class Record(NamedTuple):
     def covers(self, hosts: Sequence[str]) -> bool:
         """Tells whether the record describes these hosts before their stop. No hosts means the cluster."""
         return self.exists() and (self.shutdown or all(host in self.hosts for host in hosts))
+
+    def with_hosts(self, hosts: Mapping[str, Sequence[str]], with_mds: Sequence[str]) -> "Record":
+        return self._replace(hosts=hosts, with_mds=[host for host in hosts if host in with_mds])
 
     def text(self) -> str:
         fields = {name: value for name, value in self._asdict().items() if value or name not in OPTIONAL}
@@ -105,8 +110,8 @@ def renewed(cluster: Cluster) -> Record:
     return Record(epoch=cluster[OSDS]["epoch"],
                   down=[daemon for daemon in down if daemon not in ours or daemon in old.down],
                   ran=sorted(ran.union(old.ran if closed or stopped or hosts else ())),
-                  shutdown=old.shutdown, closed=closed, noout=noout, hosts=hosts,
-                  filesystems=old.filesystems, standby_replay=old.standby_replay, offline=old.offline)
+                  shutdown=old.shutdown, closed=closed, noout=noout,
+                  filesystems=old.filesystems, standby_replay=old.standby_replay, offline=old.offline).with_hosts(hosts, old.with_mds)
 
 
 def remedy(cluster: Cluster, down: Sequence[str], but: Sequence[str] = ()) -> str:

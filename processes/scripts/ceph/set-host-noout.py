@@ -19,7 +19,7 @@ def decide(cluster: Cluster, hosts: Sequence[str]) -> record.Record:
         own = cluster.daemons_on([host]).intersection(cluster.osds())
         flagged[host] = [osd for osd in cluster.all_osds()
                          if osd in flagged.get(host, ()) or (osd in own and not cluster.has_noout(osd))]
-    return before._replace(hosts=flagged)
+    return before.with_hosts(flagged, [*record.of(cluster).with_mds, *filter(cluster.runs_mds, hosts)])
 
 
 def main(hosts: List[str]) -> str:

@@ -146,18 +146,21 @@ def osds(cluster: Cluster, hosts: Sequence[str], report: Any) -> Optional[Result
 
 def standbys(cluster: Cluster, hosts: Sequence[str], mds_refusal: str) -> Result:
     own = cluster.daemons_on(hosts)
-    spellings = {host for name in hosts for host in cluster.spellings(name)}
-    gateways = cluster.gateways()
-    last = sorted({kind for kind, host in gateways if host in spellings}
-                  - {kind for kind, host in gateways if host not in spellings})
     if not cluster.managers():
         return refusal("No manager runs.", ["manager"], "", "Start a manager on another host.")
+    spellings = {host for name in hosts for host in (*cluster.spellings(name), cluster.inventory.name(name))}
+    nfs = cluster.nfs_gateways()
+    gateways = cluster.gateways() + [(kind, host) for kind, host, runs in nfs if runs]
+    last = sorted({kind for kind, host in gateways if host in spellings}
+                  - {kind for kind, host in gateways if host not in spellings})
     if own.issuperset(cluster.managers()):
         last.append("manager")
     if last:
-        return refusal(f"{listed(hosts)} {verb(len(hosts), 'runs', 'run')} the last {listed(last)}.", last, "",
-                       "Start a manager on another host." if "manager" in last
-                       else "Start another one elsewhere, or stop this one yourself if nobody needs it.")
+        found = refusal(f"{listed(hosts)} {verb(len(hosts), 'runs', 'run')} the last {listed(last)}.", last, "",
+                        "Start a manager on another host." if "manager" in last
+                        else "Start another one elsewhere, or stop this one yourself if nobody needs it.")
+        # cephadm looks at a host only every ten minutes, so the gateway of one that has rebooted may run already.
+        return found._replace(may_pass={kind for kind, host, _ in nfs if host not in spellings}.issuperset(last))
     if mds_refusal:
         broken = [f"CephFS {name}" for name, filesystem in cluster.filesystems().items()
                   if list(cluster.ranks(name).values()).count("up:active") < len(filesystem["in"])]

@@ -51,7 +51,7 @@ tolerated:
   - POOL_APP_NOT_ENABLED                  # a new pool lacks its tag
   - TELEMETRY_CHANGED                     # no reports are sent to the Ceph project
 # These usually go by themselves, and are real problems if they stay. A run waits, and asks after its timeout.
-# The drain of a host can raise each of these health checks, so none of them holds up the reboot of a drained host.
+# A warning that the daemons of a drained host can have raised does not hold up its reboot; may-stop.py says which.
 passing:
   - peering PGs                           # peering, activating, merging, being created, or not reported yet
   - PGs not recovered                     # recovering, or backfilling a missing copy

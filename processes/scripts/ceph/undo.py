@@ -73,7 +73,7 @@ def unrecorded(cluster: Cluster, hosts: Sequence[str]) -> Changes:
 def remainder(before: record.Record, hosts: Sequence[str], skipped: Sequence[str]) -> record.Record:
     """Returns what stays in the record when these hosts, or the whole cluster, are restored."""
     kept = {host: osds for host, osds in before.hosts.items() if host in skipped or (hosts and host not in hosts)}
-    left = before._replace(hosts=kept) if hosts else record.Record(before.epoch, before.down, before.ran, hosts=kept)
+    left = (before if hosts else record.Record(before.epoch, before.down, before.ran)).with_hosts(kept, before.with_mds)
     return left if left.exists() else record.Record()
 
 

@@ -89,9 +89,9 @@ class Bed(cluster.Cluster):
                 pg.update(state=state, up=left, acting=left, avail_no_missing=list(map(str, left)))
         return self.osd(*ids, up=0).pgs("active+undersized+degraded")
 
-    def with_health(self, *codes):
+    def with_health(self, *codes, severity="HEALTH_WARN"):
         self[cluster.STATUS]["health"]["checks"] = {
-            code: {"severity": "HEALTH_WARN", "summary": {"message": code}, "muted": False} for code in codes}
+            code: {"severity": severity, "summary": {"message": code}, "muted": False} for code in codes}
         return self
 
     def in_maintenance(self, host):

@@ -92,6 +92,102 @@ class WhatRemains(unittest.TestCase):
             self.assertEqual(may_stop.main(["granite"]).status, CRITICAL)
 
 
+class OwnDrain(unittest.TestCase):
+    """Only a recorded drain is discounted, and only what it can have raised."""
+
+    def drained(self, host: str, *osds: int) -> Bed:
+        bed = Bed()
+        bed.recorded(script("set-host-noout").decide(bed, [host])).noout(*osds).stopped(*osds)
+        bed[cluster.HOSTS]["mds"].pop(host, None)
+        return bed
+
+    def reported(self, bed: Bed, host: str) -> List[str]:
+        with mock.patch.object(copies, "with_pgs", lambda same: same):
+            return [name for name in names(may_stop.warnings(bed, [host])) if name != "too few MDS"]
+
+    def test_a_dead_daemon_is_no_drain(self) -> None:
+        for bed in (Bed().without_monitor("slate"), Bed().stopped(2)):
+            self.assertEqual(self.reported(bed.with_health("SLOW_OPS"), "slate"), ["SLOW_OPS"])
+        self.assertEqual(self.reported(Bed().stopped(2).pgs("peering"), "slate"), ["peering PGs"])
+
+    def test_a_daemon_that_was_dead_before_the_drain_raises_nothing(self) -> None:
+        bed = Bed().stopped(2)
+        bed.recorded(script("set-host-noout").decide(bed, ["slate"])).noout(2)
+
+        self.assertEqual(self.reported(bed.with_health("SLOW_OPS"), "slate"), ["SLOW_OPS"])
+
+    def test_an_error_is_never_discounted(self) -> None:
+        bed = self.drained("slate", 2).with_health("MDS_ALL_DOWN", severity="HEALTH_ERR")
+
+        self.assertEqual(self.reported(bed, "slate"), ["MDS_ALL_DOWN (HEALTH_ERR)"])
+
+    def test_the_error_of_a_failover_gets_some_seconds_to_pass(self) -> None:
+        answers = [may_stop.warnings(bed, ["gravel"]) for bed in (Bed().with_health("MDS_ALL_DOWN", severity="HEALTH_ERR"), Bed())]
+
+        with mock.patch.object(may_stop, "ask", side_effect=answers):
+            self.assertEqual(may_stop.main(["gravel"]).status, OK)
+
+    def test_checks_of_cephfs_are_discounted_only_for_a_host_whose_mds_has_stopped(self) -> None:
+        codes = ["FS_DEGRADED", "MDS_INSUFFICIENT_STANDBY"]
+
+        self.assertEqual(self.reported(self.drained("slate", 2).with_health(*codes), "slate"), [])
+        self.assertEqual(self.reported(self.drained("gravel", 3, 4).with_health(*codes), "gravel"), codes)
+
+    def test_no_drain_skews_a_clock_or_raises_a_check_that_a_site_has_listed(self) -> None:
+        with mock.patch.object(script("services"), "PASSING", {"MON_CLOCK_SKEW", "OSD_NEARFULL", "SLOW_OPS"}):
+            bed = self.drained("slate", 2).with_health("MON_CLOCK_SKEW", "OSD_NEARFULL", "SLOW_OPS")
+
+            self.assertEqual(self.reported(bed, "slate"), ["MON_CLOCK_SKEW", "OSD_NEARFULL"])
+
+    def test_the_record_remembers_an_mds_for_as_long_as_its_host(self) -> None:
+        bed, record = self.drained("slate", 2), script("record")
+
+        again = script("set-host-noout").decide(bed, ["slate", "gravel"])
+
+        self.assertEqual(again.with_mds, ["slate"])
+        self.assertEqual(script("undo").remainder(again, ["slate"], []).with_mds, [])
+        self.assertEqual(script("undo").remainder(again, [], ["slate"]).with_mds, ["slate"])
+        self.assertNotIn("with_mds", record.Record(hosts={"gravel": []}).text())
+
+
+class LastGateway(unittest.TestCase):
+    def with_nvme(self, **groups: str) -> Bed:
+        """The metadata is that of control/server.py in ceph-nvmeof."""
+        bed = Bed()
+        daemons = {host: {"metadata": {"hostname": host, "pool_name": "vms", "group": group, "daemon_type": "gateway"}}
+                   for host, group in groups.items()}
+        bed[cluster.STATUS]["servicemap"]["services"]["nvmeof"] = {"daemons": {"summary": "", **daemons}}
+        return bed
+
+    def with_nfs(self, *daemons: Any) -> Bed:
+        """The fields are those of DaemonDescription in Ceph's orchestrator."""
+        bed = Bed()
+        bed[cluster.STATUS]["mgrmap"]["modules"].append("cephadm")
+        bed[cluster.OSDS]["pools"][0]["application_metadata"] = {"nfs": {}}
+        bed.answers[cluster.NFS] = [{"daemon_type": "nfs", "service_name": f"nfs.{service}", "hostname": host, "status": status}
+                                    for service, host, status in daemons]
+        return bed
+
+    def test_each_group_of_nvme_gateways_keeps_one(self) -> None:
+        self.assertEqual(ask(self.with_nvme(gravel="a", slate="a"), "gravel").status, OK)
+
+        result = ask(self.with_nvme(gravel="a", slate="b"), "gravel")
+
+        self.assertEqual((result.status, names(result)), (CRITICAL, ["NVMe-oF gateway of group vms/a"]))
+
+    def test_each_nfs_service_of_cephadm_keeps_one(self) -> None:
+        self.assertEqual(ask(self.with_nfs(("home", "gravel", 1), ("home", "slate", 1)), "gravel").status, OK)
+
+        result = ask(self.with_nfs(("home", "gravel", 1), ("scans", "slate", 1)), "gravel")
+
+        self.assertEqual((result.status, names(result), result.may_pass), (CRITICAL, ["NFS gateway of nfs.home"], False))
+
+    def test_an_nfs_gateway_that_cephadm_has_not_seen_running_is_waited_for(self) -> None:
+        result = ask(self.with_nfs(("home", "gravel", 1), ("home", "slate", -1)), "gravel")
+
+        self.assertEqual((result.status, result.may_pass), (CRITICAL, True))
+
+
 class WhichHosts(unittest.TestCase):
     def test_a_client_may_go_whatever_the_cluster_lacks(self) -> None:
         self.assertEqual(ask(Bed().without_monitor("slate"), "clay").status, OK)
