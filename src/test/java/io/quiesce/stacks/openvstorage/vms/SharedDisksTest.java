@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.vms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Reading;
@@ -21,6 +22,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes list a guest each, in a real shell. The XML has the form in which virsh 9.0 prints it. */
 class SharedDisksTest {
+
+    @Test
+    void aStoredDiskWithoutAServerIsLocal() {
+        GuestDisk disk =
+                Json.read("a disk", "{\"source\": \"/srv/db.raw\", \"access\": \"EXCLUSIVE\"}", GuestDisk.class);
+
+        assertThat(disk.server()).isEmpty();
+    }
+
     private static final List<VPool> VPOOLS =
             List.of(new VPool("vp1", "/mnt/vp1", "/1.json"), new VPool("vp2", "/mnt/vp2", "/2.json"));
     private static final String VIRSH = """
