@@ -3,7 +3,7 @@
 # uses: crm.py corosync.py
 import corosync
 import crm
-from script import ARGUMENTS, EXPECTED, OK, WARNING, call, finish
+from script import ARGUMENTS, EXPECTED, OK, WARNING, finish
 
 if ARGUMENTS[:1] != ["shutdown"]:
     finish(OK, "The cluster keeps running.")
@@ -25,12 +25,4 @@ if not fences or len(cluster.nodes) == 1:
 if absent:
     finish(WARNING, f"At the restart Pacemaker will fence {', '.join(absent)}, which may power it on. No resource starts until that has succeeded.",
            *objects, "advice: If such a node is off and its fence device is dead, confirm that after the restart with stonith_admin --confirm.")
-
-needs_all = all(map(cluster.is_online, cluster.nodes)) and quorum.total - min(quorum.votes_by_id.values(), default=0) < quorum.needed
-if (waits or needs_all) and not ignores_quorum:
-    finish(OK, "Corosync waits for all nodes, so a slow one is not fenced.")
-if call("systemctl", "is-enabled", "pacemaker").stdout.strip() == "disabled":
-    finish(OK, "Pacemaker does not start at boot. Quiesce starts it once all hosts are up.")
-remedy = "Set wait_for_all: 1 in the quorum section of corosync.conf on every node" + (", and do not use no-quorum-policy=ignore" if ignores_quorum else "")
-finish(WARNING, "At the restart, a node that boots more slowly than the others will be fenced.", "object: startup fencing",
-       f"advice: {remedy}. Or keep Pacemaker from starting at boot, with systemctl disable pacemaker.")
+finish(OK, "The restart starts Pacemaker once all nodes are up, so a slow one is not fenced.")

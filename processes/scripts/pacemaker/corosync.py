@@ -6,6 +6,11 @@ from typing import Dict
 from script import UNKNOWN, call, finish
 
 
+def has_pacemaker() -> bool:
+    """Whether Pacemaker's controller runs on any node that Corosync sees."""
+    return re.search(r"(?m)^crmd\b", call("corosync-cpgtool").stdout) is not None
+
+
 class Quorum:
     def __init__(self) -> None:
         # The exit code says whether there is a quorum, and its meaning differs between versions.
@@ -17,6 +22,10 @@ class Quorum:
         self.flags = " ".join(re.findall(r"(?m)^Flags:(.*)", answer.stdout)).split()
         self.members = answer.stdout.partition("Nodeid")[2].partition("\n")[2]
         self.votes_by_id: Dict[str, int] = {node: int(votes) for node, votes in re.findall(r"(?m)^ *(\d+) +(\d+) ", self.members)}
+
+    def count_nodes(self) -> int:
+        """A quorum device is listed with the id 0."""
+        return len(self.votes_by_id.keys() - {"0"})
 
     def will_wait_for_all(self) -> bool:
         """At the next start. The file counts, because it may have changed since Corosync has read it."""

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-# Checks that the nodes are online, and that Pacemaker has started their resources.
-# uses: crm.py
+# Checks that the nodes are online, that Pacemaker has started their resources, and that DRBD has caught up.
+# uses: crm.py drbd.py
 from typing import List
 
 import crm
+import drbd
 from script import ARGUMENTS, OK, WARNING, eventually, finish
 
 
@@ -16,7 +17,8 @@ def left() -> List[str]:
     return ([f"{name} is offline" for name in names if not cluster.is_online(name)]
             or [failure for failure in cluster.failures() if failure.split()[-1] in names]
             or cluster.unsettled()
-            or [crm.outage(service) for service in sorted(cluster.down() & primaries)])
+            or [crm.outage(service) for service in sorted(cluster.down() & primaries)]
+            or drbd.not_current(cluster))
 
 
 problems = [] if eventually(lambda: not left(), 20) else left()

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-# Checks that the other nodes keep the quorum, and can run the resources.
-# uses: crm.py corosync.py
+# Checks that the other nodes keep the quorum and a current copy of DRBD's data, and can run the resources.
+# uses: crm.py corosync.py drbd.py
 import corosync
 import crm
+import drbd
 from script import ARGUMENTS, CRITICAL, OK, UNKNOWN, WARNING, finish
 
 cluster = crm.cluster()
@@ -36,6 +37,7 @@ if not staying:
     finish(CRITICAL, f"Without {going}, no node could run resources.",
            *[f"object: {name}: {'in standby or maintenance mode' if cluster.is_online(name) else 'offline'}" for name in others],
            "advice: Return another node to service first, or shut the whole cluster down.")
+drbd.require_current_copies(cluster, names)
 after = cluster.without(names)
 stuck = cluster.unmanaged(names) or [f"{resource.get('id')} (its stop is blocked)" for name in names for resource in after.resources(name)]
 if stuck:

@@ -16,8 +16,8 @@ preflight:
     ask: first
   - name: Cold boot
     script: cold-boot.py
-    ask: every
-# A run waits for this, and asks after its timeout. It also waits while no other copy can be promoted yet, which is a refusal.
+    ask: first
+# A run waits for this, and asks after its timeout. It also waits while no other copy can be promoted, or DRBD synchronises the last one.
 passing:
   - Pacemaker is still starting or moving resources  # a transition ends within its operations' timeouts
 # Nothing is tolerated. Anything else needs an approver's consent: an offline node costs a vote, a stopped resource is an outage,

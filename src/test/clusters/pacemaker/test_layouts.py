@@ -8,7 +8,7 @@ from .cluster import Layout, Ledger
 from .judge import Judge
 
 CATCH_UP_SECONDS = 60
-SLOW_BOOT_SECONDS = 100
+SLOW_BOOT_SECONDS = 120
 
 
 class Promotable(MeadowTest):
@@ -77,11 +77,9 @@ class Trouble(MeadowTest):
         judge.in_service([])
 
     def test_slow_node_is_not_fenced(self) -> None:
-        """The operator does what the plan advises, and nothing else."""
+        """Its SSH answers long before its Corosync, and the cluster has no wait_for_all."""
         self.spoil()
         witness.start_late(self.cluster.nodes[-1], "corosync", "pacemaker", seconds=SLOW_BOOT_SECONDS)
-        if self.shutdown_warns_of("wait_for_all: 1"):
-            self.cluster.configure_corosync("wait_for_all: 1")
         self.assertFalse(self.shutdown_warns_of("fenced"))
 
         judge = Judge(self.cluster)
@@ -96,7 +94,7 @@ class NotAtBoot(MeadowTest):
         self.judge_roll(self.roll)
 
     def test_shutdown_and_restart(self) -> None:
-        """The plan's other remedy for a slow node, whose whole boot is late."""
+        """The unit stays disabled, and the whole boot of one node is late."""
         self.spoil()
         witness.start_late(self.cluster.nodes[-1], "ssh", "corosync", "pacemaker", seconds=SLOW_BOOT_SECONDS)
         self.judge_off_and_on(self)

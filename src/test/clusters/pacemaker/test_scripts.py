@@ -35,12 +35,11 @@ class GroupScripts(ScriptTest):
 
     def test_whole(self) -> None:
         judge = Judge(self.cluster)
-        self.script("cold-boot shutdown", WARNING, "whole")
-        for command in "status", "last", "layout shutdown", "requirements shutdown", "may-stop clover", "close":
+        for command in "cold-boot shutdown", "status", "last", "layout shutdown", "requirements shutdown", "may-stop clover", "close":
             self.script(command, OK, "whole")
         self.assertEqual(self.cluster.holders(), [])
         self.script("status", CRITICAL, "closed")
-        for command in "start clover", "open", "healthy clover":
+        for command in "stop clover", "start clover", "open", "healthy clover":
             self.script(command, OK, "closed")
         judge.in_service([])
 

@@ -5,9 +5,10 @@ Each begins with the recorded CIB of the real cluster. Corosync's and systemd's 
 import tempfile
 import xml.etree.ElementTree as xml
 from pathlib import Path
-from subprocess import run
+from subprocess import CompletedProcess, run
+from unittest import mock
 
-from replay import CRITICAL, FAILED, NODES, OK, REPOSITORY, UNKNOWN, WARNING, Replay
+from replay import CRITICAL, FAILED, NODES, NOT_HERE, OK, REPOSITORY, UNKNOWN, WARNING, Replay
 
 TOOLS = REPOSITORY / "target/pacemaker"
 OTHERS = ("daisy", "thyme")
@@ -247,3 +248,69 @@ class UntestedLayouts(CibFile):
         self.assertEqual(self.check("layout reboot clover", WARNING, NODES="clover 10.77.0.11"), [
             "Pacemaker 3.0", "guest nodes", "bundles", "globally unique clones", "DRBD", "DLM", "SBD", "shutdown-lock",
             "a no-quorum-policy other than stop", "cluster nodes that are not in the inventory"])
+
+
+class Drbd(CibFile):
+    """DRBD needs a kernel module, so its status is written after the format strings of drbd-utils 9. clover is the primary."""
+
+    NINE = """r0 node-id:1 role:{role} suspended:no force-io-failures:no
+  volume:0 minor:0 disk:{disk} backing_dev:/dev/sdb quorum:yes open:no
+      blocked:no
+  clover.example.org node-id:0 connection:{connection} role:{peer_role} tls:no
+      congested:no ap-in-flight:0 rs-in-flight:0
+    volume:0 replication:{replication} peer-disk:{peer_disk}
+        resync-suspended:no
+
+"""
+    EIGHT = """r0 role:{role} suspended:no
+  volume:0 minor:0 disk:{disk} blocked:no
+  peer connection:{connection} role:{peer_role} congested:no
+    volume:0 replication:{replication} peer-disk:{peer_disk}
+        resync-suspended:no
+
+"""
+    IN_SYNC = dict(role="Secondary", disk="UpToDate", connection="Connected", peer_role="Primary", replication="Established", peer_disk="UpToDate")
+    SYNCING = dict(IN_SYNC, disk="Inconsistent", replication="SyncTarget")
+    CUT_OFF = dict(IN_SYNC, connection="Connecting", peer_role="Unknown", replication="Off", peer_disk="DUnknown")
+
+    def setUp(self):
+        super().setUp()
+        self.add("resources", clone("disk-clone", '<primitive id="disk" class="ocf" provider="linbit" type="drbd"><instance_attributes id="disk-set">'
+                                    '<nvpair id="disk-name" name="drbd_resource" value="r0"/></instance_attributes></primitive>', "promotable"))
+        self.ban("disk-clone", ["thyme"])
+        self.option("master-disk", 10000, "clover")
+        self.option("master-disk", 10, "daisy")
+        self.settle()
+        self.status = None
+        self.enterContext(mock.patch("os.path.exists", lambda path: self.status is not None if path == "/proc/drbd" else Path(path).exists()))
+
+    def answer(self, words, stdin):
+        return CompletedProcess(words, 0, self.status, "") if words[0] == "drbdsetup" else super().answer(words, stdin)
+
+    def on_daisy(self, state, command, code, *says):
+        for layout in self.NINE, self.EIGHT:
+            self.status = layout.format(**state)
+            self.check(command, code, *says, NODE="daisy")
+
+    def test_the_last_current_copy_stays_although_pacemaker_could_promote_the_other(self):
+        self.on_daisy(self.IN_SYNC, "may-stop clover", OK)
+        self.on_daisy(self.SYNCING, "may-stop clover", CRITICAL, "DRBD r0 has no current copy: daisy is Inconsistent", "wait: yes")
+
+    def test_a_secondary_that_is_cut_off_is_no_current_copy(self):
+        self.on_daisy(self.CUT_OFF, "may-stop clover", CRITICAL, "not connected to the primary")
+
+    def test_after_the_drain_the_new_primary_is_enough_unless_its_disk_fails(self):
+        self.on_daisy(self.IN_SYNC, "drain clover", OK)
+        self.settle()
+        self.on_daisy(dict(self.CUT_OFF, role="Primary"), "may-stop clover", OK)
+        self.on_daisy(dict(self.CUT_OFF, role="Primary", disk="Diskless"), "may-stop clover", CRITICAL, "daisy is Diskless")
+        self.assertNotIn("wait: yes", self.output)
+
+    def test_a_node_without_drbd_leaves_the_answer_to_another(self):
+        self.check("may-stop clover", NOT_HERE, NODE="thyme")
+
+    def test_a_node_is_healthy_only_when_it_has_caught_up(self):
+        self.on_daisy(self.SYNCING, "healthy daisy", WARNING, "DRBD r0 is Inconsistent")
+        self.on_daisy(self.CUT_OFF, "healthy daisy", WARNING, "not connected")
+        self.on_daisy(self.IN_SYNC, "healthy daisy", OK)
+        self.on_daisy(dict(self.IN_SYNC, disk="Diskless client:yes"), "healthy daisy", OK)

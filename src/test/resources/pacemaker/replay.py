@@ -89,7 +89,7 @@ class Replay(unittest.TestCase):
         return re.findall(r"(?m)^object: (.+)", self.output)
 
     def _run(self, words, **options):
-        if words[0] == "crm_attribute" or words[:2] == ("systemctl", "start"):
+        if words[0] == "crm_attribute" or (words[0] == "systemctl" and words[1] in ("start", "enable", "disable")):
             self.changes.append(" ".join(word for word in words[1:] if word not in ("--type", "--node", "--name", "--update")))
         return self.answer(words, options["input"])
 

@@ -170,7 +170,7 @@ class ShutdownAndRestart(Replay):
     def test_the_restart_starts_pacemaker_and_then_the_resources(self):
         self.given("closed.start", "closed.open")
         self.check("start clover", OK)
-        self.assertEqual(self.changes, ["start pacemaker"])
+        self.assertEqual(self.changes, ["start corosync", "start pacemaker", "enable pacemaker"])
         self.check("open", OK)
         self.assertEqual(self.changes, ["crm_config stop-all-resources --delete", "crm_config quiesce-stop-all-resources --delete"])
 
@@ -198,19 +198,40 @@ class Preflight(Replay):
         self.given("unclean.requirements")
         self.check("requirements shutdown", WARNING, "thyme is unclean")
 
-    def test_a_slow_node_would_be_fenced_unless_corosync_waits(self):
-        for option, code in (("", WARNING), ("wait_for_all: 1", OK), ("# wait_for_all: 1", WARNING), ("two_node: 1", OK),
-                             ("two_node: 1\nwait_for_all: 0", WARNING), ("device {\nnet {\nhost: q\n}\n}\nwait_for_all: 1", OK)):
-            with self.subTest(option):
-                self.given("whole.cold-boot")
-                self.edit("cat", "corosync_votequorum", f"corosync_votequorum\n{option}")
-                self.check("cold-boot shutdown", code, "advice: Set wait_for_all: 1" if code else "waits")
-                self.check("cold-boot reboot clover", OK)
-
-    def test_nobody_is_fenced_if_pacemaker_does_not_start_at_boot(self):
+    def test_a_slow_node_is_no_reason_for_a_warning(self):
         self.given("whole.cold-boot")
-        self.edit("systemctl", "enabled", "disabled")
-        self.check("cold-boot shutdown", OK)
+        self.check("cold-boot shutdown", OK, "a slow one is not fenced")
+
+    def test_the_shutdown_disables_pacemaker_unless_the_operator_has(self):
+        self.given("closed.stop")
+        self.check("stop clover", OK)
+        self.assertEqual(self.changes, ["disable pacemaker"])
+
+        self.edit("systemctl is-enabled", "enabled", "disabled")
+        self.check("stop clover", OK)
+        self.assertEqual(self.changes, [])
+
+    def test_a_unit_that_cannot_be_disabled_holds_up_no_shutdown_on_battery(self):
+        self.given("closed.stop")
+        self.fails("systemctl disable", 1, "Failed to disable unit: Read-only file system")
+        self.check("stop clover", FAILED, "Read-only file system")
+        self.check("stop clover", OK, ON_BATTERY="yes")
+
+    def test_the_first_pacemaker_starts_only_when_corosync_sees_all_nodes(self):
+        self.given("closed.start", "one-off.may-stop")
+        self.edit("corosync-cpgtool", "crmd", "other")
+        self.check("start clover", FAILED, "only 2 of 3 nodes")
+        self.assertEqual(self.changes, ["start corosync"])
+
+        self.check("start clover", OK, SKIPPED="thyme")
+
+    def test_corosync_s_file_says_whether_the_restart_waits_for_a_node_that_is_left_out(self):
+        for option, waits in (("", False), ("# wait_for_all: 1", False), ("two_node: 1", True), ("two_node: 1\nwait_for_all: 0", False),
+                              ("device {\nnet {\nhost: q\n}\n}\nwait_for_all: 1", True)):
+            with self.subTest(option):
+                self.given("unclean.cold-boot")
+                self.edit("cat", "corosync_votequorum", f"corosync_votequorum\n{option}")
+                self.check("cold-boot shutdown", WARNING, "because of wait_for_all" if waits else "will fence", SKIPPED="thyme")
 
     def test_a_node_that_is_left_out_will_be_fenced_or_waited_for(self):
         self.given("unclean.cold-boot")
