@@ -7,7 +7,7 @@ import postgresql
 from seed_files import fresh_root, write
 
 KERNEL = ("6.1.0-28-amd64", "#1 SMP PREEMPT_DYNAMIC Debian 6.1.119-1 (2024-11-22)")
-PRETENDED = "df findmnt mountpoint ps pgrep pidof kill ss netstat service shutdown reboot apt-get dpkg-query sudo systemctl journalctl python3".split()
+PRETENDED = "df findmnt mountpoint ps pgrep pidof kill ss netstat service shutdown reboot apt-get apt-config dpkg-deb dpkg-query sudo systemctl journalctl python3".split()
 
 
 def pretended_names(node):

@@ -15,7 +15,7 @@ GIB = 1024 * MIB
 NAMESPACE = uuid.UUID("6f0f4a52-3a7e-4a55-9b7e-0c3a3f1d2b10")
 # Pretended programs: (names, the kinds of node that have them).
 PRETENDED = (
-    ("df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo dpkg-query apt-get", lambda node: True),
+    ("df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo dpkg-query dpkg-deb apt-get apt-config", lambda node: True),
     ("python2.7 python2 python", lambda node: True),
     ("initctl status start stop restart reload", lambda node: node["init"] == "upstart"),
     ("systemctl journalctl", lambda node: node["init"] == "systemd"),

@@ -1,4 +1,4 @@
-"""apt-get update, upgrade and dist-upgrade. An upgrade finds a newer kernel, unless one waits for its boot already.
+"""apt-get update, upgrade and dist-upgrade, and what a download asks of apt-config and dpkg-deb. An upgrade finds a newer kernel, unless one waits for its boot already.
 
 The kernel's release lies in /boot/next-release until the lab boots the node; then it moves to /boot/release, which uname prints.
 """
@@ -16,13 +16,17 @@ NOISE = "dpkg: warning: files list file for package 'ledger' missing; assuming p
 
 
 def main(program, arguments):
+    if program == "apt-config":
+        return print_cache(arguments)
+    if program == "dpkg-deb":
+        return list_kernel(arguments)
     words = [argument for argument in arguments if not argument.startswith("-") and "::" not in argument]
     if words not in (["update"], ["upgrade"], ["dist-upgrade"]):
         return fail("E: the lab knows only update, upgrade and dist-upgrade\n", 100)
     if "-s" in arguments:
         return simulate()
     if "--print-uris" in arguments:
-        return print_growth()
+        return print_uris()
     if words == ["update"] or "--download-only" in arguments:
         return fetch()
     if node_state.fault("patch-fails") is not None:
@@ -39,8 +43,26 @@ def fetch() -> int:
     return 0
 
 
-def print_growth() -> int:
-    print("After this operation, %s of additional disk space will be used." % ("0 B" if os.path.exists(NEXT_RELEASE) else "409 MB"))
+def print_uris() -> int:
+    if not os.path.exists(NEXT_RELEASE):
+        name = "linux-image-%s_6.1.123-1_amd64.deb" % newer_release()
+        print("'http://mirror.example.org/debian/pool/main/l/linux-signed-amd64/%s' %s 69046040 " % (name, name))
+    return 0
+
+
+def print_cache(arguments: list) -> int:
+    if arguments[::2] != ["shell", "Dir::Cache::Archives/d"]:
+        return fail("E: the lab knows only: shell NAME Dir::Cache::Archives/d\n", 100)
+    print("%s='/var/cache/apt/archives/'" % arguments[1])
+    return 0
+
+
+def list_kernel(arguments: list) -> int:
+    """One file stands for all modules."""
+    if arguments[:1] != ["-c"] or "/linux-image-" not in arguments[-1]:
+        return fail("dpkg-deb: error: the lab knows only -c for a kernel\n", 2)
+    for size, path in ((8193984, "boot/vmlinuz-%s"), (400000000, "lib/modules/%s/kernel/drivers.ko")):
+        print("-rw-r--r-- root/root %9d 2025-01-02 13:31 ./%s" % (size, path % newer_release()))
     return 0
 
 

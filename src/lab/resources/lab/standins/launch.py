@@ -16,6 +16,7 @@ MODULES = {
     "mount": "cfs", "umount": "cfs", "vxumount": "cfs", "exportfs": "cfs", "losetup": "cfs",
     "ss": "sockets", "netstat": "sockets", "rabbitmq-diagnostics": "rabbitmqctl", "dpkg-query": "dpkg_query",
     "rbd": "ceph", "getent": "host_tools", "su": "runuser", "reboot": "shutdown", "apt-get": "apt_get",
+    "apt-config": "apt_get", "dpkg-deb": "apt_get",
     "rpm": "rpm", "yum": "yum", "needs-restarting": "yum",
     "psql": "postgresql", "pg_lsclusters": "postgresql", "pg_isready": "postgresql", "pg_controldata": "postgresql",
 }

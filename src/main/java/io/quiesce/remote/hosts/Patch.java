@@ -1,6 +1,7 @@
 package io.quiesce.remote.hosts;
 
 import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLine;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
@@ -17,10 +18,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The commands that patch a node, and that keep the packages of its stack out of the patch. */
+/** The commands that patch a node, and that keep the patch to what its plan says. */
 @Sends(value = "dpkg-query -W", source = "dpkg 1.21, dpkg-query(1)", seen = "1.21")
 @Sends(value = "rpm -qa", source = "rpm 4.18, rpm(8)", seen = "4.18")
-@Sends(value = "df -Pk", source = "POSIX", seen = "9.1")
 public final class Patch {
 
     /** The exit code of a patch in which the script of an RPM package has failed, as in zypper(8). No later patch repeats that script. */
@@ -54,43 +54,60 @@ public final class Patch {
             }
             """.formatted(SCRIPT_FAILED);
 
-    private static final String SPARE_STACK = """
-            spare_stack() {
-              touched=$(would_change) || exit
+    // A package that goes has only been renamed if one that arrives provides its name.
+    private static final String EFFECTS = """
+            touched() { printf '%s\\n' "$changes" | awk '{ sub(/:.*/, "", $2) } NF && !seen[$2]++ { print $2 }' | of_stack; }
+            losses() {
+              for name in $(printf '%s\\n' "$changes" | awk '{ sign[$2] = sign[$2] $1 } END { for (name in sign) if (sign[name] !~ /[+]/) print name }'); do
+                is_automatic "$name" || { printf '%s\\n' "$changes"; providers "$name"; } |
+                  awk -v name="$name" '$1 == "+" { sub(/:.*/, "", $2); arrives[$2] } NF == 1 { sub(/:.*/, ""); if ($1 in arrives) name = "" }
+                    END { if (name) print name }'
+              done
+            }
+            """;
+
+    private static final String GUARD = """
+            guard() {
+              changes=$(dry_run) || exit
+              touched=$(touched)
               if [ -n "$touched" ]; then
                 echo "nothing more is installed, since the patch would change packages of the stack:" $touched >&2; exit 78
               fi
+              lost=$(losses | unapproved)
+              if [ -n "$lost" ]; then
+                echo "nothing more is installed, since the patch would remove packages that were installed by hand:" $lost \\
+                  "(hold them, or abandon this run and approve their removal in a new plan)" >&2; exit 78
+              fi
             }
+            """;
+
+    private static final String PREVIEW = """
+            echo "$manager"
+            changes=$(dry_run) || exit
+            [ -z "$changes" ] || echo pending
+            touched | awk '{ print "stack", $0 }'
+            losses | awk '{ print "lost", $0 }'
             """;
 
     // zypper exits with 102 if a reboot is due, and with 103 if it has updated itself and must run again
     private static final String APPLY = """
             for round in 1 2 3; do
-              spare_stack
+              guard
               watched_upgrade; code=$?
               case $manager$code in zypper102) exit 0 ;; zypper103) ;; *) break ;; esac
             done
             exit $code # of the patch
             """;
 
-    // Sizes are in KiB. A new kernel and its initramfs are taken to be as large as the running ones.
-    private static final String HAS_ROOM = """
-            fits() {
-              free=$(df -Pk "$1" 2>/dev/null | awk 'NR == 2 { print $4 }')
-              case $free in ''|*[!0-9]*) echo "the free space in $1 is unknown" >&2; return 0 ;; esac
-              [ "$free" -ge "$2" ] && return
-              echo "$1 has $((free / 1024)) MiB free, and the patch needs about $(($2 / 1024 + 1)) MiB there" >&2; return 1
-            }
-            has_room() {
-              fits /usr "${1:-0}" || return
-              dry_run | awk '/^(linux-image-[0-9]|kernel-default$)/ { found = 1 } END { exit !found }' || return 0
-              kernel=$(uname -r)
-              bytes=$(for file in vmlinuz vmlinux initrd.img initrd; do cat "/boot/$file-$kernel" 2>/dev/null; done | wc -c)
-              fits /boot $((bytes / 1024))
-            }
-            """;
-
     private static final String REFRESH = "refresh || exit\n";
+
+    // the package lists take space too
+    private static final String DOWNLOAD = """
+            echo "lists 0 0 $cache" | fits || exit
+            refresh || exit
+            guard
+            [ -z "$changes" ] || download
+            """;
 
     private static final String LIST = """
             case $(cat /etc/os-release 2>/dev/null) in *rhel*|*fedora*|*centos*|*suse*) ;; *)
@@ -110,34 +127,44 @@ public final class Patch {
      * What {@code patch: auto} would do on a node.
      *
      * @param manager empty if the node has none that is known
-     * @param touched the packages of the stack that would change or go
+     * @param dryRun not read if the dry run has failed
      */
-    public record Preview(Optional<PackageManager> manager, Reading<List<String>> touched) {}
+    public record Preview(Optional<PackageManager> manager, Reading<DryRun> dryRun) {}
+
+    /**
+     * @param isEmpty whether there is nothing to install or remove
+     * @param touched the packages of the stack that would change or go
+     * @param lost the packages that were installed by hand, and that would go without a successor
+     */
+    public record DryRun(boolean isEmpty, List<String> touched, List<String> lost) {}
+
+    /**
+     * What a dry run must show before {@code patch: auto} fetches or installs anything.
+     *
+     * @param stackPackages patterns for the packages that must not change
+     * @param removable the packages that may go although they were installed by hand
+     */
+    public record Limits(List<String> stackPackages, List<String> removable) {}
 
     /**
      * Returns the change that patches a node. A user's own line runs as it is, in the locale of the host.
      *
-     * @param packages patterns for the packages of the stack. With {@code auto}, a dry run must show them untouched
      * @param isDownloaded whether {@link #download} has just refreshed the package lists
      */
-    public static Command command(String line, List<String> packages, Duration timeout, boolean isDownloaded) {
+    public static Command command(String line, Limits limits, Duration timeout, boolean isDownloaded) {
         Duration poll = Collections.min(List.of(timeout, POLL));
         Command patch = line.equals(RebootSettings.AUTO)
-                ? Command.change(
-                        ID,
-                        functions(packages) + SPARE_STACK + WATCHED_UPGRADE + (isDownloaded ? "" : REFRESH) + APPLY,
-                        poll)
+                ? Command.change(ID, guarded(limits) + WATCHED_UPGRADE + (isDownloaded ? "" : REFRESH) + APPLY, poll)
                 : Command.change(ID, line, poll).inHostLocale();
         return patch.polled().describedAs("Patch the host");
     }
 
     /**
      * Returns the change that prepares {@code patch: auto} on a node in service. It fetches the package lists and the
-     * packages, and fails if the patch would change a package of the stack or run out of space.
+     * packages, and fails if the patch would exceed its limits or run out of space.
      */
-    public static Command download(List<String> packages, Duration timeout) {
-        String script = functions(packages) + SPARE_STACK + HAS_ROOM + PackageManager.downloadFunction() + REFRESH
-                + "spare_stack\ndownload\n";
+    public static Command download(Limits limits, Duration timeout) {
+        String script = guarded(limits) + PackageManager.downloadFunctions() + FreeSpace.FUNCTIONS + DOWNLOAD;
         return Command.change(Command.DOWNLOAD, script, Collections.min(List.of(timeout, POLL)))
                 .polled()
                 .describedAs("Download the patch");
@@ -152,7 +179,7 @@ public final class Patch {
 
     /** Does a dry run of the patch. It does not refresh the package lists, because planning must change nothing. */
     public static Reading<Preview> preview(Target target, List<String> packages, CommandRunner runner) {
-        String script = functions(packages) + "echo \"$manager\"; would_change\n";
+        String script = functions(packages) + PREVIEW;
         return Reading.of(
                 runner.runProbe(
                         target,
@@ -168,7 +195,15 @@ public final class Patch {
         }
         return new Reading.Read<>(new Preview(
                 manager,
-                linesOf(exited).map(all -> all.stream().skip(1).distinct().toList())));
+                linesOf(exited)
+                        .map(all -> new DryRun(!all.contains("pending"), after("stack ", all), after("lost ", all)))));
+    }
+
+    private static List<String> after(String prefix, List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .toList();
     }
 
     /** Returns the installed packages that match the patterns, each as its name, a blank and its version. */
@@ -206,19 +241,25 @@ public final class Patch {
     }
 
     private static String functions(List<String> packages) {
-        return PackageManager.patchFunctions()
-                + (packages.isEmpty()
-                        ? "would_change() { :; }\n"
-                        : filter(packages)
-                                + "would_change() { all=$(dry_run) && printf '%s\\n' \"$all\" | of_stack; }\n");
+        return PackageManager.patchFunctions() + filter(packages) + EFFECTS;
+    }
+
+    private static String guarded(Limits limits) {
+        String removable = limits.removable().stream()
+                .map(name -> "|" + CommandLine.quote(name))
+                .collect(Collectors.joining());
+        return functions(limits.stackPackages())
+                + "unapproved() { while read -r name; do case $name in ''%s) ;; *) echo \"$name\" ;; esac; done; }\n"
+                        .formatted(removable)
+                + GUARD;
     }
 
     /** Defines a function that keeps the lines whose first word matches. Only the wildcards stay unquoted. */
     private static String filter(List<String> packages) {
         String patterns = packages.stream()
-                .map(pattern -> "'" + pattern.replace("'", "'\\''").replaceAll("[*?]", "'$0'") + "'")
-                .collect(Collectors.joining("|"));
-        return "of_stack() { while read -r line; do case ${line%% *} in '') ;; " + patterns
+                .map(pattern -> "|'" + pattern.replace("'", "'\\''").replaceAll("[*?]", "'$0'") + "'")
+                .collect(Collectors.joining());
+        return "of_stack() { while read -r line; do case ${line%% *} in '') ;; ''" + patterns
                 + ") printf '%s\\n' \"$line\" ;; esac; done; }\n";
     }
 }

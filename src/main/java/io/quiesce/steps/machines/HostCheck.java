@@ -203,7 +203,7 @@ public final class HostCheck {
         going.addAll(rebooting);
         findings.addAll(openChanges.findings(context, answering, going));
         findings.addAll(mayStop.preflight(context, findings, leaving));
-        warnings.noteForPlan(context).ifPresent(findings::add);
+        findings.addAll(warnings.findingsForPlan(context));
         return ApplicationFindings.joined(findings);
     }
 

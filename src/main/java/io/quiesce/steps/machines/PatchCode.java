@@ -19,6 +19,9 @@ public enum PatchCode implements FindingCode {
             "The patch would change or remove packages of the stack: {packages}. Hold them, or upgrade the stack by its"
                     + " own procedure first.",
             "packages"),
+    REMOVES(
+            "The patch would remove {package}, which was installed by hand. To keep it, hold it before you start.",
+            "package"),
     NOT_TRIED("The dry run of the patch failed: {reason}. That is repeated before anything is installed.", "reason"),
     PACKAGES_UNKNOWN("The installed packages of the stack cannot be listed: {reason}.", "reason"),
     INVERTED_NEEDED(

@@ -12,6 +12,7 @@ import io.quiesce.run.step.StepContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** The pre-flight check of the nodes that a run patches. Stores the versions of their stack's packages. */
@@ -63,12 +64,17 @@ final class PlannedPatches {
         }
         Finding command = Finding.informs(
                 node, PatchCode.AUTO_COMMAND, preview.manager().get().patchLine());
-        if (preview.touched() instanceof Reading.NotRead<List<String>> unknown) {
+        if (preview.dryRun() instanceof Reading.NotRead<Patch.DryRun> unknown) {
             return List.of(command, Finding.informs(node, PatchCode.NOT_TRIED, unknown.why()));
         }
-        List<String> touched = preview.touched().orElseThrow();
-        return touched.isEmpty()
-                ? List.of(command)
-                : List.of(command, Finding.blocks(node, PatchCode.TOUCHES_STACK, touched));
+        Patch.DryRun dryRun = preview.dryRun().orElseThrow();
+        if (!dryRun.touched().isEmpty()) {
+            return List.of(command, Finding.blocks(node, PatchCode.TOUCHES_STACK, dryRun.touched()));
+        }
+        // one finding each, so that consent still covers a later plan that removes fewer
+        return Stream.concat(
+                        Stream.of(command),
+                        dryRun.lost().stream().map(name -> Finding.needsConsent(node, PatchCode.REMOVES, name)))
+                .toList();
     }
 }

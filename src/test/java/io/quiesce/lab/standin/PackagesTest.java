@@ -2,12 +2,14 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.remote.hosts.RebootNeed;
 import io.quiesce.support.Part;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,11 +57,27 @@ class PackagesTest {
                 .hasSize(1);
         assertThat(Patch.preview(cephHost, List.of("linux-*"), ceph)
                         .orElseThrow()
-                        .touched()
-                        .orElseThrow())
+                        .dryRun()
+                        .orElseThrow()
+                        .touched())
                 .hasSize(1);
         assertThat(RebootNeed.ask(cephHost, "auto", ceph).orElseThrow().isNeeded())
                 .isFalse();
+    }
+
+    @Test
+    void aDownloadMeasuresTheKernel() {
+        CommandRunner hosts =
+                SimulatedCluster.hostsLab(directory.resolve("hostsLab")).runner();
+
+        CommandResult result = hosts.run(
+                new Target("hosts-lab", "db-1"),
+                Patch.download(new Patch.Limits(List.of(), List.of()), Duration.ofMinutes(1)));
+
+        assertThat(result).isInstanceOfSatisfying(CommandResult.Exited.class, exited -> {
+            assertThat(exited.err().text()).isEmpty();
+            assertThat(exited.code()).isZero();
+        });
     }
 
     @Test

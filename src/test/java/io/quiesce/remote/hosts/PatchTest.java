@@ -18,11 +18,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the scripts in a real shell. The outputs are those of apt 2.6, dnf 4.14 and zypper 1.14. */
+/** Runs the scripts in a real shell. The outputs are those of apt 2.6, dnf 4.14 and zypper 1.14, which {@link PackageManagersIT} runs. */
 class PatchTest {
 
     private static final Target NODE = new Target("plain", "n1");
     private static final List<String> STACK = List.of("ceph-*", "librados?");
+    private static final Patch.Limits LIMITS = new Patch.Limits(STACK, List.of());
 
     @TempDir
     Path directory;
@@ -42,11 +43,15 @@ class PatchTest {
     }
 
     private static Exited patch(SimulatedHost host) {
-        return (Exited) host.run(NODE, Patch.command("auto", STACK, Duration.ofMinutes(1), false));
+        return (Exited) host.run(NODE, Patch.command("auto", LIMITS, Duration.ofMinutes(1), false));
     }
 
     private static Optional<List<String>> touched(SimulatedHost host) {
-        return Patch.preview(NODE, STACK, host).orElseThrow().touched().asOptional();
+        return Patch.preview(NODE, STACK, host)
+                .orElseThrow()
+                .dryRun()
+                .asOptional()
+                .map(Patch.DryRun::touched);
     }
 
     private static Optional<Boolean> needed(SimulatedHost host, String line) {
@@ -71,63 +76,10 @@ class PatchTest {
         assertThat(host.read("/log")).isEmpty();
     }
 
-    private static Exited download(SimulatedHost host) {
-        return (Exited) host.run(NODE, Patch.download(STACK, Duration.ofMinutes(1)));
-    }
-
-    private static SimulatedHost withFree(SimulatedHost host, int usrKiB, int bootKiB) {
-        return host.program("wc", "exec /usr/bin/wc \"$@\"").program("df", """
-                case $2 in /usr) free=%d ;; *) free=%d ;; esac
-                printf '%%s\\n' 'Filesystem 1024-blocks Used Available Capacity Mounted on' "/dev/sda1 9 9 $free 9%% $2\"""".formatted(usrKiB, bootKiB));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"3537 kB, 3500, 0", "3537 kB, 3400, 1", "1.5 GB, 1000000, 1", "409 MB, 400000, 0"})
-    void aptDownloadsWithoutInstallingAndChecksTheSpace(String growth, int freeKiB, int code) {
-        SimulatedHost host = withFree(debian(""), freeKiB, 0).program("apt-get", """
-                case $* in *--print-uris*) echo 'After this operation, %s of additional disk space will be used.' ;;
-                -s*) ;; *) echo "$*" >>$root/log ;; esac""".formatted(growth));
-
-        assertThat(download(host).code()).isEqualTo(code);
-        assertThat(host.read("/log").lines())
-                .hasSize(2)
-                .allMatch(line -> line.matches(".*(update|--download-only dist-upgrade)"));
-    }
-
-    @Test
-    void aNewKernelNeedsAsMuchRoomInBootAsTheRunningOne() {
-        SimulatedHost host = debian("Inst linux-image-6.1.0-10-amd64 (2 local [amd64])\n")
-                .program("uname", "echo 6.1.0-9-amd64")
-                .file("/boot/vmlinuz-6.1.0-9-amd64", "x".repeat(2048))
-                .file("/boot/initrd.img-6.1.0-9-amd64", "x".repeat(4096));
-
-        assertThat(download(withFree(host, 9, 5)).err().text()).contains("/boot has 0 MiB free");
-        assertThat(download(withFree(host, 9, 6)).code()).isZero();
-    }
-
-    @Test
-    void zypperStatesItsGrowthInBytes() {
-        SimulatedHost host = host("sles")
-                .program(
-                        "zypper",
-                        "echo '<install-summary download-size=\"7966\" space-usage-diff=\"1000000\" packages-to-change=\"1\">'");
-
-        assertThat(download(withFree(host, 975, 0)).code()).isOne();
-        assertThat(download(withFree(host, 976, 0)).code()).isZero();
-    }
-
-    @Test
-    void nothingIsDownloadedIfAPackageOfTheStackWouldChange() {
-        SimulatedHost host = debian("Inst librados2 [1] (2 local [amd64])\n");
-
-        assertThat(download(host).err().text()).contains("librados2");
-        assertThat(host.read("/log")).isEmpty();
-    }
-
     @Test
     void aPatchAfterItsDownloadSkipsTheRefreshButNotTheDryRun() {
         SimulatedHost host = debian("").program("apt-get", "case $* in *update) exit 100 ;; -s*) cat /dry ;; esac");
-        Command patch = Patch.command("auto", STACK, Duration.ofMinutes(1), true);
+        Command patch = Patch.command("auto", LIMITS, Duration.ofMinutes(1), true);
 
         assertThat(((Exited) host.run(NODE, patch)).code()).isZero();
         assertThat(((Exited) host.file("/dry", "Remv librados2 [1]\n").run(NODE, patch)).ok())
@@ -188,7 +140,7 @@ class PatchTest {
     void aFailedScriptOfAnRpmPackageHasItsOwnExitCode(String id, String program, int own, int code, String line) {
         SimulatedHost host = host(id).program(
                         program,
-                        "case $* in '-y upgrade'|*update) printf %%s '%s' >&2; exit %d ;; esac".formatted(line, own));
+                        "case $* in *'-y upgrade'|*update) printf %%s '%s' >&2; exit %d ;; esac".formatted(line, own));
 
         Exited result = patch(host);
 
@@ -223,6 +175,15 @@ class PatchTest {
         "6.1.0-10-amd64, 6.1.0-9-amd64, 50, false",
         "6.1.0-10-amd64, 6.1.0-10-rt-amd64, 50, false",
         "6.12.43+deb13-amd64, 6.12.48+deb13-amd64, 50, true",
+        "6.12.90+deb13-amd64, 6.12.90+deb13.1-amd64, 50, true",
+        "6.12.90+deb13.1-amd64, 6.12.90+deb13-amd64, 50, false",
+        "6.12.74+deb13-amd64, 6.12.74+deb13+1-amd64, 50, true",
+        "6.12.74+deb13+1-amd64, 6.12.74+deb13-amd64, 50, false",
+        "6.1.0-28-amd64, 6.12.43+deb13-amd64, 50, true",
+        "6.8.9-x64v3-xanmod1, 6.8.9-x64v3-xanmod2, 50, true",
+        "6.6.31+rpt-rpi-v7, 6.6.31+rpt-rpi-v8, 50, false",
+        "6.8.12-9-pve, 6.8.12-10-pve, 50, true",
+        "6.8.12, 6.9.1, 50, true",
         "6.1.0-10-amd64, 6.1.0-9-amd64, 150, true"
     })
     void debianNoticesANewKernelWithoutAnyHook(String running, String other, int writtenAt, boolean isNeeded) {

@@ -44,6 +44,66 @@ class PatchStoriesIT extends Story<ScriptedCeph> {
     }
 
     @Test
+    void aRemovalThatAppearsAfterThePlanStopsTheDownloadUntilANewPlanHasNamedIt() {
+        StoryRun run = patch("ce-3");
+        run.asks("Task_ApprovePlan");
+        hosts.fault("ce-3", Fault.PATCH_REMOVES_PACKAGE);
+
+        run.approve().failsAt("Task_DownloadPatches", "ce-3").answer("abandon");
+        run.endsAt("End_RebootAbandoned");
+        assertThat(hosts.changes()).isEmpty();
+
+        StoryRun again = patch("ce-3");
+        again.findings().assertHas(PatchCode.REMOVES, "backup-client");
+        again.approve().endsAt("End_HostIsBack");
+    }
+
+    @Test
+    void theApprovalOfASeriesCoversTheRemovalsOfItsTurns() {
+        hosts.fault("ce-3", Fault.PATCH_REMOVES_PACKAGE);
+        StoryRun series = start("ceph-rolling-reboot", Map.of("onlyNodes", "ce-3", "patch", true));
+        series.findings().assertHas(PatchCode.REMOVES, "backup-client");
+
+        series.approve().endsAt("End_NodesAreRebooted");
+    }
+
+    @Test
+    void aHostWithNothingToInstallAndNoNeedOfARebootIsNotDrained() {
+        Map<String, Object> ifNeeded = Map.of("node", "ce-3", "patch", true, "onlyIfNeeded", true);
+        start("ceph-reboot-host", ifNeeded).approve().endsAt("End_HostIsBack");
+        int before = hosts.changes().size();
+
+        start("ceph-reboot-host", ifNeeded).approve().endsAt("End_NoRebootNeeded");
+
+        assertThat(hosts.changes()).hasSize(before + 1).endsWith("download ce-3");
+    }
+
+    @Test
+    void oldPackageListsDoNotShowThatThereIsNothingToInstall() {
+        hosts.patchByHand("ce-3");
+        hosts.on("needs-reboot", (node, line) -> ScriptedCeph.exits(1, ""));
+        hosts.fault("ce-3", Fault.MIRROR_DOWN);
+        StoryRun run = start("ceph-reboot-host", Map.of("node", "ce-3", "patch", true, "onlyIfNeeded", true));
+
+        run.approve().failsAt("Task_DownloadPatches").answer("skip");
+
+        run.endsAt("End_StepsWereSkipped");
+        assertThat(hosts.changes("patch")).containsExactly("ce-3");
+    }
+
+    @Test
+    void aRunThatHasPatchedWithoutARebootSaysSo() {
+        hosts.on("needs-reboot", (node, line) -> ScriptedCeph.exits(1, ""));
+
+        start("ceph-reboot-host", Map.of("node", "ce-3", "patch", true, "onlyIfNeeded", true))
+                .approve()
+                .endsAt("End_PatchedWithoutReboot");
+
+        assertThat(hosts.changes("patch")).containsExactly("ce-3");
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
+    @Test
     void anOwnLineThatHasUpgradedTheStackIsAskedAboutUntilSomebodyAcceptsIt() {
         hosts.fault("ce-4", Fault.PATCH_UPGRADES_STACK);
         StoryRun run = patch("ce-4").approve();
