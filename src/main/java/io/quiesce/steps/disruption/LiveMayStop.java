@@ -33,7 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +41,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Asks the cluster's stack whether it can spare nodes. A refusal is polled for a while before the step fails. */
+/**
+ * Asks the cluster's stack whether it can spare nodes. A refusal is polled for a while before the step fails,
+ * unless the run can return a drained node and waiting cannot help.
+ */
 @Component
 final class LiveMayStop implements MayStop {
 
@@ -116,7 +119,7 @@ final class LiveMayStop implements MayStop {
         }
         Duration left = settings.healthDelay().minus(context.waited());
         if (left.compareTo(Duration.ZERO) > 0
-                && isDrainBegun(context, outages, group)
+                && !drained(context, outages, group).isEmpty()
                 && !battery.mustYield(context.runId())) {
             waits.show(context, WAIT, List.of("Waiting for the other hosts to detect the drain"));
             return Optional.of(Outcome.again(Collections.min(List.of(left, MAX_PAUSE))));
@@ -181,12 +184,15 @@ final class LiveMayStop implements MayStop {
                         && battery.onBatterySince(context.lock().cluster()).isEmpty()
                 ? Collections.max(List.of(PATIENCE, Waits.limit(context)))
                 : PATIENCE;
-        return pollOr(context, patience, awaited, () -> {
-            Failure failure = nodeReturn.isDue(context, nodes)
-                    ? startReturn(context, step, nodes, why)
-                    : refusal(context, reason, step, nodes, why);
-            return Outcome.failed(failure.withPassing(obstacles.isTransient() ? nodes : List.of()));
-        });
+        List<String> passing = obstacles.isTransient() ? nodes : List.of();
+        if ((!obstacles.mayPass() || context.waited().compareTo(patience) >= 0) && nodeReturn.isDue(context, nodes)) {
+            return Outcome.failed(startReturn(context, step, nodes, why).withPassing(passing));
+        }
+        return pollOr(
+                context,
+                patience,
+                awaited,
+                () -> Outcome.failed(refusal(context, reason, step, nodes, why).withPassing(passing)));
     }
 
     private Failure startReturn(StepContext context, String step, List<String> nodes, String why) {
@@ -224,7 +230,11 @@ final class LiveMayStop implements MayStop {
     @Override
     public boolean hasPassed(StepContext context, List<String> going, StoredPlan approved) {
         return checks.obstacles(
-                        context, going, Optional.of(approved), commands.hasChanged(context.runId(), going), false)
+                        context,
+                        going,
+                        Optional.of(approved),
+                        commands.hasChanged(context.runId(), going) ? Set.copyOf(going) : Set.of(),
+                        false)
                 .findings()
                 .isEmpty();
     }
@@ -248,7 +258,7 @@ final class LiveMayStop implements MayStop {
         if (javaStack(outages.scope()).isEmpty()) {
             return checks.plan(context, groups, found);
         }
-        checks.planOpenChanges(context, groups);
+        checks.planBesideStack(context, groups);
         return List.of();
     }
 
@@ -265,8 +275,11 @@ final class LiveMayStop implements MayStop {
                 .map(stack -> stack.findObstaclesToStopping(context, going))
                 .map(found ->
                         found.notCoveredBy(approved.map(StoredPlan::findings).orElse(List.of())))
-                .orElseGet(() -> checks.obstacles(
-                        context, group, approved, isDrainBegun(context, outages, group), takesBaseline));
+                .map(found -> found.findings().isEmpty()
+                        ? checks.obstaclesOfScript(context, group, approved).orElse(found)
+                        : found)
+                .orElseGet(() ->
+                        checks.obstacles(context, group, approved, drained(context, outages, group), takesBaseline));
         List<Finding> findings = new ArrayList<>(ofStack.findings());
         findings.addAll(checks.openChanges(context, group, approved));
         return new StopObstacles(
@@ -274,10 +287,10 @@ final class LiveMayStop implements MayStop {
     }
 
     /** Any change on these nodes counts as the start of the drain, because a user's diagram need not mark its drain. */
-    private boolean isDrainBegun(StepContext context, Outages outages, List<String> group) {
-        Set<String> nodes = new HashSet<>(outages.drainedThrough(group));
+    private Set<String> drained(StepContext context, Outages outages, List<String> group) {
+        Set<String> nodes = new LinkedHashSet<>(outages.drainedThrough(group));
         nodes.addAll(values.drained(context.runId()));
-        return commands.hasChanged(context.runId(), nodes);
+        return commands.hasChanged(context.runId(), nodes) ? nodes : Set.of();
     }
 
     private Outages outages(StepContext context) {

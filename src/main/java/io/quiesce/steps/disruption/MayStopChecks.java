@@ -19,12 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
  * Checks whether the cluster can spare nodes. The plan shows the results, and a warning that the approver has accepted
- * no longer counts. For a stack written in Java, only the open changes are checked here. Thread-safe.
+ * no longer counts. A stack written in Java probes its hosts itself. Thread-safe.
  */
 @Component
 final class MayStopChecks {
@@ -94,16 +95,24 @@ final class MayStopChecks {
         return running;
     }
 
-    /** Like {@link #plan}, but checks only the open changes. A stack written in Java probes its hosts itself. */
-    void planOpenChanges(StepContext context, List<List<String>> groups) {
+    /** Like {@link #plan}, for a stack written in Java: checks the open changes, and runs a site's own script. */
+    void planBesideStack(StepContext context, List<List<String>> groups) {
+        List<RecordedCheck> checks = new ArrayList<>();
+        groups.forEach(going ->
+                runScriptCheck(context, ID + groups.indexOf(going), going).ifPresent(checks::add));
         List<CheckResult> problems = groups.stream()
                 .flatMap(going -> outOfService(context, going, List.of()).stream())
                 .distinct()
                 .toList();
-        results.replace(
-                context.runId(),
-                ID,
-                problems.isEmpty() ? List.of() : List.of(hostsCheck(context, ID + "hosts", problems)));
+        if (!problems.isEmpty()) {
+            checks.add(hostsCheck(context, ID + "hosts", problems));
+        }
+        results.replace(context.runId(), ID, checks);
+    }
+
+    /** Returns what the script {@code may-stop} objects to and the approver has not accepted; empty without a script. */
+    Optional<StopObstacles> obstaclesOfScript(StepContext context, List<String> going, Optional<StoredPlan> approved) {
+        return runScriptCheck(context, ID, going).map(check -> obstaclesIn(context, check, approved));
     }
 
     private List<CheckResult> outOfService(StepContext context, List<String> going, List<String> silent) {
@@ -132,22 +141,23 @@ final class MayStopChecks {
     /**
      * Runs the checks now, and returns the problems that the approver has not accepted.
      *
-     * @param isDrainBegun whether this run may already have affected the health of the other hosts
+     * @param drained the nodes that this run has begun to drain, which may affect the health of the other hosts
      * @param takesBaseline whether to save that health as the baseline, provided that nothing else is wrong
      */
     StopObstacles obstacles(
             StepContext context,
             List<String> going,
             Optional<StoredPlan> approved,
-            boolean isDrainBegun,
+            Set<String> drained,
             boolean takesBaseline) {
-        Optional<RecordedCheck> ofScript = runScriptCheck(context, ID, going);
+        Optional<StopObstacles> ofScript = obstaclesOfScript(context, going, approved);
         if (ofScript.isPresent()) {
-            return obstaclesIn(context, ofScript.get(), approved);
+            return ofScript.get();
         }
         RemainingHosts hosts = probe.neighbours(
                 context, going, approved.map(StoredPlan::findings).orElse(List.of()), false);
-        RemainingHosts judged = isDrainBegun ? hosts.afterDrain(baselines.find(context.runId(), going)) : hosts;
+        RemainingHosts judged =
+                drained.isEmpty() ? hosts : hosts.afterDrain(baselines.find(context.runId(), going), drained);
         List<CheckResult> problems = new ArrayList<>(judged.problems());
         // plans of earlier releases lack this warning, so their approver could not accept it
         if (approved.filter(plan -> !checksOf(plan).isEmpty()).isPresent()) {

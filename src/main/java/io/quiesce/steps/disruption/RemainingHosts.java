@@ -12,6 +12,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -89,20 +91,36 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
     }
 
     /**
-     * Returns a copy that keeps only the health results that are worse than the baseline. The run's own drain may have
-     * caused the others.
+     * Returns a copy without the health results that the run's own drain may have caused.
      *
-     * @param baseline the health just after the drain. The health of a host without a baseline is ignored
+     * @param baseline the health just after the drain; empty before it is known
      */
-    RemainingHosts afterDrain(List<CheckResult> baseline) {
+    RemainingHosts afterDrain(List<CheckResult> baseline, Collection<String> drained) {
         List<HostState> judged = hosts.stream()
                 .map(host -> new HostState(
                         host.node(),
                         host.silence(),
                         host.running(),
-                        host.health().filter(now -> isWorse(now, baseline))))
+                        host.health()
+                                .flatMap(now -> mayBeCausedBy(drained, now)
+                                        ? Optional.of(now).filter(any -> isWorse(now, baseline))
+                                        : Optional.of(now.withAdvice(adviceOn(drained, now))))))
                 .toList();
         return new RemainingHosts(cluster, judged, planned);
+    }
+
+    /** A critical or unknown result may be the last copy failing, unless it says that it only misses these nodes. */
+    private static boolean mayBeCausedBy(Collection<String> drained, CheckResult result) {
+        return result.status() == CheckStatus.OK
+                || result.status() == CheckStatus.WARNING
+                || (!result.objects().isEmpty() && !result.objectsCut() && drained.containsAll(result.objectNames()));
+    }
+
+    private static String adviceOn(Collection<String> drained, CheckResult result) {
+        return (Objects.toString(result.advice(), "")
+                        + " If the drain alone causes this, let the check print 'object: %s' and name nothing else."
+                                .formatted(drained.iterator().next()))
+                .strip();
     }
 
     private static boolean isWorse(CheckResult now, List<CheckResult> baseline) {

@@ -1,5 +1,6 @@
 package io.quiesce.steps.support;
 
+import io.quiesce.core.facts.CheckCode;
 import io.quiesce.core.facts.Finding;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,12 @@ public record StopObstacles(List<Finding> findings, Map<String, String> unreadab
 
     public StopObstacles(List<Finding> findings) {
         this(findings, Map.of());
+    }
+
+    /** Whether a later answer may differ: the stack expects that, or its checks could not tell this time. */
+    public boolean mayPass() {
+        return isTransient
+                || findings.stream().allMatch(finding -> CheckCode.UNKNOWN.id().equals(finding.code()));
     }
 
     /** Keeps the blocks, and the warnings that none of the accepted findings covers. */

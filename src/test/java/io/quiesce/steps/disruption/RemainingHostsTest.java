@@ -96,12 +96,46 @@ class RemainingHostsTest {
         "WARNING, CRITICAL, 1",
         "WARNING, UNKNOWN, 1",
         "CRITICAL, WARNING, 0",
-        "CRITICAL, CRITICAL, 0"
+        "CRITICAL, CRITICAL, 1",
+        "UNKNOWN, UNKNOWN, 1"
     })
     void afterTheDrainOnlyWorseHealthCounts(CheckStatus then, CheckStatus now, int problems) {
-        RemainingHosts hosts = reporting(health("web-2", now)).afterDrain(List.of(health("web-2", then)));
+        RemainingHosts hosts = reporting(health("web-2", now)).afterDrain(List.of(health("web-2", then)), GOING);
 
         assertThat(hosts.problems()).hasSize(problems);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CRITICAL, web-1, 0", "UNKNOWN, web-1, 0", "CRITICAL, web-1 web-9, 1", "CRITICAL, database, 1"})
+    void aCriticalOrUnknownResultIsTheDrainsOnlyIfItNamesNothingElse(CheckStatus status, String objects, int problems) {
+        RemainingHosts hosts = reporting(health("web-2", status, objects.split(" ")));
+
+        assertThat(hosts.afterDrain(List.of(), GOING).problems()).hasSize(problems);
+        assertThat(hosts.afterDrain(hosts.health(), GOING).problems()).hasSize(problems);
+    }
+
+    @Test
+    void aCutListOfObjectsProvesNothingAndTheCheckIsToldWhatToPrint() {
+        List<CheckResult.Item> objects = List.of(new CheckResult.Item("web-1", ""));
+        CheckResult cut = new CheckResult(
+                "Health",
+                "web-2",
+                CheckStatus.CRITICAL,
+                "Down.",
+                objects,
+                List.of(),
+                null,
+                "Look.",
+                "",
+                true,
+                List.of());
+
+        assertThat(reporting(cut).afterDrain(List.of(), GOING).problems())
+                .singleElement()
+                .extracting(CheckResult::advice)
+                .asString()
+                .startsWith("Look. ")
+                .contains("'object: web-1'");
     }
 
     @Test
@@ -109,7 +143,7 @@ class RemainingHostsTest {
         CheckResult now = health("web-2", CheckStatus.WARNING, "web-1", "web-9");
         CheckResult then = health("web-2", CheckStatus.WARNING, "web-1");
 
-        assertThat(reporting(now).afterDrain(List.of(then)).problems()).containsExactly(now);
+        assertThat(reporting(now).afterDrain(List.of(then), GOING).problems()).containsExactly(now);
     }
 
     @Test
@@ -117,20 +151,22 @@ class RemainingHostsTest {
         RemainingHosts hosts = reporting(health("web-2", CheckStatus.WARNING));
         List<CheckResult> both = List.of(health("web-3", CheckStatus.WARNING), health("web-2", CheckStatus.OK));
 
-        assertThat(hosts.afterDrain(List.of(health("web-3", CheckStatus.OK))).problems())
+        assertThat(hosts.afterDrain(List.of(health("web-3", CheckStatus.OK)), GOING)
+                        .problems())
                 .isEmpty();
-        assertThat(hosts.afterDrain(both).problems()).hasSize(1);
+        assertThat(hosts.afterDrain(both, GOING).problems()).hasSize(1);
     }
 
     @Test
     void theDrainDoesNotExcuseAStoppedApplication() {
-        assertThat(remaining(SHOP_ON_BOTH).afterDrain(List.of()).problems()).hasSize(1);
+        assertThat(remaining(SHOP_ON_BOTH).afterDrain(List.of(), GOING).problems())
+                .hasSize(1);
     }
 
     @Test
     void theDrainDoesNotExcuseSilence() {
         HostState silent = new HostState("web-2", Optional.of("no route to host"), Set.of(), Optional.empty());
-        RemainingHosts hosts = new RemainingHosts("web", List.of(silent), Map.of()).afterDrain(List.of());
+        RemainingHosts hosts = new RemainingHosts("web", List.of(silent), Map.of()).afterDrain(List.of(), GOING);
 
         assertThat(hosts.problems()).flatMap(CheckResult::objectNames).containsExactly(RemainingHosts.SILENT);
         assertThat(hosts.silent()).containsExactly("web-2");

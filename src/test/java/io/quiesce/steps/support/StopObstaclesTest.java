@@ -2,6 +2,7 @@ package io.quiesce.steps.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.facts.CheckCode;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.SampleCode;
@@ -10,6 +11,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StopObstaclesTest {
+
+    @Test
+    void onlyWhatIsTransientOrUnknownMayPass() {
+        Finding unknown = Finding.blocks("ceph", CheckCode.UNKNOWN, "may-stop", "No manager.", List.of(), "");
+        Finding critical = Finding.blocks("ceph", CheckCode.CRITICAL, "may-stop", "No quorum.", List.of(), "");
+
+        assertThat(new StopObstacles(List.of(unknown)).mayPass()).isTrue();
+        assertThat(new StopObstacles(List.of(unknown, critical)).mayPass()).isFalse();
+        assertThat(new StopObstacles(List.of(critical), Map.of(), true).mayPass())
+                .isTrue();
+    }
 
     private static final Finding WARNING = Finding.needsConsent("n1", SampleCode.TEXT, "A disk is full.");
 

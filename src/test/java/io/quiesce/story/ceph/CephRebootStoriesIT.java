@@ -6,16 +6,23 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.steps.support.ToleranceCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Copies;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
 import io.quiesce.support.Part;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** One host of Ceph is rebooted, or a batch of them. */
@@ -113,9 +120,59 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         assertThat(openChanges.findByCluster(hosts.name())).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, '', 0", "1, 'object: osd.4', 0", "3, '', 3", "2, 'wait: yes', 30"})
+    void aDrainedHostWaitsOnlyForWhatMayPass(int code, String field, int minutes) {
+        List<Instant> moments = new ArrayList<>();
+        hosts.duringPatch(() -> {
+            moments.add(hosts.timeOn("ce-2"));
+            hosts.answer("may-stop", code, "It is not safe.\n" + field);
+        });
+        hosts.before("start-daemons", () -> moments.add(hosts.timeOn("ce-2")));
+
+        start(RUNBOOK, Map.of("node", "ce-2", "patch", true)).approve().endsAt("End_HostWasNotRebooted");
+
+        assertThat(Duration.between(moments.get(0), moments.get(1)).toMinutes()).isEqualTo(minutes);
+    }
+
+    @Test
+    void aMisspeltNameUnderNotToleratedIsAWarning() {
+        saveInventory(inventory()
+                .replace(
+                        "      stack: ceph\n",
+                        "      stack: ceph\n      not-tolerated: [PG_NOT_SCRUBED, PG_NOT_DEEP_SCRUBBED]\n"));
+
+        start(RUNBOOK, Map.of("node", "ce-2")).findings().assertHas(ToleranceCode.NOTHING_TO_REMOVE, "PG_NOT_SCRUBED");
+    }
+
     private StoryRun patchedWhileAMonitorDies() {
         hosts.duringPatch(() -> hosts.answer("may-stop", CRITICAL, "Only 1 of 3 monitors is left.\nobject: mon.ce-2"));
         return start(RUNBOOK, Map.of("node", "ce-2", "patch", true)).approve();
+    }
+
+    @Test
+    void theHealthCheckOfTheInventoryRunsForThePlanBeforeTheDrainAndAfterTheReturn() {
+        hosts.fault("ce-4", Fault.UNHEALTHY);
+        StoryRun blocked = start(RUNBOOK, Map.of("node", "ce-4"));
+        blocked.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+        blocked.endsAt("End_PlanWasRejected");
+
+        hosts.fix("ce-4", Fault.UNHEALTHY);
+        StoryRun run = start(RUNBOOK, Map.of("node", "ce-4"));
+        run.asks("Task_ApprovePlan");
+        hosts.fault("ce-4", Fault.UNHEALTHY);
+        StoryRun.Question before = run.approve().failsAt("Task_CheckByCommand");
+        assertThat(hosts.changes()).isEmpty();
+
+        hosts.fix("ce-4", Fault.UNHEALTHY);
+        time.before("Task_RebootHosts", () -> hosts.fault("ce-4", Fault.UNHEALTHY));
+        before.answer("retry");
+        StoryRun.Question after = run.failsAt("Task_CheckByCommand");
+        assertThat(hosts.changes("reboot")).containsExactly("ce-4");
+
+        hosts.fix("ce-4", Fault.UNHEALTHY);
+        after.answer("retry");
+        run.endsAt("End_HostIsBack");
     }
 
     @Test

@@ -62,11 +62,14 @@ class PeerHealthStoriesIT extends SeriesStory<PeerHealthStoriesIT.Grid> {
                 return changed("start", node);
             });
             on("count-members", (node, line) -> {
-                long missing = nodes().stream()
+                List<String> missing = nodes().stream()
                         .filter(peer -> !peer.equals(node) && isMissed(peer))
-                        .count();
-                int code = has(node, Fault.UNHEALTHY) ? 2 : (int) Math.min(missing, 2);
-                return new Exited(code, Output.of("Missing members: %d%n".formatted(missing)), Output.EMPTY);
+                        .map(peer -> "object: " + peer + "\n")
+                        .toList();
+                String text = "Missing members: %d%n%s".formatted(missing.size(), String.join("", missing));
+                return has(node, Fault.UNHEALTHY)
+                        ? new Exited(2, Output.of("No database\n"), Output.EMPTY)
+                        : new Exited(Math.min(missing.size(), 2), Output.of(text), Output.EMPTY);
             });
         }
 
@@ -186,6 +189,17 @@ class PeerHealthStoriesIT extends SeriesStory<PeerHealthStoriesIT.Grid> {
         health.answer("retry");
         run.endsAt("End_HostWasNotRebooted");
         assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
+    @Test
+    void aPeerThatFailsJustAfterTheDrainDoesNotBecomeTheBaseline() {
+        hosts.during("member stop", () -> hosts.fault("g-2", Fault.UNHEALTHY));
+        StoryRun run = start(REBOOT, PATCH_G_1).approve();
+
+        run.endsAt("End_HostWasNotRebooted");
+
+        assertThat(run.notes()).anyMatch(note -> note.contains("No database") && note.contains("'object: g-1'"));
+        assertThat(hosts.changes()).doesNotContain("patch g-1", "reboot g-1");
     }
 
     @Test
