@@ -60,7 +60,7 @@ quiesce:
         - { name: ledger, running: ledger status, halt: ledger stop, start: ledger start }
     - name: ovs
       stack: open-vstorage
-      reboot: { patch: install-updates, needed: needs-reboot }
+      reboot: { patch: install-updates, needed: needs-reboot, health: check-host }
       nodes:
         - name: ovs-m1
           address: 127.0.0.1
@@ -96,7 +96,7 @@ quiesce:
         - { name: vpool1, mount: /mnt/vpool1, config: /opt/OpenvStorage/config/storagedriver/storagedriver/vpool1.json }
     - name: vx
       stack: vxvm
-      reboot: { patch: install-updates, needed: needs-reboot }
+      reboot: { patch: install-updates, needed: needs-reboot, health: check-host }
       nodes:
         - name: vb-1
           address: 127.0.0.1

@@ -89,11 +89,12 @@ public final class DrawnPlanner {
     }
 
     /**
-     * Warns if the diagram does not run the inventory's reboot hooks. A runbook copied from an earlier release might
-     * otherwise reboot a node that is still in its load balancer.
+     * Warns if the diagram does not run the inventory's reboot hooks or its health check. It might otherwise reboot a
+     * node that is still in its load balancer.
      */
     private void warnOfUnusedHooks() {
-        for (String hook : List.of(RebootSettings.BEFORE_HOOK, RebootSettings.AFTER_HOOK)) {
+        for (String hook :
+                List.of(RebootSettings.BEFORE_HOOK, RebootSettings.AFTER_HOOK, RebootSettings.HEALTH_CHECK)) {
             List<String> nodes = actions.stream()
                     .filter(action -> action.bean().equals(SharedSteps.REBOOT_HOSTS))
                     .flatMap(action -> nodesOf(action).stream())

@@ -3,10 +3,13 @@ package io.quiesce.steps.reboot;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.run.execution.StepFailures;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
+import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
@@ -19,7 +22,10 @@ import org.springframework.stereotype.Component;
             @Described.Sets(name = "stepsSkipped", text = "true if a person has skipped a failure or a wait"),
             @Described.Sets(
                     name = "nodesReturned",
-                    text = "true if the run has undone a drain after the error NodeNotSpared")
+                    text = "true if the run has undone a drain after the error NodeNotSpared"),
+            @Described.Sets(
+                    name = "onlyPatched",
+                    text = "true if the run has patched its nodes, and none needed a reboot")
         },
         raisesStepFailed = false)
 @Component
@@ -27,8 +33,10 @@ final class CheckForSkips implements Step {
 
     private final Decisions decisions;
     private final StepFailures failures;
+    private final NodeReboots reboots;
 
-    CheckForSkips(Decisions decisions, StepFailures failures) {
+    CheckForSkips(Decisions decisions, StepFailures failures, NodeReboots reboots) {
+        this.reboots = reboots;
         this.decisions = decisions;
         this.failures = failures;
     }
@@ -38,10 +46,13 @@ final class CheckForSkips implements Step {
         boolean skipped = decisions
                 .findLatest(context.runId(), decision -> decision.skipsWork() || decision.is(Decision.PROCEED))
                 .isPresent();
+        List<NodeReboot> own = reboots.findByRuns(List.of(context.runId()));
         return Outcome.done(Map.of(
                 "stepsSkipped",
                 skipped,
                 "nodesReturned",
-                failures.findReturn(context.runId()).isPresent()));
+                failures.findReturn(context.runId()).isPresent(),
+                "onlyPatched",
+                own.stream().anyMatch(NodeReboot::patched) && own.stream().noneMatch(NodeReboot::wasRequested)));
     }
 }

@@ -40,7 +40,7 @@ import org.springframework.stereotype.Component;
         keywords = {"update", "upgrade", "fetch", "mirror"},
         internal = true,
         text = "Fetches the package lists and the packages on the chosen nodes that have patch: auto, if the run was"
-                + " started with patch. It fails if the patch would change a package of the stack, or run out of space."
+                + " started with patch. It fails if the patch would change a package of the stack, remove one without approval, or run out of space."
                 + " The nodes stay in service.",
         parts = ChosenNodes.class,
         changes = NodeScope.SELECTED_BY_TASK,
@@ -48,7 +48,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class DownloadPatches implements Step {
     private static final String SKIPPING =
-            "The run drains these nodes anyway. The patch then downloads what it needs, and may fail for the same reason.";
+            "The run drains these nodes anyway. The patch then downloads what it needs without checking the space, and may fail for the same reason.";
 
     private final PlanCheck plans;
     private final ChosenNodes nodes;
@@ -111,7 +111,7 @@ final class DownloadPatches implements Step {
     }
 
     private Command command(StepContext context, Target target) {
-        return Patch.download(packages.findPatterns(context), timeout(context, target));
+        return Patch.download(packages.findLimits(context, target.node()), timeout(context, target));
     }
 
     private static Duration timeout(StepContext context, Target target) {

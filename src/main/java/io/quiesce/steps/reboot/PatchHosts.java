@@ -219,7 +219,7 @@ final class PatchHosts implements Step {
         // a patch may have failed because its package lists were out of date, so a second one fetches new lists
         boolean isDownloaded = commands.hasDownloaded(context.runId(), target.node())
                 && !commands.wasSentEarlier(context.origin(), target.node(), Patch.ID);
-        return Patch.command(line, packages.findPatterns(context), settings.patchTimeout(), isDownloaded);
+        return Patch.command(line, packages.findLimits(context, target.node()), settings.patchTimeout(), isDownloaded);
     }
 
     /** Records each node whose command succeeded as patched. Returns empty if all succeeded. */

@@ -57,6 +57,31 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
+    void theHealthCheckOfTheInventoryRunsForThePlanBeforeTheDrainAndAfterTheReturn() {
+        hosts.fault("ovs-e1", Fault.UNHEALTHY);
+        StoryRun blocked = start(RUNBOOK, Map.of("node", "ovs-e1"));
+        blocked.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+        blocked.endsAt("End_PlanWasRejected");
+
+        hosts.fix("ovs-e1", Fault.UNHEALTHY);
+        StoryRun run = start(RUNBOOK, Map.of("node", "ovs-e1"));
+        run.asks("Task_ApprovePlan");
+        hosts.fault("ovs-e1", Fault.UNHEALTHY);
+        StoryRun.Question before = run.approve().failsAt("Task_CheckByCommand");
+        assertThat(hosts.changes()).isEmpty();
+
+        hosts.fix("ovs-e1", Fault.UNHEALTHY);
+        time.before("Task_RebootHosts", () -> hosts.fault("ovs-e1", Fault.UNHEALTHY));
+        before.answer("retry");
+        StoryRun.Question after = run.failsAt("Task_CheckByCommand");
+        assertThat(hosts.changes("reboot")).containsExactly("ovs-e1");
+
+        hosts.fix("ovs-e1", Fault.UNHEALTHY);
+        after.answer("retry");
+        run.endsAt("End_NodeIsBack");
+    }
+
+    @Test
     void noGuestIsStoppedOnANodeThatNeedsNoReboot() {
         start(RUNBOOK, Map.of("node", "ovs-m1", "onlyIfNeeded", true)).approve().endsAt("End_NoRebootNeeded");
 
@@ -71,8 +96,10 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
                 .map(row -> row.path("what")
                         .asText()
                         .replace("Patch and reboot node: ", "")
+                        .replace("[run already] ", "")
                         .split("\\W")[0])
-                .containsExactly("stop", "flush", "patch", "shutdown", "check", "start", "wait");
+                .containsExactly(
+                        "Health", "Check", "stop", "flush", "patch", "shutdown", "check", "start", "wait", "Check");
         run.approve().endsAt(BACK);
 
         assertThat(changesWithoutProbes())

@@ -45,6 +45,8 @@ public enum Fault {
     MIRROR_DOWN,
     /** The repository has a newer version of a package of the stack. */
     PATCH_UPGRADES_STACK,
+    /** A newer package drives out one that was installed by hand. */
+    PATCH_REMOVES_PACKAGE,
     /** Somebody else's upgrade holds the lock of dpkg. */
     FOREIGN_UPGRADE,
     /** The node gets {@link #FOREIGN_UPGRADE} just as the command to reboot or to shut down arrives. */

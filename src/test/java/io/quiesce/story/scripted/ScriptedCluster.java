@@ -87,11 +87,9 @@ public class ScriptedCluster implements CommandRunner {
             depooled.remove(node);
             return changed("repool", node);
         });
-        on(".*\ndownload\n", (node, line) -> download(node));
+        on(".*\\|\\| download\n", this::download);
         on("install-updates|.*# of the patch\n", (node, line) -> patch(node));
-        on(
-                ".*; would_change\n",
-                (node, line) -> has(node, Fault.PATCH_UPGRADES_STACK) ? prints("apt", "ceph-base") : prints("apt"));
+        on(".*echo pending\n.*", (node, line) -> dryRun(node));
         on(
                 ".*# with versions\n",
                 (node, line) -> prints(
@@ -164,6 +162,10 @@ public class ScriptedCluster implements CommandRunner {
     /** Installs a newer kernel without recording a change, so that the node needs a reboot. */
     public synchronized void patchByHand(String node) {
         patched.add(known(node));
+    }
+
+    public synchronized boolean isUpToDate(String node) {
+        return patched.contains(node);
     }
 
     public synchronized void switchOnByHand(String node) {
@@ -494,7 +496,20 @@ public class ScriptedCluster implements CommandRunner {
         return boots.containsKey(node) && has(node, Fault.RENAMED_AT_REBOOT) ? "dhcp-17" : node;
     }
 
-    private Exited download(String node) {
+    private Exited dryRun(String node) {
+        return prints(
+                "apt",
+                isUpToDate(node) ? "" : "pending",
+                has(node, Fault.PATCH_UPGRADES_STACK) ? "stack ceph-base" : "",
+                has(node, Fault.PATCH_REMOVES_PACKAGE) ? "lost backup-client" : "");
+    }
+
+    private Exited download(String node, String line) {
+        if (has(node, Fault.PATCH_REMOVES_PACKAGE) && !line.contains("|backup-client)")) {
+            return exits(
+                    78,
+                    "nothing more is installed, since the patch would remove packages that were installed by hand: backup-client");
+        }
         if (has(node, Fault.MIRROR_DOWN)) {
             return exits(100, "E: Failed to fetch http://mirror.example.org/debian/dists/bookworm/InRelease");
         }

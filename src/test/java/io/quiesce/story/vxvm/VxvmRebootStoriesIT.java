@@ -2,11 +2,17 @@ package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.Output;
+import io.quiesce.runbooks.deploy.DiagramCode;
+import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.support.Part;
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +50,70 @@ class VxvmRebootStoriesIT extends SeriesStory<ScriptedVxvm> {
                         "join vb-1",
                         "mount vb-1",
                         "primary vb-1");
+    }
+
+    @Test
+    void theHealthCheckOfTheInventoryRunsForThePlanBeforeTheDrainAndAfterTheReturn() {
+        hosts.fault("vb-2", Fault.UNHEALTHY);
+        StoryRun blocked = start("vxvm-reboot-node", Map.of("node", "vb-2"));
+        blocked.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+        blocked.endsAt("End_PlanWasRejected");
+
+        hosts.fix("vb-2", Fault.UNHEALTHY);
+        StoryRun run = start("vxvm-reboot-node", Map.of("node", "vb-2"));
+        run.asks("Task_ApprovePlan");
+        hosts.fault("vb-2", Fault.UNHEALTHY);
+        StoryRun.Question before = run.approve().failsAt("Task_CheckByCommand");
+        assertThat(hosts.changes()).isEmpty();
+
+        hosts.fix("vb-2", Fault.UNHEALTHY);
+        time.before("Task_RebootHosts", () -> hosts.fault("vb-2", Fault.UNHEALTHY));
+        before.answer("retry");
+        StoryRun.Question after = run.failsAt("Task_CheckByCommand");
+        assertThat(hosts.changes("reboot")).containsExactly("vb-2");
+
+        hosts.fix("vb-2", Fault.UNHEALTHY);
+        after.answer("retry");
+        run.endsAt("End_NodeIsBack");
+    }
+
+    @Test
+    void aNodeThatNeedsNoRebootDoesNotLeave() {
+        start("vxvm-reboot-node", Map.of("node", "vb-2", "onlyIfNeeded", true))
+                .approve()
+                .endsAt("End_NoRebootNeeded");
+
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aCopyWithoutTheHealthCheckWarnsOfThat() throws IOException {
+        hosts.on("echo OK", (node, line) -> ScriptedVxvm.prints("OK"));
+        String copy = new EditedRunbook("vxvm-reboot-node")
+                .replace("inventory:health", "echo OK")
+                .deploy(engine());
+
+        start(copy, Map.of("node", "vb-2"))
+                .findings()
+                .assertHas(DiagramCode.HOOK_NOT_DRAWN, List.of("vb-2"), "inventory:health");
+    }
+
+    @Test
+    void aScriptMayStopIsAskedBesideTheStacksOwnProbes() throws IOException {
+        hosts.on("scripts/vxvm/may-stop.sh.*", (node, line) -> ScriptedVxvm.prints("The batch is over."));
+        String copy = new EditedRunbook("vxvm-reboot-node")
+                .script("scripts/vxvm/may-stop.sh", "# Asks the batch.\ntrue\n")
+                .deploy(engine());
+        StoryRun run = start(copy, Map.of("node", "vb-2"));
+        assertThat(run.asks("Task_ApprovePlan").shows("planView").toString()).contains("The batch is over.");
+
+        hosts.on(
+                "scripts/vxvm/may-stop.sh.*",
+                (node, line) -> new Exited(2, Output.of("The batch runs."), Output.EMPTY));
+
+        assertThat(run.approve().asks("Task_ResolveFailure").shows("failure").toString())
+                .contains("The batch runs.");
+        assertThat(hosts.changes()).isEmpty();
     }
 
     @Test
