@@ -16,7 +16,7 @@ public enum DiagramCode implements FindingCode {
             "rerouted"),
     SCRIPT_DIFFERS_FROM_SHIPPED("This script differs from the shipped one."),
     HOOK_NOT_DRAWN(
-            "The inventory has a hook for {nodes}, and this runbook does not run it. It lacks a step with the command {command}.",
+            "The inventory has a hook or check for {nodes}, and this runbook does not run it. It lacks a step with the command {command}.",
             "nodes",
             "command"),
     STARTS_LATER(

@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 public record ScriptText(String text) {
 
     private static final int MAX_SENTENCE = 200;
-    private static final int MAX_TIMEOUT_SECONDS = 3600;
+    private static final int MAX_TIMEOUT_SECONDS = 86_400;
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(?:#++|//++|\"{3}|'{3})(.*?)(?:\"{3}|'{3})?\\s*");
     private static final Pattern USES = Pattern.compile("(?m)^(?:#|//)\\h*uses:(.*)");
-    private static final Pattern TIMEOUT = Pattern.compile("(?m)^(?:#|//)\\h*timeout:\\h*(\\d{1,9})\\h*$");
+
+    /** Any other comment that begins with the word is taken for prose. */
+    private static final Pattern TIMEOUT = Pattern.compile("(?m)^(?:#|//)\\h*timeout:\\h*((?:\\d|PT).*)");
 
     /** Comments that are meant for programs, or that have no words. */
     private static final Pattern NO_SENTENCE = Pattern.compile(
@@ -52,13 +54,33 @@ public record ScriptText(String text) {
                 .toList();
     }
 
-    /** Returns what the line {@code # timeout: 300} asks for, in seconds and up to an hour; zero without such a line. */
+    /** Returns what the line {@code # timeout: 300} asks for; zero without such a line, or if it has a fault. */
     public Duration timeout() {
-        return TIMEOUT.matcher(text)
-                .results()
-                .map(line -> Duration.ofSeconds(Math.min(Long.parseLong(line.group(1)), MAX_TIMEOUT_SECONDS)))
+        return timeouts().stream()
+                .filter(ScriptText::isSeconds)
+                .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
                 .findFirst()
                 .orElse(Duration.ZERO);
+    }
+
+    /** Says why its {@code # timeout:} lines cannot take effect, as the end of a sentence. */
+    public Optional<String> timeoutFault() {
+        List<String> values = timeouts();
+        return values.size() > 1 || !values.stream().allMatch(ScriptText::isSeconds)
+                ? Optional.of("is '%s', expected one number of seconds from 1 to %d"
+                        .formatted(String.join("' and '", values), MAX_TIMEOUT_SECONDS))
+                : Optional.empty();
+    }
+
+    private List<String> timeouts() {
+        return TIMEOUT.matcher(text)
+                .results()
+                .map(line -> line.group(1).strip())
+                .toList();
+    }
+
+    private static boolean isSeconds(String value) {
+        return value.matches("0*[1-9]\\d{0,4}") && Long.parseLong(value) <= MAX_TIMEOUT_SECONDS;
     }
 
     /** Returns the program of the {@code #!} line and its options; none if that line names no program. */

@@ -77,7 +77,7 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
     }
 
     /** An invalid description says nothing. The rules of deployment report it. */
-    private static StackFile parse(String description) {
+    public static StackFile parse(String description) {
         try {
             return StackFile.read(description);
         } catch (IllegalArgumentException invalid) {

@@ -115,14 +115,16 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
                     // a runbook with an unreadable diagram has its file name as its id
                     .filter(runbook -> ids.contains(runbook.id())
                             || names.contains(runbook.id())
-                            || made.contains(runbook.id() + ".bpmn"))
+                            || made.contains(runbook.id() + ".bpmn")
+                            || scripts.describeStackOf(runbook))
                     .map(runbook -> new FolderRunbook(
                             runbook,
                             filesFromFolder(runbook),
-                            !ids.contains(runbook.id()) && made.contains(runbook.id() + ".bpmn")))
+                            !ids.contains(runbook.id()) && !names.contains(runbook.id())))
                     .toList();
             reportUnused(found, uneditedDiagrams, uneditedForms);
             faults.addAll(scripts.unused(found, UNUSED));
+            faults.addAll(scripts.idleSettings(diagrams.values()));
             return new FolderRunbooks(withUsableScripts(found), faults);
         }
 

@@ -1,10 +1,12 @@
 package io.quiesce.runbooks.folder;
 
+import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.StackFiles;
 import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
 import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +84,41 @@ final class FolderScripts {
     /** Whether a file of a deployment comes from this folder. */
     boolean holds(String resource) {
         return FolderFiles.scriptName(resource).filter(own::containsKey).isPresent();
+    }
+
+    /** Whether the folder has its own version of one of the {@link StackFiles} that a runbook reads. */
+    boolean describeStackOf(Runbook runbook) {
+        return runbook.resources().keySet().stream()
+                .flatMap(resource -> FolderFiles.scriptName(resource).stream())
+                .anyMatch(name -> StackFiles.isStackFile(name) && isEdited(name));
+    }
+
+    private boolean isEdited(String name) {
+        return own.containsKey(name) && !own.get(name).equals(shipped.get(name));
+    }
+
+    /** Reports the keys of a {@code stack.yml} that are valid, but would have no effect. */
+    List<FolderRefusal> idleSettings(Collection<String> diagrams) {
+        List<FolderRefusal> found = new ArrayList<>();
+        for (String name : own.keySet()) {
+            if (name.endsWith("/" + ScriptStack.DESCRIPTION) && isEdited(name)) {
+                StackFile file = StackFiles.parse(own.get(name));
+                StackFile original = StackFiles.parse(shipped.getOrDefault(name, ""));
+                file.dataChecks().stream()
+                        .filter(check -> all().keySet().stream().noneMatch(script -> script.endsWith("/" + check)))
+                        .filter(check -> diagrams.stream().noneMatch(diagram -> diagram.contains(check)))
+                        .map(check -> "It lists %s under data-checks, but there is no such check. Correct the name."
+                                .formatted(check))
+                        .forEach(why -> found.add(FolderRefusal.ofSetting(name, folder, why)));
+                if (!file.groups().isEmpty() && !file.groups().equals(original.groups())) {
+                    found.add(FolderRefusal.ofSetting(
+                            name,
+                            folder,
+                            "It has groups, but inventory import reads only those of shipped stacks. Remove the key."));
+                }
+            }
+        }
+        return found;
     }
 
     /**

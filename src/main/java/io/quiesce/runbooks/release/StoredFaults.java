@@ -24,7 +24,9 @@ public record StoredFaults(String definitionId, String runbook, int version, Lis
 
     /** On battery, a shutdown that may stop short is better than none. Its result says how far it got. */
     public boolean startsOnBattery() {
-        return violations.stream().map(Violation::rule).allMatch(FlowRules.RULES::contains);
+        return violations.stream()
+                .map(Violation::rule)
+                .allMatch(rule -> rule == Rule.SCRIPT_TIMEOUT || FlowRules.RULES.contains(rule));
     }
 
     public String headline() {

@@ -106,6 +106,7 @@ public final class RunbookRules implements DeploymentRules {
             case UNCALLED_PHASE -> CallRules.uncalledPhase(contents);
             case MISSING_PROCESS -> CallRules.missingProcess(contents);
             case UNUSABLE_SCRIPT -> ScriptRules.unusableScript(contents);
+            case SCRIPT_TIMEOUT -> ScriptRules.scriptTimeout(contents);
             case CALL_BINDING -> CallRules.callBinding(contents);
             case HISTORY_TIME_TO_LIVE -> ProcessRules.historyTimeToLive(contents);
             case TEXT_TOO_LONG -> Lengths.textTooLong(contents);

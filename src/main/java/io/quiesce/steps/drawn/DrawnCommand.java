@@ -159,7 +159,9 @@ public final class DrawnCommand {
     }
 
     private Outcome takeTurn(StepContext context, ParsedCommand order, UnaryOperator<String> variable) {
-        CommandTurns.Round round = turns.next(context, order, scripts.forStep(context));
+        RunScripts sender = scripts.forStep(context);
+        CommandTurns.Round round =
+                turns.next(context, order.withTimeoutOfAtLeast(sender.timeoutOf(order.line())), sender);
         if (round.again().isPresent()) {
             return Outcome.again(round.again().get());
         }

@@ -80,6 +80,12 @@ public record ParsedCommand(
         hooks = Map.copyOf(hooks);
     }
 
+    ParsedCommand withTimeoutOfAtLeast(Duration asked) {
+        return asked.compareTo(timeout) > 0
+                ? new ParsedCommand(targets, line, values, hooks, asked, isChange, pace, expected)
+                : this;
+    }
+
     ParsedCommand withTargets(List<Target> others) {
         return new ParsedCommand(others, line, values, hooks, timeout, isChange, pace, expected);
     }

@@ -125,11 +125,18 @@ public final class RunScripts {
         return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
     }
 
-    /** A read-only command gets as long as its script asks for, if that is longer. A change has its own timeout. */
+    /** Returns the timeout that the script of a line asks for; zero if there is none. */
+    Duration timeoutOf(String line) {
+        return scripts.calledBy(line).map(RunScripts::timeoutOf).orElse(Duration.ZERO);
+    }
+
+    private static Duration timeoutOf(Script script) {
+        return new ScriptText(script.files().getOrDefault(script.name(), "")).timeout();
+    }
+
+    /** A read-only command gets as long as its script asks for, if that is longer. A change is polled, so its step keeps the time. */
     private Command withTimeoutOf(Script script, Command command) {
-        Duration asked = context.runner()
-                .probeTimeouts()
-                .scale(new ScriptText(script.files().getOrDefault(script.name(), "")).timeout());
+        Duration asked = context.runner().probeTimeouts().scale(timeoutOf(script));
         return !command.kind().isChange() && asked.compareTo(command.deadline()) > 0
                 ? command.withDeadline(asked)
                 : command;

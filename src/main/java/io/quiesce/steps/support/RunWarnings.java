@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
@@ -51,11 +52,25 @@ public final class RunWarnings {
         return new WarningKinds(tolerated, ofStack.passing(), ofStack.dataChecks());
     }
 
-    /** Returns the note in which a plan lists what its run tolerates; empty if that is nothing. */
-    public Optional<Finding> noteForPlan(StepContext context) {
-        return Optional.of(find(context).tolerated())
-                .filter(names -> !names.isEmpty())
-                .map(names -> Finding.informs(context.cluster().name(), ToleranceCode.TOLERATED, names));
+    /** Returns the note that lists what the run tolerates, and a warning for each {@code not-tolerated} that names nothing. */
+    public List<Finding> findingsForPlan(StepContext context) {
+        Cluster cluster = context.cluster();
+        Set<String> tolerated = find(context).tolerated();
+        Set<String> ofStack = diagrams.readForRun(context.runId())
+                .runbook()
+                .stackFiles()
+                .warningKinds(cluster.stack().id())
+                .tolerated();
+        return Stream.concat(
+                        tolerated.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of(Finding.informs(cluster.name(), ToleranceCode.TOLERATED, tolerated)),
+                        cluster.tolerance().removed().stream()
+                                .filter(name -> !ofStack.contains(name))
+                                .sorted()
+                                .map(name ->
+                                        Finding.needsConsent(cluster.name(), ToleranceCode.NOTHING_TO_REMOVE, name)))
+                .toList();
     }
 
     private Optional<Collection<String>> limit(String runId, Cluster cluster, WarningKinds ofStack) {

@@ -52,6 +52,30 @@ class FolderRunbooksTest {
     }
 
     @Test
+    void giveTheFilesOfAStackToItsShippedRunbooks() {
+        put("scripts/hosts/stack.yml", "packages: [postgresql-*]\n");
+
+        assertThat(found().runbooks())
+                .allSatisfy(one -> assertThat(one.files()).containsOnlyKeys("processes/scripts/hosts/stack.yml"))
+                .extracting(one -> one.runbook().id())
+                .contains("hosts-reboot-host", "hosts-rolling-reboot", "hosts-shutdown")
+                .allMatch(id -> id.startsWith("hosts-"));
+        assertThat(faults()).isEmpty();
+    }
+
+    @Test
+    void tellOfTheKeysOfAStackThatHaveNoEffect() {
+        put("scripts/hosts/stack.yml", "data-checks: [check-sesions.sh, check-locks.sh]\ngroups: {dbs: primary}\n");
+        put("scripts/hosts/check-sessions.sh", "true\n");
+        put("scripts/hosts/check-locks.sh", "true\n");
+
+        assertThat(faults())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("check-sesions.sh", "data-checks"),
+                        second -> assertThat(second).contains("groups"));
+    }
+
+    @Test
     void findAFormByItsIdWhateverItsFileIsCalled() {
         put("assess.bpmn", diagram(ASSESS));
         put("recovery.form", FORMS.get("decide-long-recovery.form"));

@@ -658,6 +658,7 @@ class BrokenRunbooksTest {
                 Rule.TOO_MANY_PATHS,
                 Rule.LIMIT_EXCEEDED,
                 Rule.UNUSABLE_SCRIPT,
+                Rule.SCRIPT_TIMEOUT,
                 Rule.SECOND_ABORT_HANDLER,
                 Rule.LOOP_OVER_HOSTS,
                 Rule.QUESTION_MISFIT));

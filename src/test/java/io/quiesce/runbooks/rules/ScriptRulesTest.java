@@ -54,6 +54,25 @@ class ScriptRulesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"5m", "PT5M", "300 seconds", "0", "86401", "60\n# timeout: 300"})
+    void refusesATimeoutThatWouldHaveNoEffect(String value) {
+        assertThat(withScript("# timeout: " + value)).singleElement().satisfies(violation -> {
+            assertThat(violation.rule()).isEqualTo(Rule.SCRIPT_TIMEOUT);
+            assertThat(violation.problem()).contains(value.lines().findFirst().orElseThrow(), "seconds");
+        });
+        assertThat(withScript("# timeout: 86400")).isEmpty();
+        assertThat(withScript("# timeout: the caller has one")).isEmpty();
+    }
+
+    private static List<Violation> withScript(String comment) {
+        Map<String, String> files = new TreeMap<>(Xml.withShipped(
+                Xml.runbook(call("Call", "run-command", in("nodes", "all") + in("command", "scripts/db/stop.sh"))
+                        + flows("Lease", "Call", "End"))));
+        files.put("stop.sh", comment + "\ntrue\n");
+        return Shipped.broken(files);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "no, systemctl stop db, name, changes something",
         "yes, true, cluster, a reserved name",

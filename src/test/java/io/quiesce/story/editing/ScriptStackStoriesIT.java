@@ -69,15 +69,33 @@ class ScriptStackStoriesIT extends Story<ScriptStackStoriesIT.Workers> {
     }
 
     private String deployed(String runbook, String mayStop) throws IOException {
+        return deployed(runbook, "may-stop.sh", "#!/bin/sh\n# Checks the other workers.\n" + mayStop + "\n");
+    }
+
+    private String deployed(String runbook, String script, String text) throws IOException {
         Map<String, String> scripts = new HashMap<>(Map.of(FOLDER + "stack.yml", "title: Queue\n"));
-        for (String name : List.of("status", "drain", "drained", "return", "healthy")) {
+        for (String name : List.of("status", "may-stop", "drain", "drained", "return", "healthy")) {
             scripts.put(FOLDER + name + ".sh", "#!/bin/sh\n# Asks the queue.\nqueue " + name + "\n");
         }
-        scripts.put(FOLDER + "may-stop.sh", "#!/bin/sh\n# Checks the other workers.\n" + mayStop + "\n");
+        scripts.put(FOLDER + script, text);
         HttpResponse<String> answer =
                 engine().deploy(runbook, EngineRest.byFileName(WholeRunbook.ofStack(runbook, scripts)));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return runbook;
+    }
+
+    @Test
+    void aChangeGetsTheTimeoutThatItsScriptAsksFor() throws IOException {
+        hosts.on(
+                FOLDER + "return.sh .*",
+                (node, line) -> new CommandResult.TimedOut(Duration.ofMinutes(1), Output.EMPTY, Output.EMPTY, -1));
+        StoryRun run = start(deployed(REBOOT, "return.sh", "# timeout: 3000\nqueue return\n"), Map.of("node", "db-1"))
+                .approve();
+
+        time.pass(Duration.ofMinutes(45));
+        assertThat(run.questions()).isEmpty();
+
+        assertThat(run.asks("Task_ResolveFailure").shows("failure").toString()).contains("50 min");
     }
 
     @Test

@@ -4,9 +4,11 @@ import io.quiesce.core.command.Programs;
 import io.quiesce.core.command.Script;
 import io.quiesce.core.command.ScriptNames;
 import io.quiesce.inventory.yaml.StackFile;
+import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.Limit;
 import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.files.ScriptText;
 import io.quiesce.runbooks.files.UnusableScriptException;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.GivenInputs;
@@ -50,6 +52,19 @@ public final class ScriptRules {
                 }));
         contents.submission().files().forEach(rules::checkStackFile);
         return rules.violations.stream();
+    }
+
+    public static Stream<Violation> scriptTimeout(Contents contents) {
+        return contents.submission().files().entrySet().stream()
+                .filter(file -> FileKind.of(file.getKey(), file.getValue().text()) == FileKind.OTHER
+                        && !file.getKey().endsWith(".yml"))
+                .flatMap(file -> new ScriptText(file.getValue().text())
+                        .timeoutFault().stream()
+                                .map(fault -> new Violation(
+                                        file.getKey(),
+                                        Rule.SCRIPT_TIMEOUT,
+                                        "The timeout of the script %s.".formatted(fault),
+                                        "Write one line such as '# timeout: 300'.")));
     }
 
     private void checkStackFile(String name, FileText file) {

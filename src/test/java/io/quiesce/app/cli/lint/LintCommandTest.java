@@ -126,13 +126,13 @@ class LintCommandTest {
     @Test
     void findsADescriptionOfAStackThatProtectsNothingForLackOfARunbook() throws IOException {
         copy("ceph-shutdown", "ceph-mine", "mine.bpmn");
-        Path scripts = Files.createDirectories(folder.resolve("scripts/hosts"));
+        Path scripts = Files.createDirectories(folder.resolve("scripts/shop"));
         Files.writeString(scripts.resolve("stack.yml"), "packages: [shop-*]\n");
 
         Session lint = Session.of("lint", folder.toString());
 
         assertThat(lint.exitCode()).isEqualTo(1);
-        assertThat(lint.out()).contains("scripts/hosts/stack.yml");
+        assertThat(lint.out()).contains("scripts/shop/");
     }
 
     @Test
