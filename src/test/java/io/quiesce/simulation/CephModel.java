@@ -141,6 +141,11 @@ final class CephModel implements Model {
                         "peer-monitor-crashes",
                         Disturbance.Aim.PEER,
                         (world, node) -> ((CephModel) world.model).state.stop(new Daemon("mon", node))),
+                Disturbance.onWorld("monitor-crashes-under-slow-operations", Disturbance.Aim.NODE, (world, node) -> {
+                    CephState cluster = ((CephModel) world.model).state;
+                    cluster.stop(new Daemon("mon", node));
+                    cluster.slowOperations.begin();
+                }),
                 Disturbance.onWorld("rack-mate-dies", Disturbance.Aim.NODE, (world, node) -> world.kill("ce-4")),
                 Disturbance.life("scrub-is-overdue", trial -> state(trial).isScrubOverdue = true),
                 Disturbance.life("pgs-merge", trial -> state(trial).merge.begin()),

@@ -15,7 +15,6 @@ import io.quiesce.simulation.Hazard.Excuse;
 import io.quiesce.story.scripted.ScriptedCeph;
 import java.time.Clock;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -170,7 +169,7 @@ final class CephScripts extends ScriptedCeph {
                 .orElseGet(() -> warns && !hazards.isEmpty() ? report(WARNING, others, remedy(others)) : ok());
     }
 
-    /** Only may-stop is refused for a merge. It does not count a passing health check against a host that has left. */
+    /** Only may-stop is refused for a merge. It does not count slow operations against a host that Quiesce has drained. */
     private Exited withLife(Exited answer, List<String> going) {
         if (answer.code() == CRITICAL) {
             return answer;
@@ -179,9 +178,8 @@ final class CephScripts extends ScriptedCeph {
             return says(CRITICAL, "1 PG is peering or merging.", "object: peering PGs", "wait: yes");
         }
         String codes = (state.isScrubOverdue ? "object: PG_NOT_DEEP_SCRUBBED\n" : "")
-                + (state.clockSkew.lasts() && Collections.disjoint(going, stoppedHosts)
-                        ? "object: MON_CLOCK_SKEW"
-                        : "");
+                + (state.holdsSlowOperationsAgainst(going) ? "object: SLOW_OPS\n" : "")
+                + (state.clockSkew.lasts() ? "object: MON_CLOCK_SKEW" : "");
         return codes.isEmpty()
                 ? answer
                 : says(

@@ -55,6 +55,7 @@ final class CephState {
     boolean isScrubOverdue;
     final Spell merge;
     final Spell clockSkew;
+    final Spell slowOperations;
 
     private final Clock clock;
     private final Predicate<String> isUp;
@@ -66,6 +67,7 @@ final class CephState {
         this.isUp = isUp;
         this.merge = new Spell(clock);
         this.clockSkew = new Spell(clock);
+        this.slowOperations = new Spell(clock);
     }
 
     static List<Daemon> on(Collection<String> hosts) {
@@ -122,6 +124,12 @@ final class CephState {
         return PGS.stream().allMatch(pg -> pg.stream().filter(current::contains).count() >= MIN_SIZE);
     }
 
+    /** A drain can cause slow operations, and a daemon that has merely died is no drain. */
+    boolean holdsSlowOperationsAgainst(Collection<String> going) {
+        return slowOperations.lasts()
+                && going.stream().noneMatch(host -> noout.contains(host) && !runs(new Daemon("osd", host)));
+    }
+
     /** What speaks against the absence of these hosts. */
     List<Hazard> hazardsWithout(Collection<String> going) {
         List<Hazard> hazards = new ArrayList<>();
@@ -136,6 +144,9 @@ final class CephState {
         }
         if (!hazards.isEmpty()) {
             return hazards;
+        }
+        if (holdsSlowOperationsAgainst(going)) {
+            hazards.add(new Hazard("operations are slow", "SLOW_OPS", Excuse.APPROVER));
         }
         down(DAEMONS).stream()
                 .filter(daemon -> !going.contains(daemon.host()))

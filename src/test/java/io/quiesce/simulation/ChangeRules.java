@@ -34,6 +34,7 @@ final class ChangeRules {
     private void addRulesOfHosts() {
         add("shutdown -h now", "shutdown", (node, line) -> world.isUp(node));
         add("shutdown -r now.*", "reboot", (node, line) -> !awaitsReturnFromReboot(node));
+        add("patch: auto", "patch", (node, line) -> !world.clusterOf(node).isUpToDate(node));
         add("patch: .*", "patch", (node, line) -> !isPatched(node));
         add("download the patch: .*", "download", (node, line) -> !isPatched(node));
         add("(?:switch|power) on.*", "power-on", (node, line) -> world.isOff(node));

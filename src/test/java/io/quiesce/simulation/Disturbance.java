@@ -71,6 +71,7 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action, Optio
             fault(Fault.FOREIGN_UPGRADE, Aim.GUARD),
             fault(Fault.UNREACHABLE, Aim.GUARD),
             fault(Fault.MIRROR_DOWN, Aim.DOWNLOAD),
+            fault(Fault.PATCH_REMOVES_PACKAGE, Aim.DOWNLOAD),
             fault(Fault.PATCH_FAILS, Aim.PATCH),
             fault(Fault.IGNORES_POWER_OFF, Aim.FIRST),
             onChange("patch-starts-application", Aim.PATCH, Mishap.STARTS_WORKLOADS),

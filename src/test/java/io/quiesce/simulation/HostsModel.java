@@ -20,8 +20,6 @@ import java.util.stream.Collectors;
 /** Plain hosts with the application ledger, which does not start by itself after a boot. */
 final class HostsModel implements Model {
 
-    static final String UNHEALTHY = "another host is unhealthy";
-
     private static final String LEDGER = "ledger";
 
     private final ScriptedCluster hosts;
@@ -107,7 +105,7 @@ final class HostsModel implements Model {
         }
         List<Hazard> hazards = new ArrayList<>();
         if (hosts.has(other, Fault.UNHEALTHY)) {
-            hazards.add(new Hazard(UNHEALTHY, other, Excuse.APPROVER));
+            hazards.add(new Hazard("another host is unhealthy", other, Excuse.APPROVER));
         }
         if (hosts.depooled().contains(other)) {
             hazards.add(new Hazard("another host is out of the load balancer", other, Excuse.APPROVER));

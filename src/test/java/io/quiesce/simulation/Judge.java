@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 final class Judge {
 
     /** The ends that say that the run's nodes are in service. */
-    private static final Pattern BACK = Pattern.compile("End_(\\w+(Is|Are)Back|NoRebootNeeded|NodesAreRebooted)");
+    private static final Pattern BACK =
+            Pattern.compile("End_(\\w+(Is|Are)Back|NoRebootNeeded|PatchedWithoutReboot|NodesAreRebooted)");
 
     private static final Pattern OFF = Pattern.compile("End_\\w+(Is|Are)Off");
 
@@ -81,8 +82,7 @@ final class Judge {
     /** For each finished restart, the nodes that it was right to leave off. */
     private final Map<String, List<String>> leftOff = new HashMap<>();
 
-    /** For each run that has changed something, whether it has come to its patch or reboot. */
-    private final Map<String, Boolean> isPastDrain = new HashMap<>();
+    private final Set<String> hasChanged = new HashSet<>();
 
     private final Function<String, String> parents;
     private StepRound step = StepRound.NONE;
@@ -116,13 +116,6 @@ final class Judge {
         Stream.of(atBegin.needs(), atBegin.losses())
                 .forEach(hazards -> hazards.values().forEach(seenSinceLastPlan::addAll));
         seenSinceLastPlan.addAll(world.model.needs(world.model.nodes()));
-        if (!isPastDrain.getOrDefault(round.run(), true)) {
-            // a health line may see the drain, and nothing tells that from a problem that begins meanwhile
-            round.nodes().stream()
-                    .flatMap(node -> needs(node).stream())
-                    .filter(hazard -> hazard.kind().equals(HostsModel.UNHEALTHY))
-                    .forEach(accepted.computeIfAbsent(round.run(), any -> new HashSet<>())::add);
-        }
     }
 
     private Map<String, List<Hazard>> each(Function<String, List<Hazard>> hazards) {
@@ -294,7 +287,7 @@ final class Judge {
         if (verb.equals("download")) {
             requireInService(sent, node);
         } else {
-            isPastDrain.merge(sent.step().run(), goesDown || verb.equals("patch"), Boolean::logicalOr);
+            hasChanged.add(sent.step().run());
         }
         services.changed(sent.step().run(), change);
         plans.effect(change);
@@ -329,7 +322,7 @@ final class Judge {
     }
 
     private void requireInService(Sending sent, String node) {
-        if (isPastDrain.containsKey(sent.step().run())) {
+        if (hasChanged.contains(sent.step().run())) {
             report("a download after the drain has begun", "on %s", node);
         }
     }

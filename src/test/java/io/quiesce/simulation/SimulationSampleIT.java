@@ -25,6 +25,8 @@ class SimulationSampleIT extends Simulation {
             "ovs/battery-node-away",
             "ovs/stop-server/Task_StartVirtualMachines-1/peer-dies/ovs-m2",
             "hosts+3+peer-health/reboot",
+            "hosts/reboot/Task_PatchHosts-1/peer-unhealthy/db-2",
+            "ceph/reboot/Task_Prepare-1/monitor-crashes-under-slow-operations/ce-1",
             "hosts+hooks/series/Task_HaltApplications-1/command-fails/db-1/abandon/skip/insist",
             "hosts+single-copy/reboot/Task_PatchHosts-1/application-moves/db-1",
             "scripts+4+hooks+slow-drain/reboot",

@@ -78,6 +78,7 @@ final class VeritasModel implements Model {
                                 groups.orElseThrow()::letMovedGroupsStay))
                 : List.of(
                         new Exercise("reboot", "vxvm-reboot-node", Map.of("node", HOME, "patch", true)),
+                        new Exercise("if-needed", "vxvm-reboot-node", Map.of("node", HOME, "onlyIfNeeded", true)),
                         new Exercise("leave", "vxvm-clean-leave", Map.of("node", "vb-1")),
                         new Exercise("series", "vxvm-rolling-reboot", Map.of()));
     }
