@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Reads from an entry whether it is locked or expired, and when its password was changed. It knows OpenLDAP's password policy (slapo-ppolicy), 389 Directory Server, shadow accounts (RFC 2307) and Active Directory. Pure.
+ * Reads from an entry whether it is locked or expired, and when its password was changed. It knows OpenLDAP's password policy (slapo-ppolicy), 389 Directory Server, FreeIPA, shadow accounts (RFC 2307) and Active Directory. Pure.
  *
  * @param attribute returns the first value of an attribute, or an empty text
  */
@@ -25,6 +25,7 @@ record LdapStanding(UnaryOperator<String> attribute) {
             "pwdChangedTime",
             "nsAccountLock",
             "pwdUpdateTime",
+            "krbPrincipalExpiration",
             "shadowExpire",
             "userAccountControl",
             "msDS-User-Account-Control-Computed",
@@ -44,7 +45,11 @@ record LdapStanding(UnaryOperator<String> attribute) {
                 || (number("msDS-User-Account-Control-Computed").orElse(0L) & LOCKOUT) != 0
                 // an administrator has reset the password, and the person must change it first
                 || attribute.apply("pwdLastSet").equals("0");
-        boolean hasExpired = Stream.of(time("pwdEndTime"), windowsTime("accountExpires"), day("shadowExpire"))
+        boolean hasExpired = Stream.of(
+                        time("pwdEndTime"),
+                        time("krbPrincipalExpiration"),
+                        windowsTime("accountExpires"),
+                        day("shadowExpire"))
                 .flatMap(Optional::stream)
                 .anyMatch(end -> !now.isBefore(end));
         Instant changed = time("pwdChangedTime")

@@ -68,6 +68,11 @@ public record CheckResult(
                 name, subject, other, sentence, objects, nodes, remedy, advice, output, objectsCut, hints);
     }
 
+    public CheckResult withAdvice(String other) {
+        return new CheckResult(
+                name, subject, status, sentence, objects, nodes, remedy, other, output, objectsCut, hints);
+    }
+
     CheckResult withObjects(List<Item> others) {
         return new CheckResult(
                 name, subject, status, sentence, others, nodes, remedy, advice, output, objectsCut, hints);

@@ -29,6 +29,7 @@ final class ConfigFiles {
     private static final int MAX_DEPTH = 16;
     private static final int MAX_FILES = 10_000;
 
+    private final Path main;
     private final Path home;
     private final ConfigFaults faults;
     private final List<ConfigSection> sections = new ArrayList<>();
@@ -37,13 +38,14 @@ final class ConfigFiles {
     /** An included file counts each time it is read. */
     private int bytesLeft = MAX_BYTES;
 
-    private ConfigFiles(Path home, ConfigFaults faults) {
+    private ConfigFiles(Path main, Path home, ConfigFaults faults) {
+        this.main = main.toAbsolutePath().normalize();
         this.home = home;
         this.faults = faults;
     }
 
     static List<ConfigSection> parse(Path file, Path home, ConfigFaults faults) {
-        ConfigFiles parser = new ConfigFiles(home, faults);
+        ConfigFiles parser = new ConfigFiles(file, home, faults);
         parser.read(file, List.of(), 0);
         return parser.sections;
     }
@@ -62,6 +64,12 @@ final class ConfigFiles {
                 default -> section.settings().add(line);
             }
         }
+    }
+
+    /** A relative path counts from wherever ssh is started, so only its end can be compared. */
+    private boolean isMainFile(String path) {
+        return path.indexOf('\0') < 0
+                && main.endsWith((path.startsWith("~/") ? home.resolve(path.substring(2)) : Path.of(path)).normalize());
     }
 
     private ConfigSection begin(List<ConfigLine> conditions) {
@@ -145,7 +153,8 @@ final class ConfigFiles {
             }
             Optional<List<String>> arguments = ConfigLine.split(parts.group(2)).filter(words -> !words.isEmpty());
             if (arguments.isPresent()) {
-                lines.add(new ConfigLine(file, number, parts.group(1), arguments.get()).withJumpForProxy());
+                lines.add(new ConfigLine(file, number, parts.group(1), arguments.get())
+                        .withJumpForProxy(this::isMainFile));
             } else {
                 faults.report(file, number, parts.group(1), "a keyword and a value, with all quotes closed");
             }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,10 +32,19 @@ record ConfigLine(Path file, int number, String keyword, List<String> arguments)
         return value().equalsIgnoreCase(word);
     }
 
-    /** Translates {@code ProxyCommand ssh -W %h:%p gate}, the older way to write ProxyJump. Other lines stay. */
-    ConfigLine withJumpForProxy() {
-        Matcher forward =
-                FORWARD.matcher(String.join(" ", arguments).replace(" -q ", " ").replaceFirst(" -q$", ""));
+    /**
+     * Translates {@code ProxyCommand ssh -W %h:%p gate}, the older way to write ProxyJump. Other lines stay.
+     *
+     * @param isOwnFile whether the argument of {@code -F} names the file that is being read, which a jump uses anyway
+     */
+    ConfigLine withJumpForProxy(Predicate<String> isOwnFile) {
+        List<String> words = new ArrayList<>(arguments);
+        words.remove("-q");
+        int option = words.indexOf("-F");
+        if (option >= 0 && option + 1 < words.size() && isOwnFile.test(words.get(option + 1))) {
+            words.subList(option, option + 2).clear();
+        }
+        Matcher forward = FORWARD.matcher(String.join(" ", words));
         return key().equals("proxycommand") && forward.matches()
                 ? new ConfigLine(file, number, "ProxyJump", List.of(forward.group(forward.group(1) == null ? 2 : 1)))
                 : this;

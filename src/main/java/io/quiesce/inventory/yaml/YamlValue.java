@@ -60,7 +60,8 @@ record YamlValue(String path, Node node, List<InventoryFault> faults) {
         Set<String> keys = new LinkedHashSet<>(Fields.keys(mapping));
         Fields fields = new Fields(this, mapping.getValue(), keys);
         Map<String, YamlValue> entries = new LinkedHashMap<>();
-        keys.forEach(key -> fields.require(key, expected).ifPresent(value -> entries.put(key, value)));
+        keys.forEach(
+                key -> fields.require(key, "a value for " + quoted(key)).ifPresent(value -> entries.put(key, value)));
         return entries;
     }
 

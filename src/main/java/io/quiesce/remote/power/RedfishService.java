@@ -216,9 +216,14 @@ final class RedfishService implements AutoCloseable {
         return target;
     }
 
-    private static boolean isSameOrigin(URI uri, URI to) {
-        return String.valueOf(to.getScheme()).equalsIgnoreCase(uri.getScheme())
-                && String.valueOf(to.getRawAuthority()).equalsIgnoreCase(uri.getRawAuthority());
+    static boolean isSameOrigin(URI uri, URI to) {
+        return origin(uri).equalsIgnoreCase(origin(to));
+    }
+
+    /** Leaves out the default port, which a URL may or may not spell out. */
+    private static String origin(URI uri) {
+        return (uri.getScheme() + "://" + uri.getRawAuthority())
+                .replaceFirst("(?i)^(http://.*):80$|^(https://.*):443$", "$1$2");
     }
 
     /** Prepares the BMC's text for a message, see {@link RedfishWire#excerpt}. */

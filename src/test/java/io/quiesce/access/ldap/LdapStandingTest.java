@@ -20,6 +20,8 @@ class LdapStandingTest {
         "pwdEndTime, 20260228235959Z, true",
         "pwdEndTime, 20260301000001Z, false",
         "nsAccountLock, TRUE, true",
+        "krbPrincipalExpiration, 20260228235959Z, true",
+        "krbPrincipalExpiration, 20260301000001Z, false",
         "shadowExpire, 1, true",
         "shadowExpire, -1, false",
         "shadowExpire, 99999, false",

@@ -355,6 +355,12 @@ class InventoryFileTest extends InventoryFolder {
 
     /** A slip with an anchor makes a map merge itself. */
     @Test
+    void aFactWithoutAValueIsToldWhatItLacks() {
+        assertThat(onlyFault(ONE_NODE + "      facts:\n        pool:\n").expected())
+                .isEqualTo("a value for 'pool'");
+    }
+
+    @Test
     void factsThatMergeThemselvesAreReadOnce() {
         Inventory inventory = read(ONE_NODE + "      facts: &a { <<: *a, pool: rbd }\n");
 

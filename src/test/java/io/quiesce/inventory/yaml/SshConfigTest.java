@@ -157,6 +157,7 @@ class SshConfigTest extends InventoryFolder {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     ProxyCommand sshpass -p secret ssh -W %h:%p gate | ProxyCommand
+                    ProxyCommand ssh -F other.cfg -W %h:%p gate | ProxyCommand
                     BindAddress 10.0.0.9 | BindAddress
                     KexAlgorithms mlkem1024nistp384-sha384,sntrup761x25519-sha512 | KexAlgorithms
                     RevokedHostKeys /revoked | RevokedHostKeys
@@ -200,9 +201,10 @@ class SshConfigTest extends InventoryFolder {
                 .contains("together with all included files");
     }
 
-    @Test
-    void takesAForwardBySshForAJump() throws IOException {
-        Files.writeString(folder.resolve("config"), "Host a\nProxyCommand ssh -q -W %h:%p ann@gate\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"-q", "-F config", "-F ./config -q"})
+    void takesAForwardBySshForAJump(String options) throws IOException {
+        Files.writeString(folder.resolve("config"), "Host a\nProxyCommand ssh " + options + " -W %h:%p ann@gate\n");
 
         assertThat(chain(onlyNode("{ config: config }", "address: a")))
                 .singleElement()

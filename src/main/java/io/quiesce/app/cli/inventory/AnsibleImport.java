@@ -34,6 +34,9 @@ final class AnsibleImport {
     private static final Set<String> OVER_SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh");
     private static final Set<String> ANSIBLE_ITSELF = Set.of("localhost", "127.0.0.1", "::1");
 
+    /** The group of the database hosts in Autobase, whose etcd and load balancers may have hosts of their own. */
+    private static final String PATRONI_MEMBERS = "postgres_cluster";
+
     /**
      * What the user has chosen.
      *
@@ -215,10 +218,24 @@ final class AnsibleImport {
                     Kind.IGNORED_HOST,
                     "%s, but the runbooks of %s know %s; see --role".formatted(own, stack.id(), expected));
         }
+        if (stack.id().equals("patroni") && isBesidePatroni(host) && !roles.contains("etcd-only")) {
+            omit(
+                    host,
+                    Kind.IGNORED_HOST,
+                    "etcd-only if they run etcd, or else remove them. Outside %s, they would look like dead members"
+                            .formatted(PATRONI_MEMBERS));
+        }
         roles.stream()
                 .filter(role -> !usual.isEmpty() && !usual.containsValue(role))
                 .forEach(role -> omit(host, Kind.UNUSED_ROLE, role));
         return roles.stream().distinct().toList();
+    }
+
+    private boolean isBesidePatroni(String host) {
+        List<String> members = list.hosts(AnsibleList.ALL).stream()
+                .filter(each -> list.groupsOf(each).contains(PATRONI_MEMBERS))
+                .toList();
+        return !members.isEmpty() && !members.contains(host);
     }
 
     private <T> Optional<T> optional(String host, Supplier<Optional<T>> setting) {

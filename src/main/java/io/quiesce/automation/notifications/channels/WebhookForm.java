@@ -53,18 +53,19 @@ public enum WebhookForm {
         @Override
         JsonNode body(Notification notification, Instant sentAt) {
             ObjectNode body = Json.object();
-            body.put("text", escaped(NotificationText.title(notification)));
+            String link = notification.link().isEmpty()
+                    ? ""
+                    : "<%s|%s>".formatted(escaped(notification.link()), NotificationText.linkLabel(notification));
+            // Mattermost takes this format too, but shows no blocks
+            body.put("text", (escaped(NotificationText.title(notification)) + " " + link).strip());
             ArrayNode blocks = body.putArray("blocks");
             section(
                             blocks,
                             "plain_text",
                             escaped(NotificationText.title(notification) + "\n" + NotificationText.lines(notification)))
                     .put("emoji", false);
-            if (!notification.link().isEmpty()) {
-                section(
-                        blocks,
-                        "mrkdwn",
-                        "<%s|%s>".formatted(escaped(notification.link()), NotificationText.linkLabel(notification)));
+            if (!link.isEmpty()) {
+                section(blocks, "mrkdwn", link);
             }
             return body;
         }

@@ -69,6 +69,18 @@ class ImportCommandTest {
     }
 
     @Test
+    void suggestsARoleForTheHostsBesidePatroni() throws IOException {
+        Path list = Files.writeString(output.resolveSibling("autobase.json"), """
+                {"_meta": {"hostvars": {}}, "all": {"children": ["etcd_cluster", "postgres_cluster"]},
+                 "etcd_cluster": {"hosts": ["pg-1", "etcd-1"]}, "postgres_cluster": {"children": ["master"]},
+                 "master": {"hosts": ["pg-1"]}}""");
+
+        Session session = imported(list.toString(), "--cluster=all=patroni");
+
+        assertThat(session.out() + session.err()).containsPattern("etcd-only .*\\(etcd-1\\)");
+    }
+
+    @Test
     void namesWhatItLeavesOutAndCopiesNoSecret() throws IOException {
         Session session = imported(LIST, "--json", "--fact=ansible_password", "--fact=ansible_become_password");
 

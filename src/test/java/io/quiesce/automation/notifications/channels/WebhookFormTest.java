@@ -50,6 +50,7 @@ class WebhookFormTest {
                         .at("/blocks/1/text/text")
                         .asText())
                 .isEqualTo("<https://quiesce.example.org/?a=1&amp;task=t1|Answer here>");
+        assertThat(WebhookForm.SLACK.body(NASTY, THREE).get("text").asText()).endsWith("task=t1|Answer here>");
     }
 
     @Test
