@@ -1,5 +1,7 @@
 package io.quiesce.architecture;
 
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.jupiter.params.ParameterizedClass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.ScenarioIT;
@@ -155,15 +157,20 @@ class PartsTest {
     }
 
     private static Stream<Found> asTestMethod(TestIdentifier node) {
-        if (!(node.getSource().orElse(null) instanceof MethodSource method)) {
-            return Stream.empty();
-        }
         List<String> tags =
                 new ArrayList<>(node.getTags().stream().map(TestTag::getName).toList());
         if (!Collections.disjoint(tags, BEFORE_STORIES)) {
             tags.remove(Part.STORIES);
         }
-        return Stream.of(
-                new Found(method.getJavaClass().getNestHost(), method.getClassName(), method.getMethodName(), tags));
+        return switch (node.getSource().orElse(null)) {
+            case MethodSource method ->
+                Stream.of(new Found(
+                        method.getJavaClass().getNestHost(), method.getClassName(), method.getMethodName(), tags));
+            // its methods appear only when it runs
+            case ClassSource type
+            when type.getJavaClass().isAnnotationPresent(ParameterizedClass.class) ->
+                Stream.of(new Found(type.getJavaClass().getNestHost(), type.getClassName(), "", tags));
+            case null, default -> Stream.empty();
+        };
     }
 }
