@@ -306,7 +306,7 @@ class BusyCephStoriesIT extends SeriesStory<ScriptedCeph> {
 
     @Test
     void aHostThatHasRebootedUnexpectedlyIsLeftToAPerson() {
-        hosts.duringPatch(() -> hosts.answer("may-stop", 2, "It is not safe."));
+        hosts.duringPatch(() -> hosts.answer("may-stop", 3, "The monitors do not answer."));
         StoryRun run =
                 start("ceph-reboot-host", Map.of("node", "ce-1", "patch", true)).approve();
         run.until("the patch", () -> !hosts.changes("patch").isEmpty());
