@@ -1,5 +1,6 @@
 package io.quiesce.story.vxvm;
 
+import io.quiesce.story.scripted.ScriptedVxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.Cautions;
@@ -93,8 +94,12 @@ class VcsRebootStoriesIT extends SeriesStory<ScriptedVcs> {
     }
 
     @Test
-    void aNodeThatNeedsNoRebootComesBackWithoutOne() {
-        start(RUNBOOK, Map.of("node", "vb-2", "onlyIfNeeded", true)).approve().endsAt(BACK);
+    void aPatchedNodeThatNeedsNoRebootComesBackWithoutOne() {
+        hosts.on("needs-reboot", (node, line) -> ScriptedVxvm.exits(1, ""));
+
+        start(RUNBOOK, Map.of("node", "vb-2", "patch", true, "onlyIfNeeded", true))
+                .approve()
+                .endsAt("End_PatchedWithoutReboot");
 
         assertThat(hosts.changes("reboot")).isEmpty();
         assertRestored();

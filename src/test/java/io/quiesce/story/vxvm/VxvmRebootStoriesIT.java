@@ -78,6 +78,18 @@ class VxvmRebootStoriesIT extends SeriesStory<ScriptedVxvm> {
     }
 
     @Test
+    void anAbandonAtTheHealthCheckHasNothingToPutBack() {
+        StoryRun run = start("vxvm-reboot-node", Map.of("node", "vb-2"));
+        run.asks("Task_ApprovePlan");
+        hosts.fault("vb-2", Fault.UNHEALTHY);
+
+        run.approve().failsAt("Task_CheckByCommand").answer("abandon");
+
+        run.endsAt("End_AbandonedAtHealth");
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
     void aNodeThatNeedsNoRebootDoesNotLeave() {
         start("vxvm-reboot-node", Map.of("node", "vb-2", "onlyIfNeeded", true))
                 .approve()
