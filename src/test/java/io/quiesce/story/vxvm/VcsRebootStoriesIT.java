@@ -1,6 +1,5 @@
 package io.quiesce.story.vxvm;
 
-import io.quiesce.story.scripted.ScriptedVxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.Cautions;
@@ -15,6 +14,7 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.story.scripted.ScriptedVxvm;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.util.Map;
