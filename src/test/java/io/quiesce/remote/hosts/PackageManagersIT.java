@@ -177,7 +177,9 @@ class PackageManagersIT {
         host.leaveFree("/var", 24);
         host.removeFromMirror("tool");
 
-        assertRefused(download(), "/var has", "about 21 MiB", "6 MiB must stay free");
+        // a .deb has more overhead, which rounds up
+        String size = manager == PackageManager.APT ? "about 21 MiB" : "about 20 MiB";
+        assertRefused(download(), "/var has", size, "6 MiB must stay free");
     }
 
     @Test
