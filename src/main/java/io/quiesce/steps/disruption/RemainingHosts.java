@@ -111,8 +111,7 @@ record RemainingHosts(String cluster, List<HostState> hosts, Map<String, Set<Str
 
     /** A critical or unknown result may be the last copy failing, unless it says that it only misses these nodes. */
     private static boolean mayBeCausedBy(Collection<String> drained, CheckResult result) {
-        return result.status() == CheckStatus.OK
-                || result.status() == CheckStatus.WARNING
+        return Set.of(CheckStatus.OK, CheckStatus.WARNING).contains(result.status())
                 || (!result.objects().isEmpty() && !result.objectsCut() && drained.containsAll(result.objectNames()));
     }
 
