@@ -222,11 +222,13 @@ class OperatorsSettings(CibFile):
             self.check("may-stop clover", CRITICAL)
 
     def test_startup_fencing_follows_the_properties(self):
+        self.settle("--node-fail thyme")
         self.edit("cat", "corosync_votequorum", "corosync_votequorum\nwait_for_all: 1")
+        self.check("cold-boot shutdown", WARNING, "no quorum until thyme is back", SKIPPED="thyme")
         self.option("no-quorum-policy", "ignore")
-        self.check("cold-boot shutdown", WARNING, "no-quorum-policy")
+        self.check("cold-boot shutdown", WARNING, "will fence thyme", SKIPPED="thyme")
         self.option("startup-fencing", "false")
-        self.check("cold-boot shutdown", OK)
+        self.check("cold-boot shutdown", OK, "fences no node", SKIPPED="thyme")
 
 
 class UntestedLayouts(CibFile):

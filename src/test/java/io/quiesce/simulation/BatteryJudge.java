@@ -24,6 +24,7 @@ record BatteryJudge(Trial trial, Set<String> absent) {
             Fault.FOREIGN_UPGRADE,
             Fault.INHIBITOR,
             Fault.APPLICATION_DOES_NOT_STOP,
+            Fault.IGNORES_SHUTDOWN,
             Fault.IGNORES_POWER_OFF,
             Fault.HANGS_IN_SHUTDOWN,
             Fault.LIBVIRT_DOWN);
