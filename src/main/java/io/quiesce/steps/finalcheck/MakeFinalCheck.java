@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -153,9 +154,9 @@ final class MakeFinalCheck implements Step {
     }
 
     private Snapshot foundBy(FinalCheckRecord run, Cluster cluster) {
-        Snapshot before = run.before();
-        return before == null || before.equals(Snapshot.EMPTY)
-                ? new Snapshot(List.of(), checks.findInPlan(run.runId(), cluster))
+        Snapshot before = Objects.requireNonNullElse(run.before(), Snapshot.EMPTY);
+        return before.checks().isEmpty()
+                ? before.plus(new Snapshot(List.of(), checks.findInPlan(run.runId(), cluster)))
                 : before;
     }
 

@@ -28,6 +28,8 @@ import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.check.StatusChecks;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RunScope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -98,11 +100,8 @@ final class SnapshotAtPlan implements PreflightListener {
         List<String> own = Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn)
                 .orElse(cluster.nodeNames());
-        // a shutdown on battery has no time to spare; its restart compares with the checks of its plan
-        boolean isUrgent = purpose == RunPurpose.SHUT_DOWN
-                && battery.onBatterySince(cluster.name()).isPresent();
         List<String> scope = scope(context, purpose, own);
-        Snapshot now = isUrgent ? Snapshot.EMPTY : take(context, purpose, scope);
+        Snapshot now = take(context, purpose, scope);
         FinalCheckRecord run = new FinalCheckRecord(runId, purpose, own, now, List.of(), null);
         if (purpose == RunPurpose.REBOOT) {
             run = run.withKnown(series.findLosses(context, now, Set.copyOf(scope)));
@@ -200,8 +199,16 @@ final class SnapshotAtPlan implements PreflightListener {
                 .filter(last -> last.target().cluster().equals(cluster.name()) && last.presence() != NodePresence.UP)
                 .map(last -> last.target().node())
                 .collect(Collectors.toSet());
-        Snapshot services = probe.take(
-                context, scope.stream().filter(node -> !absent.contains(node)).toList());
+        LeaveOut leftOut = RunScope.of(context).leaveOut();
+        List<String> present = scope.stream()
+                .filter(node -> !absent.contains(node) && !leftOut.has(node))
+                .toList();
+        // a shutdown on battery has no time to spare; its restart compares with the hosts and the checks of its plan
+        if (purpose == RunPurpose.SHUT_DOWN
+                && battery.onBatterySince(cluster.name()).isPresent()) {
+            return new Snapshot(List.of(SnapshotProbe.hosts(present)), List.of());
+        }
+        Snapshot services = probe.take(context, present);
         // omit the checks, or the problems that this run should repair would be excused as pre-existing
         return purpose == RunPurpose.BRING_BACK
                 ? new Snapshot(services.services(), List.of())

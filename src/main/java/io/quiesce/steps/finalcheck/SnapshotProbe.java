@@ -89,17 +89,20 @@ final class SnapshotProbe {
                 .filter(target -> !silent.contains(target))
                 .map(Target::node)
                 .toList();
-        Services hosts = new Services(
+        return new Snapshot(List.of(hosts(answering), applications(sharing, scope, answering)), List.of())
+                .plus(stackOf(scope.cluster())
+                        .filter(any -> !answering.isEmpty())
+                        .map(stack -> stack.take(context, answering))
+                        .orElse(Snapshot.EMPTY));
+    }
+
+    static Services hosts(List<String> answering) {
+        return new Services(
                 Services.HOST,
                 Placement.FIXED,
                 "Check the host's power, network and SSH login.",
                 answering.stream().map(node -> new Instance(node, node)).toList(),
                 Map.of());
-        return new Snapshot(List.of(hosts, applications(sharing, scope, answering)), List.of())
-                .plus(stackOf(scope.cluster())
-                        .filter(any -> !answering.isEmpty())
-                        .map(stack -> stack.take(context, answering))
-                        .orElse(Snapshot.EMPTY));
     }
 
     private static Services applications(StepContext context, RunScope scope, List<String> answering) {

@@ -116,7 +116,8 @@ public final class RecentReadings {
                 return known.result();
             }
             CommandResult result = context.runner().run(target, command);
-            if (result instanceof Exited exited && isShared.test(exited)) {
+            // the answer of a BMC does not show that its host answers
+            if (command.kind() != Command.Kind.POWER && result instanceof Exited exited && isShared.test(exited)) {
                 round.answers.put(question, new Answer(exited, now, context.runId()));
                 noteAnswering(context, round, target, now);
             }

@@ -7,6 +7,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.StoryWire;
 import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
 import io.quiesce.support.Part;
@@ -30,6 +31,25 @@ class RemainingHostsStoriesIT extends BatteryStory {
     private static EditedRunbook shutdownOf(String stack, String shipped, String nodes) {
         return new EditedRunbook(stack + "-shutdown")
                 .replace("sourceExpression=\"%s\"".formatted(shipped), "sourceExpression=\"%s\"".formatted(nodes));
+    }
+
+    @Test
+    void theRestartAfterAPowerFailureNamesAHostThatDiesAtItsEnd(@Autowired StoryWire wire) {
+        ups.approveInAdvance("cluster=hosts" + GO_ON);
+        untilUnlocked(report("hosts"));
+        ups.reportBack("hosts");
+
+        StoryRun restart = startOn("hosts", "hosts-restart", Map.of());
+        wire.connect(hosts.sendingThrough((target, command) -> {
+            if (restart.column(
+                            "select act_id_ from act_ru_execution where root_proc_inst_id_ = ? and act_id_ is not null")
+                    .contains("End_HostsAreBack")) {
+                hosts.apps.cutPower("db-2");
+            }
+            return hosts.run(target, command);
+        }));
+
+        restart.approve().endsWithWarningAt("End_HostsAreBack", "db-2 does not answer");
     }
 
     @ParameterizedTest
