@@ -56,6 +56,11 @@ public final class Silences {
         this.locks = locks;
     }
 
+    /** Whether the settings name an Alertmanager. */
+    public boolean isOn() {
+        return keeper.isOn();
+    }
+
     /**
      * Wraps the context's runner so that it silences the run's nodes before its first change. Use the result for one
      * round of a step.

@@ -1,5 +1,6 @@
 package io.quiesce.inventory.yaml;
 
+import io.quiesce.inventory.Node;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** Reads the {@code silence} key of one cluster and its nodes. That of a node replaces the cluster's. */
-final class SilenceReader {
+public final class SilenceReader {
 
     private static final String KEY = "silence";
     private static final String NONE = "none";
@@ -35,8 +36,7 @@ final class SilenceReader {
     Map<String, String> read(Fields node, String name, String address, Map<String, List<String>> nodeFacts) {
         Optional<Map<String, YamlValue>> written = matchers(node).or(() -> ofCluster);
         if (written.isEmpty()) {
-            String host = address.contains(":") ? "[" + address + "]" : address;
-            return Map.of("instance", anyOf(List.of(name, address, host)) + "(:[0-9]+)?");
+            return byDefault(name, address);
         }
         Map<String, List<String>> values = new HashMap<>(clusterFacts);
         values.putAll(nodeFacts);
@@ -50,6 +50,16 @@ final class SilenceReader {
             }
         });
         return matchers;
+    }
+
+    /** Whether the inventory says which alerts of this node to silence, instead of leaving that to the default. */
+    public static boolean isWrittenFor(Node node) {
+        return !node.silence().isEmpty() && !node.silence().equals(byDefault(node.name(), node.address()));
+    }
+
+    private static Map<String, String> byDefault(String name, String address) {
+        String host = address.contains(":") ? "[" + address + "]" : address;
+        return Map.of("instance", anyOf(List.of(name, address, host)) + "(:[0-9]+)?");
     }
 
     private static Optional<Map<String, YamlValue>> matchers(Fields fields) {

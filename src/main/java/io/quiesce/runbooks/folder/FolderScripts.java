@@ -116,6 +116,13 @@ final class FolderScripts {
                             folder,
                             "It has groups, but inventory import reads only those of shipped stacks. Remove the key."));
                 }
+                file.title()
+                        .filter(title -> !file.title().equals(original.title()))
+                        .filter(title -> ownStacks.stream().noneMatch(stack -> name.startsWith(stack.folder())))
+                        .map(
+                                "It has the title %s, but the stack's diagrams have their own names. Remove the key."
+                                        ::formatted)
+                        .ifPresent(why -> found.add(FolderRefusal.ofSetting(name, folder, why)));
             }
         }
         return found;

@@ -1,9 +1,12 @@
 package io.quiesce.web.overview;
 
+import io.quiesce.automation.silences.Silences;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.KeyWarnings;
 import io.quiesce.inventory.StacksWithoutRunbook;
 import io.quiesce.inventory.yaml.InvalidInventoryException;
+import io.quiesce.inventory.yaml.SilenceReader;
 import io.quiesce.run.reload.InventoryInForce;
 import io.quiesce.run.reload.PendingChange;
 import io.quiesce.runbooks.deploy.RunbookDeployer;
@@ -22,8 +25,15 @@ final class InventoryMessages {
     private final InventoryInForce inForce;
     private final RunbookDeployer deployer;
     private final KeyWarnings keys;
+    private final Silences silences;
 
-    InventoryMessages(Inventory inventory, InventoryInForce inForce, RunbookDeployer deployer, KeyWarnings keys) {
+    InventoryMessages(
+            Inventory inventory,
+            InventoryInForce inForce,
+            RunbookDeployer deployer,
+            KeyWarnings keys,
+            Silences silences) {
+        this.silences = silences;
         this.inventory = inventory;
         this.inForce = inForce;
         this.deployer = deployer;
@@ -52,8 +62,25 @@ final class InventoryMessages {
         }
         List<String> ids = runbooks.stream().map(StartableRunbook::key).toList();
         remarks.addAll(StacksWithoutRunbook.sentences(inventory, ids, deployer.shippedStacks()));
+        inventory.clusters().forEach(cluster -> remarks.addAll(idleKeys(cluster, ids, silences.isOn())));
         return new FaultsAndRemarks(
                 inForce.refusal().map(InventoryMessages::lines).orElse(List.of()), remarks);
+    }
+
+    /** Such a key is valid, and takes effect once the runbook or the server's setting is there. */
+    static List<String> idleKeys(Cluster cluster, List<String> runbooks, boolean hasAlertmanager) {
+        List<String> found = new ArrayList<>();
+        String shutdown = cluster.stack().shutdownRunbook();
+        if (cluster.battery().isPresent() && !runbooks.contains(shutdown)) {
+            found.add(
+                    "The key battery of %s has no effect, because there is no runbook %s that a power failure could start."
+                            .formatted(cluster.name(), shutdown));
+        }
+        if (!hasAlertmanager && cluster.nodes().stream().anyMatch(SilenceReader::isWrittenFor)) {
+            found.add("The key silence of %s has no effect, because quiesce.silences.url names no Alertmanager."
+                    .formatted(cluster.name()));
+        }
+        return found;
     }
 
     private static List<String> lines(InvalidInventoryException refusal) {

@@ -65,14 +65,17 @@ class FolderRunbooksTest {
 
     @Test
     void tellOfTheKeysOfAStackThatHaveNoEffect() {
-        put("scripts/hosts/stack.yml", "data-checks: [check-sesions.sh, check-locks.sh]\ngroups: {dbs: primary}\n");
+        put(
+                "scripts/hosts/stack.yml",
+                "data-checks: [check-sesions.sh, check-locks.sh]\ngroups: {dbs: primary}\ntitle: Ours\n");
         put("scripts/hosts/check-sessions.sh", "true\n");
         put("scripts/hosts/check-locks.sh", "true\n");
 
         assertThat(faults())
                 .satisfiesExactly(
                         first -> assertThat(first).contains("check-sesions.sh", "data-checks"),
-                        second -> assertThat(second).contains("groups"));
+                        second -> assertThat(second).contains("groups"),
+                        third -> assertThat(third).contains("the title Ours"));
     }
 
     @Test
