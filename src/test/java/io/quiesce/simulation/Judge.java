@@ -421,7 +421,7 @@ final class Judge {
                 .toList();
     }
 
-    /** The nodes that a run has found down although it ends as "back". The summary of a whole cluster must count them. */
+    /** The nodes that a run has found down although it ends as "back". The summary of a whole cluster must count or name them. */
     List<String> seenDown(Ending ending) {
         return BACK.matcher(ending.end()).matches()
                         && !ending.end().equals("End_NodesAreRebooted")

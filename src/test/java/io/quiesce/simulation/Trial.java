@@ -264,7 +264,7 @@ final class Trial {
                 if (blows == 0 && !isPreempted && !toBeRefused.contains(run) && !judge.mayLeaveOff(ending)) {
                     undisturbed.add(run);
                 }
-                toBeSummarised.put(run, judge.seenDown(ending).isEmpty() ? List.of() : List.of(" node"));
+                toBeSummarised.put(run, judge.seenDown(ending));
             }
         }
     }
@@ -348,11 +348,15 @@ final class Trial {
     }
 
     private void judgeLeftovers(String run) {
-        List<String> words = Stream.concat(world.model.leftovers(run).stream(), toBeSummarised.remove(run).stream())
-                .toList();
-        if (!words.isEmpty()) {
+        List<String> words = new ArrayList<>(world.model.leftovers(run));
+        List<String> down = toBeSummarised.remove(run);
+        if (!words.isEmpty() || !down.isEmpty()) {
             Desk.Answer page = new Desk(stage.port, "operator").get("/runs/%s/live".formatted(run));
-            judge.requireNamed(words, page.body().at("/run/ending").asText(), "the summary of a run");
+            String summary = page.body().at("/run/ending").asText();
+            if (!down.stream().allMatch(node -> summary.contains("host %s does not answer".formatted(node)))) {
+                words.add(" node");
+            }
+            judge.requireNamed(words, summary, "the summary of a run");
         }
     }
 
