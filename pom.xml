@@ -305,6 +305,10 @@
       <version>${commons-csv.version}</version>
     </dependency>
     <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.swagger.core.v3</groupId>
       <artifactId>swagger-annotations-jakarta</artifactId>
       <version>${swagger.version}</version>
@@ -723,20 +727,6 @@
                   <arg pathref="maven.runtime.classpath"/>
                   <arg file="${project.build.outputDirectory}/META-INF"/>
                 </java>
-              </target>
-            </configuration>
-          </execution>
-          <!-- Users' scripts may start the jar by this name. Without the copy, they would fail, or start a stale jar. -->
-          <execution>
-            <id>earlier-name</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <copy file="${project.build.directory}/${project.build.finalName}.jar"
-                      tofile="${project.build.directory}/quiesce-0.1.0-SNAPSHOT.jar" overwrite="true"/>
               </target>
             </configuration>
           </execution>

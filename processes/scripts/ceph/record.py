@@ -10,8 +10,6 @@ from plugin import Failure
 
 KEY = "quiesce/before"
 FORMAT = 1
-# Written only if they are not empty.
-OPTIONAL = ("standby_replay", "offline", "with_mds")
 
 
 class Record(NamedTuple):
@@ -45,8 +43,7 @@ class Record(NamedTuple):
         return self._replace(hosts=hosts, with_mds=[host for host in hosts if host in with_mds])
 
     def text(self) -> str:
-        fields = {name: value for name, value in self._asdict().items() if value or name not in OPTIONAL}
-        return json.dumps(dict(fields, format=FORMAT), separators=(",", ":"), sort_keys=True)
+        return json.dumps(dict(self._asdict(), format=FORMAT), separators=(",", ":"), sort_keys=True)
 
     def write(self) -> Command:
         return ceph("config-key", "set", KEY, self.text()) if self.exists() else ceph("config-key", "rm", KEY)

@@ -90,10 +90,6 @@ class StandbyReplay(Replay):
 
         self.assertNotIn("standby-replay", self.main("restore"))
 
-    def test_a_record_that_needs_no_new_field_is_as_release_1_2_reads_it(self):
-        self.assertEqual(set(json.loads(record.Record(shutdown=True).text())),
-                         {"format", "epoch", "down", "ran", "shutdown", "closed", "noout", "filesystems", "hosts"})
-
 
 class Namesake(Replay):
     def setUp(self):

@@ -147,7 +147,6 @@ class OwnDrain(unittest.TestCase):
         self.assertEqual(again.with_mds, ["slate"])
         self.assertEqual(script("undo").remainder(again, ["slate"], []).with_mds, [])
         self.assertEqual(script("undo").remainder(again, [], ["slate"]).with_mds, ["slate"])
-        self.assertNotIn("with_mds", record.Record(hosts={"gravel": []}).text())
 
 
 class LastGateway(unittest.TestCase):

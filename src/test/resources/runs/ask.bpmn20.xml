@@ -39,6 +39,7 @@
           </camunda:inputOutput>
           <camunda:properties>
             <camunda:property name="choices" value="confirm,refuse" />
+            <camunda:property name="closedBy" value="drained" />
           </camunda:properties>
         </bpmn:extensionElements>
       </bpmn:userTask>

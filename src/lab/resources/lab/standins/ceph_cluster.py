@@ -68,7 +68,7 @@ class Ceph(plain.Hosts):
     START_LIMITS = (("ceph-mon@", (5, 1800)), (GATEWAY, (5, 30)), ("ceph-", (3, 1800))) + plain.Hosts.START_LIMITS
 
     def __init__(self, saved):
-        # The lab of an earlier release has saved none of these.
+        # An older saved state has none of these.
         super().__init__({"epoch": FIRST_EPOCH, "keys": {}, "fs": None, "lastReport": None, **saved})
 
     def osd(self, number):

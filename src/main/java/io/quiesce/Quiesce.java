@@ -6,7 +6,8 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 
 /** Starts the server, or runs a command of the command line. */
-// Flyway brings in Jackson 3, which would change the released JSON formats, so its auto-configuration is excluded.
+// Flyway brings in Jackson 3, which would change the stored and documented JSON formats, so its auto-configuration is
+// excluded.
 // CamundaRest replaces Camunda's REST auto-configuration.
 @SpringBootApplication(
         exclude = {JacksonAutoConfiguration.class, JacksonEndpointAutoConfiguration.class},

@@ -213,7 +213,7 @@ export function inWords({ kind, line, name, sentence, stepName, change, exit, ou
   if (name) {
     return name;
   }
-  // The records of earlier releases have no names.
+  // Older records have no names.
   if (kind === 'last_act') {
     return 'Shut the node down';
   }

@@ -126,7 +126,7 @@ export class DrainView {
   }
 
   showRows(stored, columns) {
-    // Earlier releases stored no file name.
+    // Older samples have no file name.
     const rows = stored.map(row => ({ file: row.disk ?? row.what, ...row }));
     const keys = Object.keys(columns).filter(key => rows.some(row => row[key]));
     show(this.table, rows.length > 0);

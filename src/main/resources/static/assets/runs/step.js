@@ -32,7 +32,7 @@ export class StepView {
     fillIfChanged(this.heading, [step.name, time], () => [element('span', { text: step.name }), element('span', { class: 'q-count', text: ` ${time}` })]);
     const facts = factsOf(step, live);
     fillIfChanged(this.facts, facts.map(fact => fact.textContent), () => facts);
-    // A result says more than the wait that led to it. Runs of earlier releases have only their waits.
+    // A result says more than the wait that led to it. Older runs have only their waits.
     const drains = step.results.length > 0 && step.ended ? [] : live.drains.filter(name => isDuring(step, live.drainTimes[name]));
     await Promise.all([
       ...step.results.map(summary => this.showResult(summary)),

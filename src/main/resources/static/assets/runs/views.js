@@ -5,7 +5,7 @@ import { byId, show } from './elements.js';
 
 const parse = hash => Object.fromEntries(new URLSearchParams(hash.slice(1)));
 
-/** @returns {Object<string, string>} the parameters of the address; `#changes` is a released short form */
+/** @returns {Object<string, string>} the parameters of the address; `#changes` is a short form */
 export function addressed() {
   return location.hash === '#changes' ? { view: 'commands', changed: 'yes' } : parse(location.hash);
 }

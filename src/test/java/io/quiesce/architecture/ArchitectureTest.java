@@ -133,7 +133,7 @@ class ArchitectureTest {
                 .isEmpty();
         assertThat(sourcesWith(SENTENCE))
                 .as("who reads sentences that earlier releases wrote, or copies those of a plan into the audit log")
-                .isSubsetOf("LegacyDecisions", "DecisionEvents");
+                .isSubsetOf("UntypedDecisions", "DecisionEvents");
     }
 
     /** Matches code that reads the text of a stored JSON value, or searches within one of its fields. */

@@ -13,6 +13,7 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.support.ProductClasses;
 import java.util.List;
 import java.util.stream.Stream;
+import org.flywaydb.core.api.migration.JavaMigration;
 import org.junit.jupiter.api.Test;
 
 /** The order of the folders, the absence of cycles, and the fences around SSH, the lab and the engine. */
@@ -148,6 +149,8 @@ class PackageRulesTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(trees("stacks", "steps", "remote", "inventory"))
+                .and()
+                .areNotAssignableTo(JavaMigration.class)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.sql..", "javax.sql..", "org.springframework.jdbc..")

@@ -16,7 +16,7 @@ class AddressTest {
         "::1, 0:0:0:0:0:0:0:1",
         "FE80::0A%eth0, fe80:0:0:0:0:0:0:a%eth0",
         "2001:db8:0:0:0:0:0:1, 2001:db8:0:0:0:0:0:1",
-        "::ffff:10.0.0.1, 0:0:0:0:0:ffff:a00:1"
+        "::ffff:10.0.0.1, 10.0.0.1"
     })
     void isTheSameHoweverItIsWritten(String text, String canonical) {
         assertThat(Address.canonical(text)).contains(canonical);

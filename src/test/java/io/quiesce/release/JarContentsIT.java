@@ -20,13 +20,6 @@ class JarContentsIT {
     private static final Path JAR = Path.of(System.getProperty("packagedJar"));
 
     @Test
-    void theJarHasItsNameAndThatOfEarlierReleases() throws IOException {
-        assertThat(JAR).hasFileName("quiesce.jar");
-        assertThat(Files.mismatch(JAR, JAR.resolveSibling("quiesce-0.1.0-SNAPSHOT.jar")))
-                .isEqualTo(-1);
-    }
-
-    @Test
     void theSbomAndTheNoticesCoverEveryLibraryInTheJar() throws IOException {
         assumeThat(System.getProperty("notices")).as("Maven is offline").isNotEqualTo("skip=true");
 

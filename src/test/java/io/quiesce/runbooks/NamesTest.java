@@ -2,7 +2,6 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.Shipped;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 
 /** What a newcomer reads in Tasklist and in the Modeler. */
@@ -85,7 +85,7 @@ class NamesTest {
                 Path diagram = Path.of(name.startsWith("STACK") ? "processes/stack" : "processes", name);
                 assertThat(Files.readString(picture).lines().findFirst())
                         .as(Generated.outOfDate(picture))
-                        .contains("<!-- %s -->".formatted(Sha256.hex(Files.readString(diagram))));
+                        .contains("<!-- %s -->".formatted(DigestUtils.sha256Hex(Files.readString(diagram))));
             });
         }
     }

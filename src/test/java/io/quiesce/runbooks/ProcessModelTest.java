@@ -86,9 +86,6 @@ class ProcessModelTest {
 
     private static final Set<String> OUTCOMES = Set.of("done", "skipped", "abandoned");
 
-    private static final Set<String> OF_EARLIER_RUNBOOKS =
-            Set.of("approve-restart", "approve-leave", "resolve-services");
-
     private static final Pattern EQUALS = Pattern.compile("\\$\\{([a-z][A-Za-z]*) == '([A-Za-z_-]+)'}");
     private static final Pattern FLAGS = Pattern.compile("\\$\\{[a-z][A-Za-z]*( \\|\\| [a-z][A-Za-z]*)*}");
     private static final Pattern HAS_ANSWER = Pattern.compile("\\$\\{not empty [a-z][A-Za-z]*}");
@@ -244,7 +241,7 @@ class ProcessModelTest {
     void everyServiceTaskFitsTheNewestTemplateOfItsStep() {
         assertThat(all(ServiceTask.class)).allSatisfy(task -> {
             StepDescription step = STEPS.find(bean(task)).orElseThrow();
-            // the template of Run command is deprecated
+            // the shipped tasks of Run command have properties that its template lacks
             if (!step.bean().equals("runCommand")) {
                 assertThat(task.getAttributeValueNs(CAMUNDA_NS, "modelerTemplate"))
                         .as(task.getId())
@@ -424,10 +421,8 @@ class ProcessModelTest {
             assertThat(element.getAttributeValueNs(CAMUNDA_NS, "formKey")).isNull();
         });
         assertThat(withForm.stream().map(element -> element.getAttributeValueNs(CAMUNDA_NS, "formRef")))
-                .as("every form is used, if not by copies of earlier runbooks")
-                .containsAll(SCHEMAS.keySet().stream()
-                        .filter(form -> !OF_EARLIER_RUNBOOKS.contains(form))
-                        .toList());
+                .as("every form is used")
+                .containsAll(SCHEMAS.keySet());
     }
 
     @Test

@@ -37,7 +37,7 @@ public final class TemplateRunbook {
                 "Keep the answer as",
                 "users");
         choose(diagram, "Task_ResolveCount", "resolveFailure");
-        choose(diagram, "Task_DecideOnUsers", "decideOnLongDrain", "Risk", "Users lose what they type.");
+        choose(diagram, "Task_DecideOnUsers", "decideOnLongWait", "Risk", "Users lose what they type.");
         choose(diagram, "Task_ConfirmForce", "confirmForce");
         choose(diagram, "Call_Wait", "wait-until", "Nodes", "all", "Command", "test ! -e /run/busy");
         choose(

@@ -10,7 +10,7 @@ import java.util.List;
 import org.springframework.context.annotation.Primary;
 
 /**
- * The product's rules, of which a story can switch off those about arrows, as they were missing in release 1.4.0. A loop
+ * The product's rules, of which a story can switch off those about arrows and outdated forms, as they were missing in release 1.4.0. A loop
  * without a pause stays refused, because the time of a story would never pass.
  */
 @Primary
@@ -32,7 +32,7 @@ public final class SwitchableRules implements DeploymentRules {
         return rules.violations(submission).stream()
                 .filter(violation -> checksArrows
                         || violation.rule() == Rule.ENDLESS_LOOP
-                        || !FlowRules.RULES.contains(violation.rule()))
+                        || !(FlowRules.RULES.contains(violation.rule()) || violation.rule() == Rule.OUTDATED_FORM))
                 .toList();
     }
 

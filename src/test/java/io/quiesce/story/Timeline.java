@@ -2,7 +2,6 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.record.seal.chain.Stamp;
 import io.quiesce.record.transcript.ManualWords;
 import io.quiesce.run.execution.Downtimes;
@@ -23,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
@@ -92,7 +92,7 @@ public final class Timeline {
         ReflectionTestUtils.invokeMethod(
                 sealFolder,
                 "saveHead",
-                new Stamp(Integer.MAX_VALUE, clock.instant(), Sha256.hex(clock.instant() + "")));
+                new Stamp(Integer.MAX_VALUE, clock.instant(), DigestUtils.sha256Hex(clock.instant() + "")));
         beAway(Duration.ofMinutes(1));
         // as the manual says
         assertThat(head.toFile().delete()).isTrue();

@@ -30,7 +30,7 @@ public final class Part {
     /** The command line as a process, and other people's programs that work with Quiesce. */
     public static final String PROGRAMS = "programs";
 
-    /** The data of earlier releases. */
+    /** The data of every release. */
     public static final String UPGRADE = "upgrade";
 
     /** Engines that are killed, or lose their database or their disk. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.record.transcript.BugReportText;
 import io.quiesce.record.transcript.BugReports;
 import io.quiesce.record.transcript.Sample;
@@ -19,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.Test;
 
@@ -171,7 +171,7 @@ interface RunDownloadCases extends TidyUpRuns {
             assertThat(download.headers().firstValue("Content-Disposition").orElse(""))
                     .contains("\"" + file.path("name").asText() + "\"");
             assertThat(download.body()).hasSize(file.path("bytes").asInt());
-            assertThat(Sha256.hex(download.body()))
+            assertThat(DigestUtils.sha256Hex(download.body()))
                     .isEqualTo(file.path("sha256").asText());
         });
         assertThat(page).contains("This record has only the checksums.").doesNotContain("For an issue tracker");

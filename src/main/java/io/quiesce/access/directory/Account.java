@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * A user's identities in LDAP and OpenID Connect, and the groups that follow from them. Pure.
  *
- * <p>An account is in doubt if an earlier release joined its identities by name alone, so they may be two people. It
+ * <p>An account is in doubt if its identities were joined by name alone, so they may be two people. It
  * then has only the groups that all sources grant. If that would remove its administrator rights, only the identity
  * that grants them may use the account instead.
  */

@@ -131,7 +131,7 @@ public final class DirectoryAccounts {
         return account.hasLapsed(oldestConfirmation()) || account.soleOwner().isPresent();
     }
 
-    /** Narrows the groups of the accounts that an earlier release has joined. Call it before the first request. */
+    /** Narrows the groups of the accounts that are in doubt. Call it before the first request. */
     public void regroupDoubtfulAccounts() {
         rows.findAll().stream()
                 .filter(DirectorySubject::isInDoubt)

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param grantedBy see {@link Memberships#origins}; null until the source has been asked
  * @param passwordChangedAt null until the source has been asked
  * @param confirmedAt null if the source has stopped confirming the person
- * @param isInDoubt whether an earlier release has joined it to another subject by name alone
+ * @param isInDoubt whether it was joined to another subject by name alone
  */
 public record DirectorySubject(
         String source,

@@ -1,10 +1,10 @@
 package io.quiesce.access.directory;
 
-import io.quiesce.core.basics.Sha256;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +57,6 @@ public record Memberships(Map<String, Set<String>> granted, Map<String, Set<Stri
     }
 
     private static String digest(String key) {
-        return Sha256.hex(key).substring(0, DIGEST_LENGTH);
+        return DigestUtils.sha256Hex(key).substring(0, DIGEST_LENGTH);
     }
 }

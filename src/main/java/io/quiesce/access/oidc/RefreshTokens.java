@@ -1,10 +1,10 @@
 package io.quiesce.access.oidc;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.database.SqlClient;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.crypto.encrypt.Encryptors;
@@ -83,6 +83,6 @@ final class RefreshTokens {
 
     /** The salt ties a token to its row. */
     private TextEncryptor cipher(String subject, String clientSecret) {
-        return Encryptors.delux(clientSecret, Sha256.hex(issuer + " " + subject));
+        return Encryptors.delux(clientSecret, DigestUtils.sha256Hex(issuer + " " + subject));
     }
 }

@@ -1,9 +1,9 @@
 package io.quiesce.access.tokens;
 
 import io.quiesce.core.basics.ServiceAccounts;
-import io.quiesce.core.basics.Sha256;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.User;
 import org.springframework.stereotype.Component;
@@ -54,6 +54,6 @@ final class TokenOwners {
 
     /** The engine returns the salted hash of the password. */
     private static String stamp(User user, boolean isServiceAccount) {
-        return Sha256.hex(isServiceAccount + " " + user.getPassword());
+        return DigestUtils.sha256Hex(isServiceAccount + " " + user.getPassword());
     }
 }

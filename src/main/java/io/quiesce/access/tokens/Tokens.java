@@ -6,7 +6,6 @@ import io.quiesce.core.api.TokenEntry;
 import io.quiesce.core.api.TokenEntry.State;
 import io.quiesce.core.api.TokenRequest;
 import io.quiesce.core.basics.ServiceAccounts;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -73,14 +73,14 @@ public final class Tokens {
 
     /** Returns empty unless this is the secret of an active token. */
     public Optional<TokenUse> use(String secret) {
-        return rows.findByHash(Sha256.hex(secret))
+        return rows.findByHash(DigestUtils.sha256Hex(secret))
                 .filter(row -> state(row) == State.active)
                 .map(row -> new TokenUse(row.id(), row.name(), row.owner()));
     }
 
     /** Returns the owner of a token, also if it has ended. */
     public Optional<String> ownerOf(String secret) {
-        return rows.findByHash(Sha256.hex(secret)).map(Row::owner);
+        return rows.findByHash(DigestUtils.sha256Hex(secret)).map(Row::owner);
     }
 
     public boolean isActive(TokenUse use) {
@@ -129,7 +129,7 @@ public final class Tokens {
         Row row = new Row(UUID.randomUUID().toString(), name, owner, caller.login(), clock.instant(), end, null);
         owners.bind(owner, row.id(), !owner.equals(caller.login()));
         transaction.executeWithoutResult(status -> {
-            rows.insert(row, Sha256.hex(secret));
+            rows.insert(row, DigestUtils.sha256Hex(secret));
             audit.record(event(AuditKind.TOKEN_ISSUED, caller, "Made", row).with("expires", end));
         });
         return new IssuedToken(entry(row), secret);

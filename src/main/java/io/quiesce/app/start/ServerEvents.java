@@ -1,6 +1,5 @@
 package io.quiesce.app.start;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.audit.AuditEvent;
@@ -8,6 +7,7 @@ import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.run.approval.ClusterRules;
 import java.util.Objects;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -49,7 +49,7 @@ final class ServerEvents {
 
     private synchronized void recordRules() {
         String now = rules.asWritten();
-        String digest = Sha256.hex(now);
+        String digest = DigestUtils.sha256Hex(now);
         if (audit.findLatest(AuditKind.APPROVAL_RULES_CHANGED)
                 .filter(last -> last.detail("sha256").equals(digest))
                 .isEmpty()) {

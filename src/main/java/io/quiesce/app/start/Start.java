@@ -66,6 +66,7 @@ public final class Start {
         @Override
         public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
             try {
+                SpringSettings.refuseRenamed(event.getEnvironment());
                 arguments.requireKnown(event.getEnvironment());
             } catch (CliException wrong) {
                 // Spring would log the exception with its stack trace

@@ -65,7 +65,7 @@ final class FindingAcceptance {
                 .filter(check -> check.runsAnyOf(dataChecks))
                 .flatMap(check -> check.findings().stream())
                 .toList();
-        // a plan of an earlier release has no codes, so nobody can tell what its warnings are about
+        // without a code, nobody can tell what a warning is about
         return finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT
                 && finding.code() != null
                 && !dataWarnings.contains(finding.code())

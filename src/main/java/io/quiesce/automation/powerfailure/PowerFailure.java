@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster or site; empty if the report named none
  * @param failedAt when it was first reported
  * @param reportedAt when it was last reported
- * @param refusedAt when the last report was refused for some cluster; null if it was not
+ *
  * @param backAt when the power came back; null until that is reported
  * @param keepsLoad whether that report said that the UPS will not cut its load
  * @param isInDoubt whether the power may be back although nobody has reported that
@@ -23,7 +23,7 @@ record PowerFailure(
         String reportedBy,
         Instant failedAt,
         Instant reportedAt,
-        @Nullable Instant refusedAt,
+
         @Nullable Instant backAt,
         boolean keepsLoad,
         boolean isInDoubt,
@@ -35,11 +35,6 @@ record PowerFailure(
 
     /** A UPS that has begun its own shutdown cuts its load within this time, although the power is back. */
     private static final Duration MAX_CUT_DELAY = Duration.ofMinutes(15);
-
-    /** The script of earlier releases sleeps this long after a refusal, and then repeats its whole report. */
-    private static final Duration RETRY_PAUSE = Duration.ofSeconds(15);
-
-    private static final Duration RETRY_TOLERANCE = Duration.ofSeconds(5);
 
     /** Whether the failure has neither been reported over nor expired. It may still be in doubt. */
     boolean isOngoing(Instant now) {
@@ -54,16 +49,5 @@ record PowerFailure(
     /** Returns when a failure that is not ongoing has ended. */
     Instant endedAt() {
         return Objects.requireNonNullElse(backAt, reportedAt.plus(MAX_SILENCE));
-    }
-
-    /**
-     * Whether the script of earlier releases is due to repeat its refused report now. Its requests look alike, and its
-     * loop may survive the return of the power, so only the timing identifies a retry. The window is narrow, because
-     * ignoring a real failure costs more than a needless shutdown.
-     */
-    boolean expectsRetry(Instant now) {
-        return refusedAt != null
-                && !now.isBefore(refusedAt.plus(RETRY_PAUSE))
-                && now.isBefore(refusedAt.plus(RETRY_PAUSE).plus(RETRY_TOLERANCE));
     }
 }

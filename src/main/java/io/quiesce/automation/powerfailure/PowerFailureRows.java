@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 final class PowerFailureRows {
 
     private static final String SELECT = """
-            select cluster, reported_by, failed_at, reported_at, refused_at, back_at, keeps_load, in_doubt as is_in_doubt,
+            select cluster, reported_by, failed_at, reported_at, back_at, keeps_load, in_doubt as is_in_doubt,
                 settled as is_settled, version from power_failure\s""";
 
     private final SqlClient database;
@@ -48,7 +48,7 @@ final class PowerFailureRows {
         Instant now = clock.instant();
         String sql = latest.isPresent()
                 ? """
-                update power_failure set failed_at = ?, reported_at = ?, reported_by = ?, refused_at = null,
+                update power_failure set failed_at = ?, reported_at = ?, reported_by = ?,
                 back_at = null, in_doubt = false, settled = (settled or ?), version = version + 1 where cluster = ?"""
                 : "insert into power_failure (failed_at, reported_at, reported_by, settled, cluster) values (?, ?, ?, ?, ?)";
         try {
@@ -81,11 +81,6 @@ final class PowerFailureRows {
     @EventListener(Downtime.class)
     void markAllInDoubt() {
         update("in_doubt = true where back_at is null");
-    }
-
-    /** Records that a report which named this cluster was refused, for this cluster or another. */
-    void markRefused(String cluster) {
-        update("refused_at = ? where cluster = ?", clock.instant(), cluster);
     }
 
     /** Records that the power is back. Returns false if it was not out. */

@@ -86,34 +86,23 @@ public final class PowerFailures {
      *
      * @param names the names of the clusters; one that cannot be shut down raises an alarm, and so does an empty list
      * @param person the login that reports the failure
-     * @param mayBeEarlierScript whether the script of earlier releases may have sent the report
+     *
      */
-    public List<PowerReportOutcome> reportFailure(Collection<String> names, String person, boolean mayBeEarlierScript) {
+    public List<PowerReportOutcome> reportFailure(Collection<String> names, String person) {
         // first, or a downtime that has just ended would put this report in doubt
         downtimes.catchUp();
         List<String> clusters = distinct(names);
-        boolean isRetry = mayBeEarlierScript
-                && clusters.stream()
-                        .allMatch(cluster -> failures.find(cluster)
-                                .filter(failure -> failure.expectsRetry(clock.instant()))
-                                .isPresent());
+
         // sites first, or one of their clusters would take its lock and go down out of order
-        List<PowerReportOutcome> outcomes = clusters.stream()
+        return clusters.stream()
                 .sorted(Comparator.comparing(name -> !shutdowns.isSite(name)))
-                .map(cluster -> report(cluster, person, isRetry))
+                .map(cluster -> report(cluster, person))
                 .sorted(Comparator.comparing(outcome -> clusters.indexOf(outcome.cluster())))
                 .toList();
-        if (mayBeEarlierScript && outcomes.stream().anyMatch(outcome -> outcome.state() == ReportState.refused)) {
-            clusters.forEach(failures::markRefused);
-        }
-        return outcomes;
     }
 
-    /** @param isRetry whether the report is an automatic retry, which says nothing new about the power */
-    private PowerReportOutcome report(String cluster, String person, boolean isRetry) {
-        if (!isRetry) {
-            despiteLockTimeouts(() -> failures.report(cluster, person));
-        }
+    private PowerReportOutcome report(String cluster, String person) {
+        despiteLockTimeouts(() -> failures.report(cluster, person));
         PowerFailure failure = failures.find(cluster).orElseThrow();
         if (failure.backAt() != null || clusters().contains(cluster)) {
             return loop.run(cluster, true).orElseGet(() -> refused(failure, "Quiesce is busy. Report again."));

@@ -141,7 +141,7 @@ final class ShutdownRuns {
 
     /**
      * Whether an approved, active shutdown holds this lock. A user's copy of the runbook counts if its id starts with
-     * the original's, unless it declares another purpose.
+     * the original's, and it declares that purpose.
      */
     boolean isUnderWay(ClusterLock holder) {
         return inventory

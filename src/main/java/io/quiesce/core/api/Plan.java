@@ -40,7 +40,7 @@ public record Plan(
             String subject,
             String text,
 
-            @Schema(description = "A stable id. Plans of earlier releases lack it.") @Nullable
+            @Schema(description = "A stable id. Older plans lack it.") @Nullable
             String code,
 
             @Schema(description = "Whether it is a note about something that could not be checked.")

@@ -15,6 +15,9 @@ public final class Starter {
     /** Quiesce on its own initiative, such as for the status run that follows each run. */
     public static final String QUIESCE = "Quiesce itself";
 
+    /** Ends the runs that cannot go on under this release. */
+    public static final String UPGRADE = "the upgrade";
+
     /** The group in which Quiesce acts for a reported power failure. */
     public static final String POWER_FAILURE = "a power failure";
 

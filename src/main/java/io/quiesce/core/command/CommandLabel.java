@@ -1,6 +1,6 @@
 package io.quiesce.core.command;
 
-import io.quiesce.core.basics.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Short names for commands that act on a named thing: readable, unique, and within the grammar of a command's id. */
 public final class CommandLabel {
@@ -15,6 +15,6 @@ public final class CommandLabel {
         if (readable.length() > READABLE) {
             readable = readable.substring(0, READABLE);
         }
-        return verb + "-" + readable + "-" + Sha256.hex(name).substring(0, 8);
+        return verb + "-" + readable + "-" + DigestUtils.sha256Hex(name).substring(0, 8);
     }
 }

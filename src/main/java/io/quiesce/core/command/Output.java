@@ -1,8 +1,8 @@
 package io.quiesce.core.command;
 
-import io.quiesce.core.basics.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * The output of a command on one stream.
@@ -31,7 +31,7 @@ public record Output(String text, long bytes, String sha256, boolean truncated, 
     /** Creates a complete output, as needed by a scripted runner or a test. */
     public static Output of(String text) {
         byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
-        return new Output(text, encoded.length, Sha256.hex(encoded));
+        return new Output(text, encoded.length, DigestUtils.sha256Hex(encoded));
     }
 
     /** The lines of {@link #text}, without line ends. */

@@ -1,11 +1,11 @@
 package io.quiesce.core.command;
 
-import io.quiesce.core.basics.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /** A file that a step runs on a node, with the files that it uses. Immutable. */
@@ -66,7 +66,7 @@ public final class Script {
     public String sha256() {
         String digest = sha256;
         if (digest == null) {
-            digest = Sha256.hex(listing());
+            digest = DigestUtils.sha256Hex(listing());
             sha256 = digest;
         }
         return digest;

@@ -1,9 +1,9 @@
 package io.quiesce.core.command;
 
-import io.quiesce.core.basics.Sha256;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Turns a command with a script into a plain command, for a runner with a shell behind it. Pure.
@@ -68,7 +68,7 @@ public final class ScriptDelivery {
 
     /** Wraps the input in braces, so that the shell runs none of it if it arrives truncated. */
     private static String input(ScriptCall call, Target target, Command command) {
-        String ofNode = FOLDER_MARK + Sha256.hex(target.toString()).substring(0, 8);
+        String ofNode = FOLDER_MARK + DigestUtils.sha256Hex(target.toString()).substring(0, 8);
         String name = call.script().name();
         StringBuilder input = new StringBuilder("{\n" + ON_DISK)
                 .append(command.kind() == Command.Kind.READ ? IN_MEMORY_FOR_ROOT : "")

@@ -12,7 +12,7 @@ package io.quiesce.core.database;
 record DatabaseOrigin(Owner owner, boolean people, boolean runs, boolean labAdministrator, boolean file) {
 
     enum Owner {
-        /** Earlier releases recorded no owner. */
+        /** The database does not name its owner. */
         UNKNOWN,
         LAB,
         REAL_HOSTS

@@ -1,7 +1,7 @@
 package io.quiesce.core.facts;
 
-import io.quiesce.core.basics.Sha256;
 import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Joins strings with length prefixes, so that different sequences never give the same text. Not thread-safe. */
 public final class Canonical {
@@ -26,7 +26,7 @@ public final class Canonical {
 
     /** The fingerprint of what was added so far: SHA-256 in lower-case hexadecimal. */
     public String sha256() {
-        return Sha256.hex(text.toString());
+        return DigestUtils.sha256Hex(text.toString());
     }
 
     @Override

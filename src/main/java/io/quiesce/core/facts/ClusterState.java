@@ -89,7 +89,7 @@ public record ClusterState(
 
     /** Returns the time since which this problem has been seen without interruption. */
     public Instant since(CheckResult problem) {
-        // earlier releases left the nodes' details out of the key
+        // the keys of older states lack the nodes' details
         return firstSeen.getOrDefault(
                 key(problem), firstSeen.getOrDefault(key(problem, CheckResult.Item::name), checkedAt));
     }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param text one sentence or two for an operator
  * @param kind the key under which consent covers a finding whose text varies, for example with an amount; null if the
  *     code and its values are the key
- * @param code the {@link FindingCode#id}; null if an earlier release stored the finding.
- * @param values what the text was filled with, by name; empty if an earlier release stored the finding
+ * @param code the {@link FindingCode#id}; null in older records
+ * @param values what the text was filled with, by name; empty in older records
  * @param noteOnBattery see {@link FindingCode#isNoteOnBattery}
  * @param notChecked see {@link FindingCode#isNotChecked}
  */
@@ -72,7 +72,7 @@ public record Finding(
         return subject.equals(other.subject) && isSame(other) && severity.compareTo(other.severity) <= 0;
     }
 
-    /** Only a finding that an earlier release stored without a code is compared by its sentence. */
+    /** Only a finding that was stored without a code is compared by its sentence. */
     private boolean isSame(Finding other) {
         if (kind != null) {
             return kind.equals(other.kind);

@@ -19,7 +19,7 @@ public interface FindingCode {
 
     /**
      * Whether a warning with this code is only a note during a power failure, so that any shutdown approved in advance
-     * proceeds. Return true for each warning that release 1.1.0 did not have, unless proceeding costs more data than
+     * proceeds. Return true for each new warning, unless proceeding costs more data than
      * the power cut. Otherwise an upgrade could add a warning that an existing approval does not cover.
      */
     default boolean isNoteOnBattery() {

@@ -10,7 +10,7 @@ public enum OutstandingKind {
     UNVERIFIED("volume", "is unverified", "are unverified"),
     SNAPSHOTS("volume", "may hold a snapshot of this run", "may hold snapshots of this run"),
     PROBE_FILES("vPool", "may have leftover test files", "may have leftover test files"),
-    /** Only the runs of earlier releases have it. */
+    /** Only older records have it. */
     TAKEN("thing", "was not restored", "were not restored"),
     OPEN_CHANGES("change", "is still in effect", "are still in effect"),
     DIFFERENT("thing", "differs from before", "differ from before"),

@@ -1,9 +1,10 @@
 package io.quiesce.inventory.sshconfig;
 
+import io.quiesce.core.basics.TextFile;
+import io.quiesce.core.basics.TextFile.NotTextException;
 import io.quiesce.core.basics.Wildcards;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -168,13 +169,13 @@ final class ConfigFiles {
             try (InputStream input = Files.newInputStream(file)) {
                 byte[] bytes = input.readNBytes(bytesLeft + 1);
                 bytesLeft -= bytes.length;
-                String text = new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
-                if (bytesLeft >= 0 && text.indexOf('\0') < 0) {
-                    return text;
+                if (bytesLeft >= 0) {
+                    return TextFile.decode(bytes);
                 }
-                faults.file(
-                        file,
-                        "UTF-8 text of at most %d MiB, together with all included files".formatted(MAX_BYTES >> 20));
+                faults.file(file, "at most %d MiB, together with all included files".formatted(MAX_BYTES >> 20));
+                return "";
+            } catch (NotTextException e) {
+                faults.file(file, "text in UTF-8, but it is " + e.getMessage());
                 return "";
             } catch (IOException unreadable) {
                 return unreadable(file);

@@ -1,11 +1,9 @@
 package io.quiesce.inventory.yaml;
 
+import io.quiesce.core.basics.TextFile;
+import io.quiesce.core.basics.TextFile.NotTextException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.reader.StreamReader;
 
-/** Decodes the inventory file, in any encoding that YAML allows. */
+/** Reads the inventory file as text. */
 final class InventoryText {
 
     private static final Pattern LINE_BREAK = Pattern.compile("\r\n?|\n");
@@ -48,41 +46,11 @@ final class InventoryText {
 
     /** @throws InvalidInventoryException if the bytes are no text */
     static String decode(Path file, byte[] bytes) {
-        return printable(file, decoded(file, bytes).replaceFirst("^\uFEFF+", ""));
-    }
-
-    private static String decoded(Path file, byte[] bytes) {
-        Charset charset = charset(bytes);
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        boolean failed =
-                charset.newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError();
-        text.flip();
-        if (failed) {
-            throw faultBehind(file, text, "not " + charset.name(), "a text file in UTF-8");
+        try {
+            return printable(file, TextFile.decode(bytes));
+        } catch (NotTextException e) {
+            throw InvalidInventoryException.ofFile(file, String.valueOf(e.getMessage()), TextFile.EXPECTED);
         }
-        return text.toString();
-    }
-
-    /** A file begins with ASCII characters, perhaps behind a byte order mark, so its zero bytes tell the encoding. */
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length < 4) {
-            return StandardCharsets.UTF_8;
-        }
-        int first = ByteBuffer.wrap(bytes).getInt();
-        int swapped = Integer.reverseBytes(first);
-        if (isOpening(first) || isOpening(swapped)) {
-            return Charset.forName(isOpening(first) ? "UTF-32BE" : "UTF-32LE");
-        }
-        if (isOpening(first >>> 16) && isOpening(first & 0xFFFF)) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return isOpening(swapped >>> 16) && isOpening(swapped & 0xFFFF)
-                ? StandardCharsets.UTF_16LE
-                : StandardCharsets.UTF_8;
-    }
-
-    private static boolean isOpening(int character) {
-        return character == 0xFEFF || (character > 0 && character < 0x80);
     }
 
     /** The YAML parser refuses the same characters, but names no line. */

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  *
  * @param no unique. Numbers have gaps, and a lower one may be committed later
  * @param kind an {@link AuditKind#value()}, unless a later release wrote the row or somebody altered it
- * @param imported whether it was copied from the records of an earlier release
+ * @param imported whether it was copied from the records of a run from before V56
  */
 public record AuditEntry(
         long no,

@@ -28,7 +28,7 @@ public final class AuditRows {
         this.jdbc = jdbc;
     }
 
-    /** Stores an event that an earlier release has recorded elsewhere. */
+    /** Stores an event that a migration has copied from another table. */
     public void insertImported(Instant at, AuditEvent event) {
         insert(at, event, true);
     }
@@ -97,7 +97,7 @@ public final class AuditRows {
                 .orElse(event);
     }
 
-    /** Returns the first event that names the run's runbook. Only a run before release 1.0 may lack its real start. */
+    /** Returns the first event that names the run's runbook. Only a run from before V56 may lack its real start. */
     Optional<AuditEntry> findStart(String runId) {
         return first("run_id = ? and runbook <> '' order by run_id, no", runId);
     }

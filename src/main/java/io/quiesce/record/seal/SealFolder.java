@@ -3,7 +3,6 @@ package io.quiesce.record.seal;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.quiesce.core.basics.EngineName;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.record.seal.chain.Seal;
 import io.quiesce.record.seal.chain.Signer;
 import io.quiesce.record.seal.chain.SshSignature;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
@@ -149,6 +149,6 @@ final class SealFolder {
     }
 
     private static String shortHash(String text) {
-        return Sha256.hex(text).substring(0, 8);
+        return DigestUtils.sha256Hex(text).substring(0, 8);
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.record.seal;
 
 import io.quiesce.core.basics.Notifier;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
@@ -14,6 +13,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
@@ -81,7 +81,7 @@ final class SealPublisher {
                 AuditEvent.of(AuditKind.SEAL_BROKEN, Starter.QUIESCE, text).withComment(detail));
         String named =
                 faults.stream().map(fault -> fault.kind() + fault.subject()).collect(Collectors.joining());
-        tell("seal-broken-" + Sha256.hex(named).substring(0, 16) + "-", what, detail);
+        tell("seal-broken-" + DigestUtils.sha256Hex(named).substring(0, 16) + "-", what, detail);
     }
 
     private void tell(String topic, String what, String detail) {

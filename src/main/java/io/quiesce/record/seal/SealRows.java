@@ -1,6 +1,5 @@
 package io.quiesce.record.seal;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.audit.AuditEntry;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -64,7 +64,7 @@ final class SealRows {
     private static Link link(ResultSet row, int index) throws SQLException {
         Instant made = SqlTimes.read(row, "made_at");
         return new Link(
-                new Stamp(row.getLong("no"), made, Sha256.hex(row.getString("body"))),
+                new Stamp(row.getLong("no"), made, DigestUtils.sha256Hex(row.getString("body"))),
                 row.getLong("total_events"),
                 row.getLong("last_event"),
                 row.getLong("settled"));

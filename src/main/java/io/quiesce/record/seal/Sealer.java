@@ -1,6 +1,5 @@
 package io.quiesce.record.seal;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.record.audit.AuditEntry;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.ConcurrencyFailureException;
@@ -188,16 +188,17 @@ final class Sealer {
                 Instant.now(clock).truncatedTo(ChronoUnit.MILLIS),
                 folder.engine(),
                 head.stamp().hash(),
-                Sha256.hex(StoredFiles.linesOf(events)),
+                DigestUtils.sha256Hex(StoredFiles.linesOf(events)),
                 events.stream()
-                        .map(event -> new Seal.Entry(Sha256.hex(StoredFiles.lineOf(event)), String.valueOf(event.no())))
+                        .map(event -> new Seal.Entry(
+                                DigestUtils.sha256Hex(StoredFiles.lineOf(event)), String.valueOf(event.no())))
                         .toList(),
                 spooled.stream()
                         .map(record -> new Seal.Entry(record.hash(), record.runId()))
                         .toList(),
                 removed);
         Link link = new Link(
-                new Stamp(seal.number(), seal.time(), Sha256.hex(seal.text())),
+                new Stamp(seal.number(), seal.time(), DigestUtils.sha256Hex(seal.text())),
                 head.totalEvents() + events.size(),
                 events.stream().mapToLong(AuditEntry::no).reduce(head.lastEvent(), Math::max),
                 settled);

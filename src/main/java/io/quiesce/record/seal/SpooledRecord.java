@@ -1,6 +1,5 @@
 package io.quiesce.record.seal;
 
-import io.quiesce.core.basics.Sha256;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +15,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.zip.GZIPOutputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * A compressed record that waits for its seal in a temporary file, because it may not fit into memory.
@@ -27,7 +27,7 @@ record SpooledRecord(String runId, String hash, FileChannel file) {
     static SpooledRecord of(String runId, RecordsToSeal records) throws IOException {
         FileChannel file = temporaryFile();
         try {
-            MessageDigest digest = Sha256.newDigest();
+            MessageDigest digest = DigestUtils.getSha256Digest();
             OutputStream compressed = new GZIPOutputStream(Channels.newOutputStream(file), 8192) {
                 @Override
                 public void close() throws IOException {

@@ -2,7 +2,6 @@ package io.quiesce.record.seal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.seal.chain.Seal;
 import io.quiesce.record.seal.chain.SealedFiles;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Presents the database as the files of an export. Event lines are rebuilt from their rows, so verification detects an
@@ -43,7 +43,7 @@ record StoredFiles(SealRows rows) implements SealedFiles {
 
     /** An id such as {@code ../x} must not become a path in an auditor's archive. */
     static String nameOfRecord(String run) {
-        return SealedFiles.record(Seal.isValidName(run) ? run : Sha256.hex(run));
+        return SealedFiles.record(Seal.isValidName(run) ? run : DigestUtils.sha256Hex(run));
     }
 
     @Override

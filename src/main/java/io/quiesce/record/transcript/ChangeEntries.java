@@ -93,15 +93,13 @@ public final class ChangeEntries {
      */
     record Call(long no, Optional<FollowedJob> before) {}
 
-    Call begin(Origin origin, String commandId, long number, boolean continuesEarlierRelease) {
+    Call begin(Origin origin, String commandId, long number) {
         String sql = """
                 insert into followed_job (command_id, command_no, root_id, work_id, state, contact)
                 values (?, ?, ?, ?, 'SENT', 'PENDING')""";
         database.update(sql, commandId, number, origin.runId(), origin.workId());
         follow(origin, commandId);
-        if (continuesEarlierRelease) {
-            note(number, origin.workId(), Cause.upgrade);
-        }
+
         return new Call(number, Optional.empty());
     }
 

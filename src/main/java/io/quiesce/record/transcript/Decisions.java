@@ -10,8 +10,6 @@ import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.Decision.Confirmation;
 import io.quiesce.record.transcript.decisions.DecisionEvents;
 import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.record.transcript.decisions.LegacyDecisions;
-import io.quiesce.record.transcript.decisions.LegacyDecisions.StoredRow;
 import io.quiesce.record.transcript.decisions.Question;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -75,20 +73,14 @@ public final class Decisions {
 
     /** Returns a run's decisions, oldest first. An answer at <i>Confirm force</i> is part of the decision it is about. */
     public List<Decision> findByRun(String runId) {
-        return findStored(jdbc, runId);
-    }
-
-    /** Like {@link #findByRun}, for a migration. */
-    public static List<Decision> findStored(JdbcClient jdbc, String runId) {
         String sql = """
-                select task_id, task, question, person, decided_at, choice, step, objects, unclear, confirm_task_id,
-                    confirmed_by, force_request is not null as forceful,
-                    case when question is null or question = ? then shown end as shown
-                from decision where root_id = ? order by no""";
-        return LegacyDecisions.complete(jdbc.sql(sql)
-                .params(Question.CONFIRM_FORCE.value(), runId)
+                select task_id, question, person, decided_at, choice, step, objects, unclear, confirm_task_id,
+                    confirmed_by, left(force_request, 1) as force_request
+                from decision where root_id = ? and question <> ? order by no""";
+        return jdbc.sql(sql)
+                .params(runId, Question.CONFIRM_FORCE.value())
                 .query(Decisions::read)
-                .list());
+                .list();
     }
 
     /** Returns the run's latest decision that matches. */
@@ -146,25 +138,25 @@ public final class Decisions {
         return Optional.ofNullable(current).filter(decision -> decision.isConfirmed(choice));
     }
 
-    private static StoredRow read(ResultSet row, int index) throws SQLException {
-        String task = row.getString("task");
+    public static Decision read(ResultSet row, int index) throws SQLException {
+        return read(
+                row,
+                Question.named(row.getString("question")).orElseThrow(),
+                new DecisionScope(row.getString("step"), names(row, "objects"), names(row, "unclear")));
+    }
+
+    public static Decision read(ResultSet row, Question question, DecisionScope scope) throws SQLException {
         String confirmTask = Objects.toString(row.getString("confirm_task_id"), "");
-        Optional<Question> question =
-                Optional.ofNullable(row.getString("question")).flatMap(Question::named);
-        Decision decision = new Decision(
+        return new Decision(
                 row.getString("task_id"),
                 row.getObject("decided_at", OffsetDateTime.class).toInstant(),
-                question.orElseGet(() -> LegacyDecisions.question(task)),
+                question,
                 row.getString("choice"),
                 row.getString("person"),
-                question.isEmpty()
-                        ? DecisionScope.NONE
-                        : new DecisionScope(row.getString("step"), names(row, "objects"), names(row, "unclear")),
-                row.getBoolean("forceful"),
+                scope,
+                row.getString("force_request") != null,
                 Optional.ofNullable(row.getString("confirmed_by"))
                         .map(person -> new Confirmation(person, confirmTask)));
-        return new StoredRow(
-                decision, question.isEmpty(), task, confirmTask, Objects.toString(row.getString("shown"), "{}"));
     }
 
     private static Set<String> names(ResultSet row, String column) throws SQLException {

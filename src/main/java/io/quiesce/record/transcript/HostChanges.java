@@ -66,12 +66,11 @@ final class HostChanges {
 
     /**
      * Whether this change only asks about one that has an entry already, although that entry cannot go on. That concerns
-     * a request to shut down, and the changes of earlier releases, which made an entry for each poll.
+     * a request to shut down.
      */
     static boolean repeatsEarlierEntry(JdbcClient jdbc, Command command) {
         String sql = """
-                select (name is null or kind = 'last_act')
-                    and (outcome is null or outcome <> 'exited' or (kind = 'long_act' and exit_code = 0)) from command
+                select kind = 'last_act' and (outcome is null or outcome <> 'exited') from command
                 where command_id = ? and (outcome is null or outcome <> 'not started')
                 order by sent_at desc, no desc fetch first 1 rows only""";
         return jdbc.sql(sql).param(command.id()).query(Boolean.class).optional().orElse(false);

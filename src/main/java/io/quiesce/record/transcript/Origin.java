@@ -1,6 +1,6 @@
 package io.quiesce.record.transcript;
 
-import io.quiesce.core.basics.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Where a command comes from: which run, which work item in it, which step of the diagram, and who started it.
@@ -14,7 +14,7 @@ public record Origin(String runId, String workId, String step, String person) {
 
     /** Returns the prefix of all command ids of a run. No other run has the same prefix. */
     public static String runPrefix(String runId) {
-        return Sha256.hex(runId).substring(0, 10) + ".";
+        return DigestUtils.sha256Hex(runId).substring(0, 10) + ".";
     }
 
     /** Returns the full id of a change's job on a node. An id that is already full is returned unchanged. */
@@ -24,6 +24,6 @@ public record Origin(String runId, String workId, String step, String person) {
 
     /** Returns the prefix of all command ids of this work item on a node. */
     String prefix(String node) {
-        return runPrefix(runId) + Sha256.hex(workId).substring(0, 8) + "." + node + ".";
+        return runPrefix(runId) + DigestUtils.sha256Hex(workId).substring(0, 8) + "." + node + ".";
     }
 }

@@ -13,7 +13,7 @@ public record Reattachment(Instant at, Cause cause) {
         connection,
         /** The step ended, and was tried again. */
         retry,
-        /** An earlier release started the change, and has its own entries for it. */
+        /** Only in stored records: the change began before V79, and has further entries. */
         upgrade
     }
 }

@@ -1,11 +1,11 @@
 package io.quiesce.record.transcript;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.Script;
 import io.quiesce.core.database.SqlClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -27,7 +27,7 @@ final class ScriptTexts {
      */
     synchronized String save(Script script, Instant now) {
         String text = script.listing();
-        String sha256 = Sha256.hex(text);
+        String sha256 = DigestUtils.sha256Hex(text);
         try {
             ownTransaction.executeWithoutResult(status -> {
                 // once an hour is enough, and spares a write for each command

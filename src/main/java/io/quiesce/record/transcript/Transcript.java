@@ -192,7 +192,7 @@ public final class Transcript {
                     .ifPresent(audit::record);
         }
         return ChangeEntries.isFollowed(command)
-                ? changes.begin(origin, command.id(), number, isRepeat)
+                ? changes.begin(origin, command.id(), number)
                 : new Call(number, Optional.empty());
     }
 

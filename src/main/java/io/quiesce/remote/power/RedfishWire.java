@@ -9,7 +9,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +32,9 @@ import javax.net.ssl.SSLHandshakeException;
 final class RedfishWire {
 
     private static final int MAX_BYTES = 1 << 20;
+
+    private static final BodyHandler<String> CAPPED_TEXT =
+            BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MAX_BYTES);
 
     private final URI bmc;
     private final HttpClient client;
@@ -74,7 +80,7 @@ final class RedfishWire {
                     Reason.UNREACHABLE,
                     "%s did not complete the request within %s".formatted(this, Durations.timeoutText(limit)));
         }
-        CompletableFuture<HttpResponse<String>> response = client.sendAsync(request, head -> new CappedText(MAX_BYTES));
+        CompletableFuture<HttpResponse<String>> response = client.sendAsync(request, CAPPED_TEXT);
         try {
             // the HTTP client's own timeout would cover only the headers, not the body
             return response.get(wait.toMillis(), TimeUnit.MILLISECONDS);
@@ -99,7 +105,7 @@ final class RedfishWire {
     void sendLast(HttpRequest request, Duration timeout) {
         boolean interrupted = Thread.interrupted();
         try {
-            client.sendAsync(request, head -> new CappedText(MAX_BYTES)).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            client.sendAsync(request, CAPPED_TEXT).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             interrupted = true;
         } catch (ExecutionException | TimeoutException e) {

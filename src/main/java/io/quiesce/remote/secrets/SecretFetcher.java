@@ -1,6 +1,8 @@
 package io.quiesce.remote.secrets;
 
 import io.quiesce.core.basics.SecretMask;
+import io.quiesce.core.basics.TextFile;
+import io.quiesce.core.basics.TextFile.NotTextException;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import io.quiesce.inventory.SecretSource.SecretFile;
@@ -8,9 +10,6 @@ import io.quiesce.inventory.SecretSource.SecretVariable;
 import io.quiesce.remote.secrets.SecretUnavailableException.Fault;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -152,13 +151,9 @@ public final class SecretFetcher {
         }
         String text;
         try {
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString()
-                    .replaceFirst("^\uFEFF", "");
-        } catch (CharacterCodingException e) {
-            throw new SecretUnavailableException(Fault.NOT_TEXT, subject + " is not UTF-8 text");
+            text = TextFile.decode(bytes);
+        } catch (NotTextException e) {
+            throw new SecretUnavailableException(Fault.NOT_TEXT, subject + " is " + e.getMessage());
         }
         return whole
                 ? accepted(text.replaceFirst("(?<![\r\n])[\r\n]++\\z", ""), subject)
@@ -169,9 +164,7 @@ public final class SecretFetcher {
         if (value.isEmpty()) {
             throw new SecretUnavailableException(Fault.EMPTY, subject + " is empty");
         }
-        if (value.indexOf('\0') >= 0) {
-            throw new SecretUnavailableException(Fault.NOT_TEXT, subject + " holds a NUL character");
-        }
+
         SecretMask.KNOWN.add(value);
         return value;
     }

@@ -1,7 +1,6 @@
 package io.quiesce.remote.secrets;
 
 import io.quiesce.core.basics.DaemonThreads;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.NotStarted;
@@ -27,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Gives a user's command the secrets that it names, and masks what comes back. Thread-safe.
@@ -160,7 +160,7 @@ public final class SecretRunner implements CommandRunner {
 
     private static Set<String> tags(Command command, Collection<String> values) {
         return values.stream()
-                .map(value -> Sha256.hex(command.id() + "\n" + value).substring(0, TAG_DIGITS))
+                .map(value -> DigestUtils.sha256Hex(command.id() + "\n" + value).substring(0, TAG_DIGITS))
                 .collect(Collectors.toSet());
     }
 

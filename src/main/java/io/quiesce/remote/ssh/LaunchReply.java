@@ -1,12 +1,12 @@
 package io.quiesce.remote.ssh;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.Output;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** The parsed reply of a job's launch script. */
 sealed interface LaunchReply {
@@ -110,7 +110,7 @@ sealed interface LaunchReply {
                         sha256.replace("-", ""),
                         true,
                         endText(Arrays.copyOfRange(bytes, to, bytes.length)))
-                : new Output(text, length, Sha256.hex(kept), false);
+                : new Output(text, length, DigestUtils.sha256Hex(kept), false);
     }
 
     /** Decodes the last bytes of a stream without their first line, which may begin inside a character or a secret. */

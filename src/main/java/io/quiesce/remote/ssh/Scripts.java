@@ -72,13 +72,11 @@ final class Scripts {
             for (q in u) { a = q; while (a + 0 > 1 && !(a in m) && !(a in f)) a = u[a]; if (a in m) print q "/" s[q] } }'
             """);
 
-    // Lists the ids that begin with $p and whose commands are still running, and fails if ps does. The leader of a job
-    // that an earlier version started has its directory among its arguments instead of QUIESCE_TOP.
+    // Lists the ids that begin with $p and whose commands are still running, and fails if ps does.
     private static final String RUNNING = oneLine("""
             { ps axeww -o pid=,command= || echo unknown; } | IDS=$p awk
             '$0 == "unknown" { exit 1 }
-            (i = index($0, "QUIESCE" "_COMMAND=" ENVIRON["IDS"])) &&
-            (index($0 " ", "QUIESCE" "_TOP=" $1 " ") || index($0, " quiesce .quiesce/" ENVIRON["IDS"])) {
+            (i = index($0, "QUIESCE" "_COMMAND=" ENVIRON["IDS"])) && index($0 " ", "QUIESCE" "_TOP=" $1 " ") {
             split(substr($0, i + 16), w); print w[1] }'
             """);
 

@@ -1,14 +1,16 @@
 package io.quiesce.remote.ssh;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.Output;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FastByteArrayOutputStream;
 
 /**
  * Reads a whole stream, keeps the first bytes, and counts and hashes all. Other threads may query it meanwhile.
@@ -21,11 +23,11 @@ final class StreamTally implements Runnable {
     private final InputStream stream;
     private final OutputBudget budget;
     private final Runnable changed;
-    private final MessageDigest digest = Sha256.newDigest();
+    private final MessageDigest digest = DigestUtils.getSha256Digest();
     private int cap;
     private long taken;
     private @Nullable Preamble preamble;
-    private final ChunkedBuffer kept = new ChunkedBuffer();
+    private final FastByteArrayOutputStream kept = new FastByteArrayOutputStream();
     private long length;
     private boolean ended;
     private @Nullable IOException failure;
@@ -78,12 +80,16 @@ final class StreamTally implements Runnable {
     private void count(byte[] chunk, int n) {
         length += n;
         digest.update(chunk, 0, n);
-        kept.add(chunk, 0, granted(Math.min(n, cap - kept.length())));
+        try {
+            kept.write(chunk, 0, granted(Math.min(n, cap - kept.size())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns how many of the next bytes to keep. Stops for good once the budget runs out, to avoid a gap. */
     private int granted(int wanted) {
-        int shared = kept.length() + wanted - Math.max(kept.length(), OWN_BYTES);
+        int shared = kept.size() + wanted - Math.max(kept.size(), OWN_BYTES);
         if (wanted <= 0 || shared <= 0) {
             return wanted;
         }
@@ -91,7 +97,7 @@ final class StreamTally implements Runnable {
         taken += given;
         int granted = wanted - shared + given;
         if (given < shared) {
-            cap = kept.length() + granted;
+            cap = kept.size() + granted;
         }
         return granted;
     }
@@ -100,7 +106,7 @@ final class StreamTally implements Runnable {
     synchronized void release() {
         budget.giveBack(taken);
         taken = 0;
-        cap = Math.min(cap, kept.length());
+        cap = Math.min(cap, kept.size());
     }
 
     private synchronized void end(@Nullable IOException cause) {
@@ -128,12 +134,12 @@ final class StreamTally implements Runnable {
     }
 
     synchronized byte[] keptBytes() {
-        return kept.whole();
+        return kept.toByteArray();
     }
 
     synchronized Output output() {
-        boolean cut = length > kept.length();
-        return new Output(text(kept.whole(), cut), length, HexFormat.of().formatHex(hash()), cut);
+        boolean cut = length > kept.size();
+        return new Output(text(kept.toByteArray(), cut), length, HexFormat.of().formatHex(hash()), cut);
     }
 
     private byte[] hash() {

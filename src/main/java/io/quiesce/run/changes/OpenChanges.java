@@ -1,6 +1,5 @@
 package io.quiesce.run.changes;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlTimes;
 import io.quiesce.core.facts.OpenChange;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -245,7 +245,7 @@ public final class OpenChanges implements NeededRuns {
 
     /** A name may come from a host, and be of any length. */
     private static String key(String name) {
-        return name.length() <= MAX_NAME ? storable(name) : Sha256.hex(name);
+        return name.length() <= MAX_NAME ? storable(name) : DigestUtils.sha256Hex(name);
     }
 
     /** PostgreSQL keeps no zero byte in a text. */

@@ -1,6 +1,5 @@
 package io.quiesce.run.execution;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -158,6 +158,6 @@ public final class HeldJobs {
                 .param("root", context.runId())
                 .param("work", context.workId())
                 .param("node", target.node())
-                .param("job", Sha256.hex(job));
+                .param("job", DigestUtils.sha256Hex(job));
     }
 }

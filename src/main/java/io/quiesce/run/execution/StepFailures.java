@@ -73,7 +73,7 @@ public final class StepFailures {
                         .map(failure -> new FailedStep(runId, work.bean(), work.createdAt(), work.endedAt(), failure)));
     }
 
-    /** Compares field by field, because the variable of an earlier release lacks the newer fields. */
+    /** Compares field by field, because an older variable lacks the newer fields. */
     private static boolean isShown(Failure failure, JsonNode shown) {
         JsonNode stored = Json.treeOf(failure);
         return shown.has("objects")

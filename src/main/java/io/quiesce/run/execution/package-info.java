@@ -16,8 +16,8 @@
  *       because {@code transcript} refuses to record its commands, and unrecorded commands are never sent.
  *   <li>One gap is left. A virtual machine can be paused as a whole, with its clock, just before its engine sends a
  *       change. After the pause the engine sends the change, even if another engine has finished the step.
- *   <li>A run goes on with the diagram that it was started with. So steps, variables and the answers of forms keep
- *       their names while such a run may wait. {@code UpgradeIT} proves it with the data of an earlier release.
+ *   <li>A run goes on with the diagram that it was started with. A release that changes its steps, variables or
+ *       fingerprint ends it instead; see {@code OutdatedRuns}.
  * </ul>
  */
 @NullMarked

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The stored state of a run's final check. A later run that undoes this one, such as a restart, uses it too.
  *
  * @param nodes the nodes that the run is about; all, for a run of the whole cluster
- * @param before the snapshot taken with the plan; null if an earlier release made the plan
+ * @param before the snapshot taken with the plan; null if no pre-flight checks have taken one
  * @param reviewed the differences that a step has already shown to a person
  * @param result null until the final check is over
  * @param known the differences from an earlier run's snapshot that this run's plan has found. A series collects those of its
@@ -34,7 +34,7 @@ public record FinalCheckRecord(
     public FinalCheckRecord {
         nodes = List.copyOf(nodes);
         reviewed = List.copyOf(reviewed);
-        // records of earlier releases lack this field
+        // older records lack this field
         known = known == null ? List.of() : List.copyOf(known);
     }
 

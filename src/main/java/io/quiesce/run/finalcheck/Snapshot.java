@@ -21,7 +21,7 @@ public record Snapshot(List<Services> services, List<CheckResult> checks, List<C
     public Snapshot {
         services = List.copyOf(services);
         checks = List.copyOf(checks);
-        // snapshots stored by an earlier release lack this field
+        // older snapshots lack this field
         alarms = alarms == null ? List.of() : List.copyOf(alarms);
     }
 

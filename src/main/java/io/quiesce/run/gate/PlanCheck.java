@@ -8,7 +8,6 @@ import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.DrawnRow;
-import io.quiesce.run.plan.PlanDocument.Format;
 import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.SharedSteps;
@@ -26,7 +25,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Proves that a run has an approved, unaltered plan, and that a command belongs to it. The plan comes from the database,
- * because whoever completes a task can write process variables. Thread-safe.
+ * because a diagram or an administrator can write process variables. Thread-safe.
  *
  * <ul>
  *   <li>A <b>drawn step</b> takes its command or nodes from the diagram. It must have the inputs that were approved, and
@@ -36,8 +35,7 @@ import org.springframework.stereotype.Component;
  *   <li>A <b>read-only command</b> is never compared by its line, because steps add probes of their own. Once the plan is
  *       approved, a drawn step that reads must have the approved inputs.
  *   <li>A run that has <b>no plan</b>, or none yet, has nothing to compare. {@link CommandGate} alone decides.
- *   <li>A plan made by an <b>earlier version</b> of Quiesce has no permits. Its drawn steps keep the {@link
- *       EarlierComparison}, and its steps in Java check the plan themselves. A plan without any rows is not compared.
+ *
  * </ul>
  */
 @Component
@@ -47,7 +45,7 @@ public final class PlanCheck implements ApprovedPlans {
     private final Plans plans;
     private final PlanTypes types;
     private final ObjectProvider<RuntimeService> runtime;
-    private final EarlierComparison earlier;
+
     private final Transcript transcript;
     private final JdbcClient jdbc;
 
@@ -56,14 +54,13 @@ public final class PlanCheck implements ApprovedPlans {
             Plans plans,
             PlanTypes types,
             ObjectProvider<RuntimeService> runtime,
-            EarlierComparison earlier,
             Transcript transcript,
             JdbcClient jdbc) {
         this.locks = locks;
         this.plans = plans;
         this.types = types;
         this.runtime = runtime;
-        this.earlier = earlier;
+
         this.transcript = transcript;
         this.jdbc = jdbc;
     }
@@ -88,12 +85,6 @@ public final class PlanCheck implements ApprovedPlans {
         return requireApproved(plans.find(runId).orElseThrow(PlanCheck::notApproved), type);
     }
 
-    /** Like {@link #requireApproved(String)}, for a step that also gets the oldest plans, which do not name their type. */
-    public PreflightResult requireApprovedOfAnyType(String runId, Class<? extends PreflightResult> ifUnnamed) {
-        StoredPlan plan = plans.find(runId).orElseThrow(PlanCheck::noPlan);
-        return plan.survey() == null ? requireApproved(plan, ifUnnamed) : requireApproved(plan);
-    }
-
     /**
      * Lets a drawn step fail early, before it writes to the run's records. The gate still checks each command.
      *
@@ -106,8 +97,7 @@ public final class PlanCheck implements ApprovedPlans {
     Pass passForReadOnly(StepContext context, String bean) {
         if (SharedSteps.isDrawnStep(bean)) {
             plans.find(context.runId())
-                    .filter(plan -> plan.approvedBy() != null
-                            && plan.document().format().compareTo(Format.EVERY_COMMAND) >= 0)
+                    .filter(plan -> plan.approvedBy() != null)
                     .ifPresent(plan -> passOfDrawnStep(plan, context, bean));
         }
         return Pass.ANYTHING;
@@ -115,7 +105,6 @@ public final class PlanCheck implements ApprovedPlans {
 
     Pass passForChanges(StepContext context, String bean) {
         return plans.find(context.runId())
-                .filter(plan -> plan.document().format() != Format.NO_ROWS)
                 .map(plan -> SharedSteps.isDrawnStep(bean)
                         ? passOfDrawnStep(plan, context, bean)
                         : passOfJavaStep(plan, context, bean))
@@ -124,12 +113,7 @@ public final class PlanCheck implements ApprovedPlans {
 
     private Pass passOfDrawnStep(StoredPlan plan, StepContext context, String bean) {
         requireApproved(plan);
-        if (plan.document().format() != Format.PERMITS) {
-            earlier.difference(plan.document(), context, bean).ifPresent(what -> {
-                throw notInPlan(what);
-            });
-            return Pass.ANYTHING;
-        }
+
         CommandSpec inputs = CommandSpec.of(bean, context.inputs());
         List<DrawnRow> rows = RowMatch.rowsOfStep(plan.document().rows(), context.step(), inputs);
         if (rows.isEmpty()) {
@@ -149,7 +133,7 @@ public final class PlanCheck implements ApprovedPlans {
 
     /** A runbook may make a plan without having it approved. Its Java steps then do their own permission checks. */
     private Pass passOfJavaStep(StoredPlan plan, StepContext context, String bean) {
-        if (plan.approvedBy() == null || plan.document().format() != Format.PERMITS) {
+        if (plan.approvedBy() == null) {
             return Pass.ANYTHING;
         }
         requireApproved(plan);

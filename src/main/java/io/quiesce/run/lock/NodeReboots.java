@@ -49,7 +49,7 @@ public final class NodeReboots {
         }
     }
 
-    /** Returns empty if none was stored, as in a run of an earlier release. */
+    /** Returns empty if none was stored. */
     public Optional<List<String>> findBaseline(String runId, String node, Baseline kind) {
         String sql = "select %s from node_reboot where root_id = ? and node = ? and %<s is not null".formatted(kind);
         return database.sql(sql, runId, node)

@@ -31,15 +31,6 @@ public final class RunInventories {
         database.update(sql, runId, copy.version(), copy.text(), copy.logins());
     }
 
-    /** Gives this inventory to the runs that an earlier release has started. */
-    public void saveWhereMissing(InventoryCopy copy) {
-        String sql = """
-                insert into run_inventory (root_id, version, content, logins)
-                select root_id, cast(? as varchar(64)), cast(? as text), cast(? as text) from lease l
-                where site_run is null and not exists (select 1 from run_inventory where root_id = l.root_id)""";
-        database.update(sql, copy.version(), copy.text(), copy.logins());
-    }
-
     /** Returns the version of each locked cluster and site, by name. Of a series and its child, the series counts. */
     public Map<String, String> findVersions() {
         Map<String, String> versions = new LinkedHashMap<>();

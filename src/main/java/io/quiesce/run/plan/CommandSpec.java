@@ -52,23 +52,12 @@ public record CommandSpec(
                         input.apply("before"),
                         input.apply("after"),
                         input.apply("askOn"));
-            case SharedSteps.RUN_CHECK, SharedSteps.CHECK_BY_COMMAND ->
+            case SharedSteps.RUN_CHECK, SharedSteps.CHECK_BY_COMMAND, SharedSteps.SAMPLE_COMMAND ->
                 new CommandSpec(
                         bean,
-                        StepKind.check,
+                        bean.equals(SharedSteps.SAMPLE_COMMAND) ? StepKind.wait : StepKind.check,
                         nodes,
                         input.apply("ask").equals("first") ? ANY : ALL,
-                        command,
-                        "",
-                        "",
-                        "");
-            // the calls of earlier releases have no field 'ask', and asked one node
-            case SharedSteps.SAMPLE_COMMAND ->
-                new CommandSpec(
-                        bean,
-                        StepKind.wait,
-                        nodes,
-                        Set.of("", "first").contains(input.apply("ask")) ? ANY : ALL,
                         command,
                         "",
                         "",
@@ -77,7 +66,7 @@ public record CommandSpec(
         };
     }
 
-    /** An expression may evaluate to "yes". The calls of earlier releases do not say, and always make a change. */
+    /** An expression counts as a change, because it may evaluate to "yes". */
     private static StepKind kindOfCommand(String bean, String actions) {
         boolean isRead = actions.equals("no") || (actions.isEmpty() && bean.equals(SharedSteps.RUN_COMMAND));
         return isRead ? StepKind.read : StepKind.change;

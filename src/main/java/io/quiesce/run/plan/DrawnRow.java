@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param when the condition under which it runs; empty if it always runs
  * @param forceful whether it is reached only through a choice that a second person must confirm
  * @param after the preceding step; empty if there is none
- * @param permit what the gate compares; null if an earlier release stored the row
+ * @param permit what the gate compares; null in rows of formats 2 and 3
  */
 public record DrawnRow(
         String element,
@@ -76,7 +76,7 @@ public record DrawnRow(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             PlannedScript script) {
 
-        /** Earlier releases listed changes only, and stored no details. */
+        /** The rows of format 2 are all changes, and have no details. */
         static final Details NONE =
                 new Details(List.of(), Part.COMMAND, StepKind.change, List.of(), "", "", null, null);
     }
@@ -97,19 +97,6 @@ public record DrawnRow(
         review = Objects.requireNonNullElse(review, Review.NONE);
     }
 
-    /** A row as earlier releases stored it. */
-    public DrawnRow(
-            String element,
-            String step,
-            List<String> nodes,
-            String atOnce,
-            String what,
-            String when,
-            boolean forceful,
-            String after) {
-        this(element, step, nodes, atOnce, what, when, forceful, after, Details.NONE, Review.NONE, null);
-    }
-
     public DrawnRow with(RowStatus status) {
         return with(new Review(status, review.mark(), review.difference()));
     }
@@ -120,10 +107,6 @@ public record DrawnRow(
 
     private DrawnRow with(Review other) {
         return new DrawnRow(element, step, nodes, atOnce, what, when, forceful, after, details, other, permit);
-    }
-
-    public DrawnRow withoutPermit() {
-        return new DrawnRow(element, step, nodes, atOnce, what, when, forceful, after, details, review, null);
     }
 
     /** The id of its task alone. */
@@ -163,20 +146,6 @@ public record DrawnRow(
                 && (status() != RowStatus.NOT_RUN || !details.repeat().isEmpty());
     }
 
-    /**
-     * Whether this approved row matches a freshly planned one. Used for plans of earlier releases, which lack permits.
-     */
-    public boolean covers(DrawnRow other) {
-        return mayRun()
-                && element.equals(other.element)
-                && details.part() == other.details.part()
-                && (kind() == StepKind.change || kind() == other.kind())
-                && nodes.equals(other.nodes)
-                && atOnce.equals(other.atOnce)
-                && what.equals(other.what)
-                && scriptDigest().equals(other.scriptDigest());
-    }
-
     /** How many of the nodes run it at a time; empty if all do. */
     public String pace() {
         return switch (nodes.size() == 1 ? CommandSpec.ALL : atOnce) {
@@ -207,7 +176,7 @@ public record DrawnRow(
         return text + (review.difference().isEmpty() ? "" : " [%s]".formatted(review.difference()));
     }
 
-    /** Returns {@link #what} in the current wording. The stored text cannot change, as older fingerprints cover it. */
+    /** Returns {@link #what} as people read it. */
     public String shownLine() {
         String bean = permit == null ? "" : permit.step().bean();
         if (bean.equals(SharedSteps.SHUT_DOWN_HOSTS)) {

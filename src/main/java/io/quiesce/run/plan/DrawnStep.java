@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param when the condition under which it runs
  * @param repeats how often it runs, in words
  * @param parallel the parallel branch that it is in
- * @param after the preceding step, in the plans of earlier releases that listed the row out of order
+ * @param after the preceding step, in older plans that list the row out of order
  * @param settings its further inputs, each with its label
  * @param status whether a step before the approval has run, in words
  * @param forceful whether it is reached only through a choice that a second person must confirm

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Renders the expressions of a stored plan as words. The stored text is left unchanged, because the fingerprints of
- * earlier releases cover it. Pure.
+ * Renders the expressions of a stored plan as words. The stored text is left unchanged, because sealed
+ * records contain it. Pure.
  */
 public final class ExpressionWords {
 

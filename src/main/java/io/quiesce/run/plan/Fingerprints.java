@@ -11,8 +11,8 @@ import java.util.TreeMap;
 
 /**
  * Computes the fingerprint of a plan. It covers codes and values but none of Quiesce's messages, so a release that
- * rewords a plan asks for no new approval. Stored plans are checked against it, so none of these formulas may ever
- * change. Pure.
+ * rewords a plan asks for no new approval. The plans of active runs are checked against it, so a release that
+ * changes a formula must end them; see {@code OutdatedRuns}. Pure.
  */
 final class Fingerprints {
 
@@ -54,42 +54,14 @@ final class Fingerprints {
         Canonical text = new Canonical(ofStack);
         for (DrawnRow row : rows) {
             text.add(row.element()).list(row.atOnce(), row.nodes());
-            if (row.permit() == null) {
-                addLegacyRow(row, text);
-            } else {
-                text.list(row.details().part().name(), row.details().path())
-                        .add(Json.write(row.permit()))
-                        .add(row.scriptDigest())
-                        .add(String.valueOf(row.forceful()))
-                        .add(row.status().name())
-                        .add(row.mark().name());
-            }
-        }
-        return text.sha256();
-    }
 
-    private static void addLegacyRow(DrawnRow row, Canonical text) {
-        text.add(row.what()).add(row.when()).add(String.valueOf(row.forceful()));
-        DrawnRow.Details details = row.details();
-        if (!details.equals(DrawnRow.Details.NONE)) {
-            text.list(details.part().name(), details.path())
-                    .list(details.kind().name(), details.settings())
-                    .add(details.repeat())
-                    .add(details.parallel())
-                    .add(row.after())
+            text.list(row.details().part().name(), row.details().path())
+                    .add(row.permit() == null ? "" : Json.write(row.permit()))
+                    .add(row.scriptDigest())
+                    .add(String.valueOf(row.forceful()))
                     .add(row.status().name())
                     .add(row.mark().name());
         }
-        if (details.script() != null) {
-            text.add(row.scriptDigest());
-        }
-    }
-
-    /** @param viewDigest empty in the plans of the first two releases */
-    static String hashLegacyPlan(String work, String viewDigest, JsonNode checks) {
-        String shown = viewDigest.isEmpty()
-                ? work
-                : new Canonical(work).add(viewDigest).sha256();
-        return checks.isArray() ? new Canonical(shown).add(checks.toString()).sha256() : shown;
+        return text.sha256();
     }
 }

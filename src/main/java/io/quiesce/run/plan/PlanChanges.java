@@ -25,7 +25,7 @@ public final class PlanChanges {
     /** Returns the changes that need a new approval, findings first; empty if the approval still holds. */
     public static List<PlanChange> between(WholePlan agreed, WholePlan now) {
         List<PlanChange> changes = new ArrayList<>(newFindings(agreed.findings(), now.findings()));
-        if (!agreed.hash().equals(now.inTermsOf(agreed).hash())) {
+        if (!agreed.hash().equals(now.hash())) {
             changes.addAll(actionChanges(agreed, now));
         }
         return changes;
@@ -41,10 +41,8 @@ public final class PlanChanges {
                         .isEmpty()
                 && without(now.plan().actions(), agreed.plan().actions()).isEmpty();
         boolean isCovered = (dropsActions || now.plan().isCoveredByApprovalOf(agreed.plan()))
-                && new WholePlan(agreed.plan(), now.drawn())
-                        .inTermsOf(agreed)
-                        .hash()
-                        .equals(agreed.hash());
+                && new WholePlan(agreed.plan(), now.drawn()).hash().equals(agreed.hash());
+
         return isCovered ? newFindings(agreed.findings(), now.findings()) : between(agreed, now);
     }
 

@@ -16,34 +16,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.util.ConcurrentLruCache;
 
-/** The plan of a run as it is stored, in the format of any release. Each text is parsed once. Immutable. */
+/** The plan of a run as it is stored. Each text is parsed once. Immutable. */
 public final class PlanDocument {
-
-    /** The stored formats, oldest first. Each contains everything that the earlier ones do. */
-    public enum Format {
-        /** Lists none of the diagram's commands (commit 156406e). */
-        NO_ROWS,
-        /** Lists only the diagram's changes (commit 5995c45a). */
-        CHANGES_ONLY,
-        /** Also lists waits and read-only commands (commit 78f94f8c). */
-        EVERY_COMMAND,
-        /** Each row has a {@link Permit}. */
-        PERMITS
-    }
 
     private static final String SUBJECT = "the plan of a run";
     private static final String FINDINGS = "findings";
     private static final String ROWS = "drawn";
     private static final String CHECKS = "checkResults";
     private static final String VIEW = "view";
-    private static final String LISTS_EVERY_COMMAND = "listsEveryCommand";
     private static final String RUNBOOK = "runbookSha256";
     private static final String JAVA_STEPS = "nodesOfJavaSteps";
-    private static final String RELEASED_VIEW_DIGEST = "shownSha256";
 
-    /** All other fields are those of the stack's own type. */
-    private static final List<String> SHARED_FIELDS = List.of(
-            ROWS, CHECKS, VIEW, LISTS_EVERY_COMMAND, RUNBOOK, JAVA_STEPS, RELEASED_VIEW_DIGEST, "hashWithoutChecks");
+    /** The other fields are left to the stack's own type. */
+    private static final List<String> SHARED_FIELDS = List.of(ROWS, CHECKS, VIEW, RUNBOOK, JAVA_STEPS);
 
     /** Caches parsed plans, because the gate reads the plan for each step of each active run. */
     private static final ConcurrentLruCache<String, PlanDocument> PARSED =
@@ -83,17 +68,7 @@ public final class PlanDocument {
                         Json.treeOf(step.candidates().stream()
                                 .filter(node -> plan.isInScope(step.scope(), node))
                                 .toList())));
-        return new PlanDocument(json.put(LISTS_EVERY_COMMAND, true));
-    }
-
-    public Format format() {
-        if (json.has(JAVA_STEPS)) {
-            return Format.PERMITS;
-        }
-        if (json.path(LISTS_EVERY_COMMAND).asBoolean()) {
-            return Format.EVERY_COMMAND;
-        }
-        return json.has(ROWS) ? Format.CHANGES_ONLY : Format.NO_ROWS;
+        return new PlanDocument(json);
     }
 
     /** Those of the stack, the diagram and the checks. */
@@ -115,7 +90,7 @@ public final class PlanDocument {
         return list(json.path(JAVA_STEPS).path(bean), String[].class);
     }
 
-    /** Returns empty for the plans of the first two releases. */
+    /** Returns empty for a plan that was stored without one, as in formats 1 and 2. */
     public Optional<StoredView> view() {
         return json.get(VIEW) instanceof ObjectNode view ? Optional.of(new StoredView(view)) : Optional.empty();
     }
@@ -130,13 +105,10 @@ public final class PlanDocument {
         return new WholePlan(stackPlan(type), rows);
     }
 
-    /** Returns the fingerprint that an approval refers to. The plan of an earlier release keeps the one that it had. */
+    /** Returns the fingerprint that an approval refers to. */
     public String fingerprint(Class<? extends PreflightResult> type) {
         String work = work(type).hash();
-        if (format() != Format.PERMITS) {
-            return Fingerprints.hashLegacyPlan(
-                    work, json.path(RELEASED_VIEW_DIGEST).asText(), json.path(CHECKS));
-        }
+
         List<JsonNode> values = List.of(
                 json.path(RUNBOOK),
                 json.path(JAVA_STEPS),

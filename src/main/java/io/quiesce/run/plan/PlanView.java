@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole plan of a run as an approver reads it. The components are the names that released forms use. Those forms
+ * The whole plan of a run as an approver reads it. The components are the names that forms use. Those forms
  * hide a part that is absent, so a part that does not apply is null rather than empty.
  *
  * @param title completes "Plan: …"

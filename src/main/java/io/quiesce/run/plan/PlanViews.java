@@ -20,14 +20,14 @@ public final class PlanViews {
         this.planTypes = planTypes;
     }
 
-    /** Returns the view that was stored with the plan; empty without a plan, or if an earlier release stored it. */
+    /** Returns the view that was stored with the plan; empty without a plan, or if it has none. */
     public Optional<StoredView> findStored(String runId) {
         return plans.find(runId).flatMap(plan -> plan.document().view());
     }
 
     /**
-     * Like {@link #findStored}, but rebuilds the view of an earlier release's plan from its actions and findings. The first
-     * release did not record a plan's type, so its plans have no view.
+     * Like {@link #findStored}, but rebuilds a missing view from the plan's actions and findings. A plan of format 1
+     * does not name its type, so it has no view.
      */
     public Optional<StoredView> findOrRebuild(String runId) {
         return plans.find(runId).flatMap(plan -> plan.document().view().or(() -> rebuilt(plan)));

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A finding as the forms of plans show it.
  *
- * @param severity the value that conditions in forms test, including forms of earlier releases
+ * @param severity the value that conditions in forms test
  * @param importance the label shown to people
- * @param code the stable id of the finding; absent if an earlier release stored the plan
+ * @param code the stable id of the finding; absent in older plans
  * @param notChecked whether it is a note about something that could not be checked; a warning stays a warning
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

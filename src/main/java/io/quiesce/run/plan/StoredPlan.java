@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param hash the plan's fingerprint
  * @param body the plan, as JSON
  * @param madeAt when its pre-flight checks ended
- * @param survey the bean name of the step that made the plan; null if an earlier release stored it
+ * @param survey the bean name of the step that made the plan; null in format 1
  * @param approvedBy the approver; null until the plan is approved
  * @param before the last plan approved before this one was made; null if there is none
  */

@@ -68,7 +68,7 @@ public final class StoredView {
         return new StoredView(whole().put("agreedBy", agreedBy).set("changes", Json.treeOf(changes)));
     }
 
-    /** Replaces the checks. Their findings join the others, because released forms and programs know only those. */
+    /** Replaces the checks. Their findings join the others, because forms and the API's clients may know only those. */
     StoredView withChecks(List<RecordedCheck> checks) {
         Stream<ShownFinding> others = Stream.of(Json.read(SUBJECT, json.path("findings"), ShownFinding[].class))
                 .filter(finding -> !CheckCode.includes(finding.code()));
@@ -114,7 +114,7 @@ public final class StoredView {
 
     /**
      * Returns the value of the variable {@code planView}. A list that was cut ends in a row that says so, because
-     * released forms and editors' forms know only their tables.
+     * editors' forms know only their tables.
      */
     public ObjectNode forForm(String runId) {
         ObjectNode view = shortened();

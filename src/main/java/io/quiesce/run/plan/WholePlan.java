@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Everything that a run will do: the actions that its stack has planned, and the commands in its diagram.
  *
- * @param drawn the commands in the diagram; empty if an earlier release made the plan
+ * @param drawn the commands in the diagram
  */
 public record WholePlan(PreflightResult plan, List<DrawnRow> drawn) implements PreflightResult.WithPlan {
 
@@ -21,14 +21,6 @@ public record WholePlan(PreflightResult plan, List<DrawnRow> drawn) implements P
     @Override
     public String hash() {
         return Fingerprints.hashWork(plan.hash(), drawn);
-    }
-
-    /** Makes this plan comparable with an approved one, by dropping the permits if that plan predates them. */
-    WholePlan inTermsOf(WholePlan agreed) {
-        return agreed.drawn.stream().allMatch(row -> row.permit() != null)
-                ? this
-                : new WholePlan(
-                        plan, drawn.stream().map(DrawnRow::withoutPermit).toList());
     }
 
     @Override

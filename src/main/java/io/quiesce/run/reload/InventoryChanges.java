@@ -1,6 +1,5 @@
 package io.quiesce.run.reload;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Records each accepted and each refused version of the inventory file in the audit log. Not thread-safe. */
 final class InventoryChanges {
@@ -66,14 +66,14 @@ final class InventoryChanges {
     /** This engine before a restart, or another engine, may have recorded the same text. */
     private boolean isLatestInLog(InventoryVersion version) {
         return audit.findLatest(AuditKind.INVENTORY_CHANGED)
-                .filter(latest -> latest.detail("sha256").equals(Sha256.hex(version.text())))
+                .filter(latest -> latest.detail("sha256").equals(DigestUtils.sha256Hex(version.text())))
                 .isPresent();
     }
 
     private AuditEvent accepted(InventoryVersion version, String text) {
         return AuditEvent.of(AuditKind.INVENTORY_CHANGED, Starter.QUIESCE, text)
                 .with("file", file.file())
-                .with("sha256", Sha256.hex(version.text()));
+                .with("sha256", DigestUtils.sha256Hex(version.text()));
     }
 
     /** Records only line numbers, because a faulty value could be a misplaced secret. */

@@ -49,7 +49,7 @@ public final class InventoryInForce implements BeforeStep {
         this.stored = stored;
         InventoryVersion first = file.lastGood();
         this.state = new AtomicReference<>(new State(0, first, Map.of(), new MergedInventory(first, Map.of())));
-        stored.saveWhereMissing(copyOf(first));
+
         catchUp();
     }
 

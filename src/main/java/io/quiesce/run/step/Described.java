@@ -102,7 +102,7 @@ public @interface Described {
 
     /**
      * The boolean variable with which the step ends early, so that the diagram waits and then repeats it. The step does
-     * that only if the task's input {@code longWait} is {@code phase}, which diagrams of earlier releases lack.
+     * that only if the task's input {@code longWait} is {@code phase}.
      */
     String pausesWith() default "";
 

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param objects the things that failed, by name, such as volumes or nodes. Never truncated, because a skip applies to
  *     the list
  * @param unclear the objects whose state was reported as unknown. Never truncated, because the next try depends on the
- *     list. Empty in failures of earlier releases
+ *     list. Empty in older records
  * @param silent the nodes whose silence alone caused the failure; once all answer, the step can be retried without a
- *     person. Empty if there was another cause, and in failures of earlier releases
+ *     person. Empty if there was another cause, and in older records
  * @param notDown like {@code silent}, for nodes that were not down; the retry waits until all are off
  * @param passing the nodes that the cluster could not spare only because of a condition that may pass by itself
- * @param code the {@link FailureReason#code}; null in failures of earlier releases
+ * @param code the {@link FailureReason#code}; null in older records
  */
 public record Failure(
         String step,

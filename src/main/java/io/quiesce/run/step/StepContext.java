@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param workId the id of this work item; unchanged when the work is repeated after a crash
  * @param step the id of the service task
  * @param person who started the run
- * @param inputs the task's variables at the time it was reached, as text. Any user who completes a task can write them,
+ * @param inputs the task's variables at the time it was reached, as text. A diagram or an administrator can write them,
  *     so destructive steps rely on {@link #lock} and {@link #approvedPlan} instead. Only strings, numbers and
  *     booleans of up to 4,000 characters are copied from variables
  * @param round how often this work item has been postponed; 0 at first

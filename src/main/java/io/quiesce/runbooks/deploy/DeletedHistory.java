@@ -62,7 +62,7 @@ public final class DeletedHistory {
     public List<String> describeDeletedPhases(String runId) {
         Map<String, String> sentences = findByRun(runId).stream()
                 .collect(Collectors.toMap(DeletedInstance::instanceId, DeletedInstance::sentence));
-        // earlier releases did not record a deletion
+        // not every deletion has a record
         String sql = """
                 select a.CALL_PROC_INST_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_ACTINST a
                 where a.ROOT_PROC_INST_ID_ = ? and a.CALL_PROC_INST_ID_ is not null

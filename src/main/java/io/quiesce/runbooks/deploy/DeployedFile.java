@@ -7,7 +7,7 @@ public record DeployedFile(RunbookFile file, Status status) {
 
     public enum Status {
         SHIPPED,
-        /** As an earlier release shipped it. */
+        /** Unedited, but the shipped file has changed since. */
         OUTDATED,
         EDITED,
         /** Quiesce ships nothing with its id. */

@@ -42,7 +42,7 @@ final class DeployedRunbooks {
         }
     }
 
-    /** Leaves out versions with a tenant. Earlier releases accepted them, but nobody can start them. */
+    /** Leaves out versions with a tenant, which nobody can start. */
     Optional<String> deploymentOfLatestVersion(String process) {
         String sql =
                 "select deployment from %s d where process = ? and tenant is null order by version desc fetch first 1 rows only"

@@ -6,7 +6,7 @@ import java.util.Optional;
 enum DeploymentNeed {
     DEPLOY,
 
-    /** Deploy unless the last deployment from this source has the same files. Earlier releases stored no digests. */
+    /** Deploy unless the last deployment from this source has the same files. It has no stored digests. */
     DEPLOY_UNLESS_SAME,
 
     LEAVE;

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.database.RecordMapper;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.runbooks.deploy.DeployedFile.Status;
 import io.quiesce.runbooks.files.FileKind;
@@ -33,13 +34,15 @@ public final class VersionHistory {
 
     private final JdbcClient jdbc;
     private final ShippedFiles shipped;
+    private final Inventory inventory;
 
     /** By the id of the definition, while memory allows. A deployment never changes. */
     private final Map<String, List<DeployedFile>> files = new ConcurrentReferenceHashMap<>();
 
-    private final Map<String, RunbookPurpose> purposes = new ConcurrentReferenceHashMap<>();
+    private final Map<String, Optional<RunbookPurpose>> purposes = new ConcurrentReferenceHashMap<>();
 
-    VersionHistory(JdbcClient jdbc, ShippedFiles shipped) {
+    VersionHistory(JdbcClient jdbc, ShippedFiles shipped, Inventory inventory) {
+        this.inventory = inventory;
         this.jdbc = jdbc;
         this.shipped = shipped;
     }
@@ -96,13 +99,14 @@ public final class VersionHistory {
     /** Returns the purpose of a run's version. If that declares none, or was deleted, the runbook's id decides. */
     public RunbookPurpose findPurpose(RunRow run) {
         return purposes.computeIfAbsent(
-                run.definitionId(),
-                id -> jdbc.sql("select deployment from %s p where id = ?".formatted(EngineViews.DEFINITIONS))
-                        .param(id)
-                        .query(String.class)
-                        .optional()
-                        .flatMap(deployment -> new FileSet(findResources(deployment)).declaredPurpose(run.runbook()))
-                        .orElseGet(() -> RunbookPurpose.guessFromId(run.runbook())));
+                        run.definitionId(),
+                        id -> jdbc.sql("select deployment from %s p where id = ?".formatted(EngineViews.DEFINITIONS))
+                                .param(id)
+                                .query(String.class)
+                                .optional()
+                                .flatMap(deployment ->
+                                        new FileSet(findResources(deployment)).declaredPurpose(run.runbook())))
+                .orElseGet(() -> RunbookPurpose.byName(run.runbook(), run.cluster(), inventory));
     }
 
     Map<String, FileText> findResources(String deploymentId) {
@@ -128,7 +132,7 @@ public final class VersionHistory {
     }
 
     /**
-     * The deployments of the shipped runbooks record what earlier releases shipped. A file that is in none of them
+     * The deployments of the shipped runbooks record every file that was ever shipped. A file that is in none of them
      * counts as the user's own, so it is never replaced by mistake.
      */
     private boolean wasShipped(RunbookFile file) {

@@ -1,10 +1,12 @@
 package io.quiesce.runbooks.files;
 
+import io.quiesce.core.basics.TextFile;
+import io.quiesce.core.basics.TextFile.NotTextException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The decoded text of a file in any encoding.
+ * The decoded text of a file.
  *
  * @param text the text; if there is a fault, only its ASCII characters are sure to be right
  * @param fault why the file could not be decoded; empty if decoding succeeded
@@ -19,11 +21,12 @@ public record FileText(String text, Optional<DecodingFault> fault) {
     }
 
     public static FileText of(byte[] bytes) {
-        return Encoding.of(bytes).read(bytes);
-    }
-
-    static FileText unreadable(byte[] bytes, String problem) {
-        DecodingFault fault = new DecodingFault(problem, "Save it as UTF-8.");
-        return new FileText(new String(bytes, StandardCharsets.ISO_8859_1), Optional.of(fault));
+        try {
+            return of(TextFile.decode(bytes));
+        } catch (NotTextException e) {
+            DecodingFault fault = new DecodingFault("It is %s.".formatted(e.getMessage()), "Save it as UTF-8.");
+            // the kind of the file still follows from its beginning, whatever stands between the letters
+            return new FileText(new String(bytes, StandardCharsets.US_ASCII).replace("\0", ""), Optional.of(fault));
+        }
     }
 }

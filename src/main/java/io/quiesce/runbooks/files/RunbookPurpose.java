@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.files;
 
+import io.quiesce.inventory.Inventory;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Process;
@@ -22,11 +23,13 @@ public enum RunbookPurpose {
                         .findFirst());
     }
 
-    /** The rule for a runbook that declares no purpose, such as a copy from release 1.3.0 or earlier. */
-    public static RunbookPurpose guessFromId(String runbook) {
-        if (runbook.contains("-shutdown")) {
+    /** Returns the purpose of a runbook that declares none. Only the stack's own shutdown and restart have one. */
+    public static RunbookPurpose byName(String runbook, String cluster, Inventory inventory) {
+        String stack =
+                inventory.clusterOrSite(cluster).map(its -> its.stack().id()).orElse("");
+        if (runbook.equals(stack + "-shutdown")) {
             return SHUTDOWN;
         }
-        return runbook.contains("-restart") ? RESTART : OTHER;
+        return runbook.equals(stack + "-restart") ? RESTART : OTHER;
     }
 }

@@ -116,8 +116,8 @@ public final class ScriptFiles {
     }
 
     /**
-     * Returns the script that a line begins with. Returns empty if the script is not here: in a deployment of an
-     * earlier release, such a line means a file on the node.
+     * Returns the script that a line begins with. Returns empty if the script is not here: in a stored
+     * deployment without it, such a line means a file on the node.
      */
     public Optional<Script> calledBy(String line) {
         return ScriptNames.calledBy(line)
@@ -201,10 +201,7 @@ public final class ScriptFiles {
         file.fault().ifPresent(fault -> {
             throw new UnusableScriptException(subject + " cannot be read. " + fault.problem(), fault.remedy());
         });
-        if (file.text().indexOf('\0') >= 0) {
-            throw new UnusableScriptException(
-                    subject + " is not a text file: it contains a zero byte.", "Save it as UTF-8.");
-        }
+
         ScriptText text = new ScriptText(file.text());
         // interpreters disagree on whether it ends a comment, so the approver could not tell what runs
         if (text.text().indexOf('\r') >= 0) {

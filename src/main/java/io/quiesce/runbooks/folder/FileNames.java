@@ -1,9 +1,5 @@
 package io.quiesce.runbooks.folder;
 
-import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -22,20 +18,7 @@ final class FileNames {
      * no locale is set, as is common for services.
      */
     static String nameOf(Path file) {
-        String address = file.toUri().getRawPath();
-        return decoded(last(address.endsWith("/") ? address.substring(0, address.length() - 1) : address));
-    }
-
-    /** Reads the escaped bytes as UTF-8, or as Latin-1 if they are not valid UTF-8. */
-    private static String decoded(String escapedName) {
-        // Latin-1 has one character for each byte, so it loses none; a plus sign stands for itself in a path
-        String latin = URLDecoder.decode(escapedName.replace("+", "%2B"), StandardCharsets.ISO_8859_1);
-        ByteBuffer bytes = StandardCharsets.ISO_8859_1.encode(latin);
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-        } catch (CharacterCodingException notUtf8) {
-            return latin;
-        }
+        return last(file.toUri().getPath().replaceFirst("/$", ""));
     }
 
     /** Returns the last part of a path. Avoids {@link Path}, which rejects names that the locale cannot encode. */

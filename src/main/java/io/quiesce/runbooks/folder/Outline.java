@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.folder;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.RunbookPurpose;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
@@ -48,7 +48,7 @@ record Outline(
 
     /** Returns every process with an id, since a diagram may have several pools; none if it cannot be read. */
     static List<Outline> allIn(String xml) {
-        return KNOWN.computeIfAbsent(Sha256.hex(xml), digest -> {
+        return KNOWN.computeIfAbsent(DigestUtils.sha256Hex(xml), digest -> {
             try {
                 return DiagramText.read(xml).getModelElementsByType(Process.class).stream()
                         .filter(process -> process.getId() != null)

@@ -1,18 +1,13 @@
 package io.quiesce.runbooks.questions;
 
 import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.run.execution.StepBehavior;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
-import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which question a user task asks: the one that it declares, or else what {@link UndeclaredQuestion} finds. */
+/** Tells which question a user task asks. */
 public final class AskedQuestion {
 
     private static final String FORM = "quiesceForm";
@@ -49,24 +44,7 @@ public final class AskedQuestion {
 
     /** Returns empty if the task names no choices. */
     public static Optional<Question> identify(ActivityImpl activity) {
-        return choices(activity).map(choices -> choices.declared().orElseGet(() -> guess(activity, choices)));
-    }
-
-    private static Question guess(ActivityImpl activity, Choices choices) {
-        List<ActivityImpl> diagram = activities(activity.getProcessDefinition()).toList();
-        boolean declaresOthers = diagram.stream()
-                .anyMatch(other -> choices(other).flatMap(Choices::declared).isPresent());
-        return new UndeclaredQuestion(
-                        activity.getId(), (String) activity.getProperty(FORM), Set.copyOf(choices.allowed()))
-                .guess(
-                        !declaresOthers,
-                        bean -> diagram.stream()
-                                .anyMatch(other -> other.getActivityBehavior() instanceof StepBehavior step
-                                        && step.bean().equals(bean)));
-    }
-
-    private static Stream<ActivityImpl> activities(ScopeImpl scope) {
-        return scope.getActivities().stream().flatMap(inner -> Stream.concat(Stream.of(inner), activities(inner)));
+        return choices(activity).map(Choices::type);
     }
 
     private static Optional<Choices> choices(ActivityImpl activity) {

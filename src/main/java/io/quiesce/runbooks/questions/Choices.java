@@ -17,9 +17,8 @@ import java.util.TreeSet;
  * @param forceful the choices that need a second person
  * @param question the question for the second person after a forceful choice
  * @param cost the cost of the forceful choice, in words; empty if there is none
- * @param declared the question that the task declares; empty if it declares none, or one that the rules refuse
- * @param closedBy the variables that a parallel step sets to true when the question needs no answer any more;
- *     empty if the task declares neither them nor its question
+ * @param type the question that the task declares, or else {@link Question#byDefault}
+ * @param closedBy the variables that a parallel step sets to true when the question needs no answer any more
  */
 public record Choices(
         String task,
@@ -28,14 +27,14 @@ public record Choices(
         Set<String> forceful,
         Optional<String> question,
         String cost,
-        Optional<Question> declared,
-        Optional<List<String>> closedBy) {
+        Question type,
+        List<String> closedBy) {
 
     public Choices {
         allowed = List.copyOf(allowed);
         needComment = Set.copyOf(needComment);
         forceful = Set.copyOf(forceful);
-        closedBy = closedBy.map(List::copyOf);
+        closedBy = List.copyOf(closedBy);
         if (allowed.isEmpty()) {
             throw new IllegalArgumentException("the user task " + task + " has no choices");
         }
@@ -50,9 +49,10 @@ public record Choices(
 
     public static Choices of(String task, Map<String, String> properties) {
         List<String> allowed = listProperty(properties, "choices");
-        Optional<Question> declared = Optional.ofNullable(properties.get(Question.PROPERTY))
+        Question type = Optional.ofNullable(properties.get(Question.PROPERTY))
                 .filter(name -> Question.refusal(task, name, allowed).isEmpty())
-                .flatMap(Question::named);
+                .flatMap(Question::named)
+                .orElseGet(() -> Question.byDefault(task, allowed));
         return new Choices(
                 task,
                 allowed,
@@ -60,10 +60,8 @@ public record Choices(
                 Set.copyOf(listProperty(properties, "forceful")),
                 Optional.ofNullable(properties.get("question")).filter(text -> !text.isEmpty()),
                 properties.getOrDefault("cost", ""),
-                declared,
-                declared.isPresent() || properties.containsKey("closedBy")
-                        ? Optional.of(listProperty(properties, "closedBy"))
-                        : Optional.empty());
+                type,
+                listProperty(properties, "closedBy"));
     }
 
     /**

@@ -27,7 +27,6 @@ import io.quiesce.run.execution.Work;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
-import io.quiesce.run.step.VariableRole;
 import io.quiesce.runbooks.forms.TaskForm;
 import io.quiesce.runbooks.questions.DecisionScopes.Covered;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
@@ -122,9 +121,8 @@ public final class DecisionCheck {
         if (choices.forceful().contains(choice) && ServiceAccounts.isServiceAccount(person.groups())) {
             refuse(ServiceAccounts.NO_PERSON);
         }
-        Optional<Covered> force = choices.forceful().contains(choice)
-                ? Optional.of(scopes.coveredByForce(task, choice))
-                : Optional.empty();
+        Optional<Covered> force =
+                choices.forceful().contains(choice) ? Optional.of(scopes.coveredByForce(task)) : Optional.empty();
         DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.scopeOfPlainChoice(task));
         askRules(runId, task, choice, scope, person, force.isEmpty());
 
@@ -237,9 +235,8 @@ public final class DecisionCheck {
         if (question(task) == CONFIRM_FORCE) {
             toConfirm.close(runId, task.getId(), Optional.empty());
         }
-        List<String> closedBy = AskedQuestion.choices(task)
-                .map(choices -> choices.closedBy().orElseGet(() -> variables.withRole(VariableRole.CLOSES_QUESTION)))
-                .orElse(List.of());
+        List<String> closedBy =
+                AskedQuestion.choices(task).map(Choices::closedBy).orElse(List.of());
         if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
             transcript.note(
                     runId,

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Adds checks to one user task, beyond its choices, and applies the effects of an accepted answer. */
 public interface DecisionRule {
 
-    /** The question, by the id that its task had in the first release. In a diagram the task may have any id. */
+    /** The question, by its fixed id. In a diagram the task may have any id. */
     String task();
 
     /** Returns the id prefix of the runbooks that this rule applies to; empty for all runbooks. */

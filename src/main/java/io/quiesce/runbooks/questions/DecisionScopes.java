@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.record.transcript.decisions.LegacyDecisions;
 import io.quiesce.record.transcript.decisions.ListedObject;
 import io.quiesce.record.transcript.decisions.ObjectLists;
 import io.quiesce.record.transcript.decisions.ObjectLists.ObjectList;
@@ -77,10 +76,12 @@ final class DecisionScopes {
                         .orElse(DecisionScope.NONE));
     }
 
-    Covered coveredByForce(TaskEntity task, String choice) {
+    Covered coveredByForce(TaskEntity task) {
         return failure(task)
                 .map(DecisionScopes::coveredByFailure)
-                .or(() -> shownList(task).map(shown -> coveredByList(task, choice, shown)))
+                .or(() -> shownList(task)
+                        .flatMap(shown -> stored(task, shown.variable()))
+                        .map(list -> listedAt(task.getCreateTime().toInstant(), list)))
                 .orElseGet(() -> new Covered(DecisionScope.NONE, Json.array(), emptyNote(task)));
     }
 
@@ -94,17 +95,6 @@ final class DecisionScopes {
         ArrayNode rows = Json.array();
         new TreeSet<>(scope.objects()).forEach(object -> rows.addObject().put("what", object));
         return new Covered(scope, rows, "");
-    }
-
-    private Covered coveredByList(TaskEntity task, String choice, ShownList shown) {
-        Optional<ObjectList> stored = stored(task, shown.variable());
-        if (stored.isPresent()) {
-            return listedAt(task.getCreateTime().toInstant(), stored.get());
-        }
-        // an earlier release made this list
-        JsonNode view = ShownValues.variable(task, shown.variable());
-        JsonNode rows = view.path(shown.rows());
-        return new Covered(LegacyDecisions.forceScope(task.getTaskDefinitionKey(), choice, view, rows), rows, "");
     }
 
     /** Covers only the objects that have been listed ever since the question was asked, so both people saw them. */

@@ -41,7 +41,7 @@ public final class PlanAtApproval {
         this.shippedForm = shipped.readForms().texts().getOrDefault("approve-plan.form", "");
     }
 
-    /** Returns the value that replaces the variable; empty for other tasks and for plans of earlier releases. */
+    /** Returns the value that replaces the variable; empty for other tasks. */
     Optional<JsonNode> variable(TaskEntity task) {
         return runOfApproval(task).flatMap(runId -> views.findStored(runId).map(view -> view.forForm(runId)));
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The question of an open task, as one person sees it.
  *
- * @param question the id that a built-in question's task had in the first release; otherwise the task's own id
+ * @param question the fixed id of a built-in question; otherwise the task's own id
  * @param mayAnswer whether this person may answer, though perhaps not with every choice
  * @param whyNot why the person may not answer; empty if they may
  * @param title the form's heading; empty if it has none

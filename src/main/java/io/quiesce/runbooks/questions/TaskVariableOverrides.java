@@ -81,10 +81,8 @@ public final class TaskVariableOverrides {
         return variables;
     }
 
-    /** Returns the JSON that the second person reads; empty for a request by an earlier release, which stored none. */
+    /** Returns the JSON that the second person reads; empty if nobody has asked for force. */
     Optional<String> text(TaskEntity task) {
-        return kept.findByTask(TaskRun.runId(task), task.getId())
-                .map(ForcefulDecision::text)
-                .filter(text -> !text.isEmpty());
+        return kept.findByTask(TaskRun.runId(task), task.getId()).map(ForcefulDecision::text);
     }
 }

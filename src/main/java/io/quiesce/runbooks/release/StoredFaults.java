@@ -7,7 +7,7 @@ import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 
 /**
- * The rules that a stored version of a runbook breaks. An earlier release may have accepted it.
+ * The rules of today that a stored version of a runbook breaks.
  *
  * @param violations at least one
  */
@@ -20,6 +20,11 @@ public record StoredFaults(String definitionId, String runbook, int version, Lis
     /** An element that no run reaches does no harm. */
     public boolean isRefused() {
         return violations.stream().anyMatch(violation -> violation.rule() != Rule.UNREACHABLE_ELEMENT);
+    }
+
+    /** Whether a run in progress would no longer do what its diagram meant. */
+    public boolean isOutdated() {
+        return violations.stream().anyMatch(violation -> violation.rule() == Rule.OUTDATED_FORM);
     }
 
     /** On battery, a shutdown that may stop short is better than none. Its result says how far it got. */

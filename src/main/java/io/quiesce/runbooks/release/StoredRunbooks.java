@@ -1,7 +1,6 @@
 package io.quiesce.runbooks.release;
 
 import io.quiesce.core.basics.Notifier;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.runbooks.deploy.RunbookContent;
 import io.quiesce.runbooks.files.DiagramText;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +91,7 @@ public final class StoredRunbooks {
     private void notifyOf(StoredFaults faults) {
         try {
             transaction.executeWithoutResult(status -> notifier.notifyOnce(
-                    Sha256.hex("refused " + faults.definitionId()),
+                    DigestUtils.sha256Hex("refused " + faults.definitionId()),
                     List.of("editor", "operator", "administrator"),
                     "The runbook %s cannot be started".formatted(faults.runbook()),
                     Finding.abridged(faults.text()),

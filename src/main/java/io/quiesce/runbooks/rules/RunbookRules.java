@@ -15,6 +15,7 @@ import io.quiesce.runbooks.rules.checks.LockFirstRule;
 import io.quiesce.runbooks.rules.checks.LoopRules;
 import io.quiesce.runbooks.rules.checks.MarkupRules;
 import io.quiesce.runbooks.rules.checks.Outcomes;
+import io.quiesce.runbooks.rules.checks.OutdatedForms;
 import io.quiesce.runbooks.rules.checks.ParameterRules;
 import io.quiesce.runbooks.rules.checks.ProcessRules;
 import io.quiesce.runbooks.rules.checks.RuleExemption;
@@ -139,6 +140,7 @@ public final class RunbookRules implements DeploymentRules {
             case BROKEN_EXCEPTION -> contents.all().flatMap(RuleExemption::broken);
             case DECISION_NOT_LOCAL -> ProcessRules.decisionNotLocal(contents);
             case QUESTION_MISFIT -> ProcessRules.questionMisfit(contents);
+            case OUTDATED_FORM -> OutdatedForms.violations(contents);
             case MISSING_FORM -> FormRules.missingForm(contents);
             case START_FORM_MISFIT -> FormRules.startFormMisfit(contents);
             case FORM_REFERENCE -> FormRules.formReference(contents);

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /** Where else an application ran when it was stopped. It is stored as the detail of the open change. */
 enum Copies {
-    /** A node did not answer at the time, or an earlier release wrote the entry. */
+    /** A node did not answer at the time, or the entry does not say. */
     UNKNOWN(""),
     /** It was unknown, and the application has since been found on another node. A person was asked. */
     IN_DOUBT("in doubt"),

@@ -6,8 +6,6 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.lock.CheckResults;
-import io.quiesce.run.lock.ChildRun;
-import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.StepContext;
@@ -43,7 +41,7 @@ final class MayStopChecks {
     private final RemainingHostsProbe probe;
     private final CheckResults results;
     private final Plans plans;
-    private final ChildRuns children;
+
     private final HealthBaselines baselines;
     private final RunWarnings warnings;
 
@@ -52,14 +50,13 @@ final class MayStopChecks {
             RemainingHostsProbe probe,
             CheckResults results,
             Plans plans,
-            ChildRuns children,
             HealthBaselines baselines,
             RunWarnings warnings) {
         this.script = script;
         this.probe = probe;
         this.results = results;
         this.plans = plans;
-        this.children = children;
+
         this.baselines = baselines;
         this.warnings = warnings;
     }
@@ -80,7 +77,7 @@ final class MayStopChecks {
                     ? probe.probeCompletedHosts(context, going)
                     : probe.neighbours(context, going, found, true);
             List<CheckResult> problems = new ArrayList<>(hosts.problems());
-            if (ofScript.isEmpty() && !isTurnOfOlderSeries(context.runId())) {
+            if (ofScript.isEmpty()) {
                 problems.addAll(hosts.onlyCopies(going));
             }
             problems.addAll(outOfService(context, going, hosts.silent()));
@@ -159,7 +156,7 @@ final class MayStopChecks {
         RemainingHosts judged =
                 drained.isEmpty() ? hosts : hosts.afterDrain(baselines.find(context.runId(), going), drained);
         List<CheckResult> problems = new ArrayList<>(judged.problems());
-        // plans of earlier releases lack this warning, so their approver could not accept it
+        // a plan without these checks could not have had this warning accepted
         if (approved.filter(plan -> !checksOf(plan).isEmpty()).isPresent()) {
             problems.addAll(hosts.onlyCopies(going));
         }
@@ -184,18 +181,6 @@ final class MayStopChecks {
         return now.obstaclesDespite(accepted).stream()
                 .flatMap(result -> now.finding(result).stream())
                 .toList();
-    }
-
-    /**
-     * Whether an earlier release planned the run's series. Its approver saw which applications stop, but not as a
-     * warning that could be accepted.
-     */
-    private boolean isTurnOfOlderSeries(String runId) {
-        return children.find(runId)
-                .map(ChildRun::planned)
-                .flatMap(planned -> plans.find(planned.runId()))
-                .filter(plan -> checksOf(plan).isEmpty())
-                .isPresent();
     }
 
     private Optional<RecordedCheck> runScriptCheck(StepContext context, String id, List<String> going) {

@@ -86,7 +86,7 @@ record Outages(List<DrawnAction> actions, RunScope scope, Supplier<List<DrawnAct
 
     /**
      * Returns the nodes that a whole shutdown must power off. That need not be all: a shutdown may leave clients on,
-     * and a runbook copied from an earlier release lacks the optional roles.
+     * and an edited runbook may lack the optional roles.
      */
     private List<String> requiredNodesOf(List<DrawnAction> shutdown) {
         List<String> requiredNodes = powerOffs(shutdown)

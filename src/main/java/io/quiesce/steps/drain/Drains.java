@@ -40,7 +40,7 @@ import org.springframework.stereotype.Component;
                         kind = InputKind.TEXT,
                         variable = true),
         sets = {
-            @Described.Sets(name = "drained", roles = VariableRole.CLOSES_QUESTION, text = "true if nothing is left"),
+            @Described.Sets(name = "drained", text = "true if nothing is left"),
             @Described.Sets(
                     name = "drainStuck",
                     text = "true if nothing has become less for too long (quiesce.drain.stuck-after)"),

@@ -1,6 +1,5 @@
 package io.quiesce.steps.drawn;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
@@ -21,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.stereotype.Component;
 
 /**
@@ -130,6 +130,6 @@ final class CommandRetries {
         List<String> lines = order.targets().stream()
                 .map(target -> target.node() + " " + order.filled(order.line(), target))
                 .toList();
-        return Sha256.hex(context.step() + "\n" + String.join("\n", lines));
+        return DigestUtils.sha256Hex(context.step() + "\n" + String.join("\n", lines));
     }
 }

@@ -14,7 +14,7 @@ import io.quiesce.steps.support.CommandPace;
 import org.springframework.stereotype.Component;
 
 /**
- * Takes the command only from the diagram, and the run's node only from the cluster lock. Any user who completes a task
+ * Takes the command only from the diagram, and the run's node only from the cluster lock. A diagram or an administrator
  * could write process variables of those names.
  *
  * <p>Quiesce does not know what the command does, so it has no probe of its own for it. A change keeps its id when the

@@ -5,7 +5,6 @@ import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.steps.support.StepFailureReason.UNREADABLE_ANSWER;
 
-import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
@@ -136,7 +135,6 @@ final class SampleCommand implements Step {
 
     private static final String SKIPPING = "The run continues without knowing whether anything is left to wait for.";
     private static final Duration DEADLINE = Duration.ofMinutes(1);
-    private static final int MAX_LINE_IN_NOTE = 200;
 
     private final ChosenNodes nodes;
     private final RunValues values;
@@ -219,7 +217,7 @@ final class SampleCommand implements Step {
             scripts.firstAnswer(line, SkippedHosts.candidates(skipped, chosen), ask, poll::isAnswer)
                     .forEach(poll::add);
         }
-        return poll.outcome(chosen.size(), verdict);
+        return poll.outcome(verdict);
     }
 
     private static CommandSpec specOf(StepContext context) {
@@ -241,7 +239,7 @@ final class SampleCommand implements Step {
                 .withSkipMeaning(SKIPPING));
     }
 
-    /** Collects the answers of one poll. Diagrams of earlier releases lack {@code ask} and {@code errorOutput}. */
+    /** Collects the answers of one poll. */
     private final class Poll {
 
         private final StepContext context;
@@ -328,7 +326,7 @@ final class SampleCommand implements Step {
             }
         }
 
-        Outcome outcome(int nodeCount, Verdict verdict) {
+        Outcome outcome(Verdict verdict) {
             if ((left.isEmpty() && checked.isEmpty()) || (asksEvery() && !silent.isEmpty())) {
                 return Outcome.transientFailure(failure(NO_ANSWER, silent));
             }
@@ -339,18 +337,16 @@ final class SampleCommand implements Step {
             }
             long total =
                     left.values().stream().mapToLong(OutstandingWork::number).sum();
-            if (total == 0 && !withErrorOutput.isEmpty() && context.inputs().containsKey("errorOutput")) {
+            if (total == 0 && !withErrorOutput.isEmpty()) {
                 return Outcome.transientFailure(failure(ERROR_OUTPUT, withErrorOutput));
             }
-            if (total == 0) {
-                noteDoubts(nodeCount);
-            }
+
             return verdict.decide(unit(), total, rows(), "", false);
         }
 
         private List<DrainRow> rows() {
             // a node that answers for the whole cluster is not the location of the items, so do not name it
-            boolean isOfCluster = "first".equals(context.inputs().get("ask"));
+            boolean isOfCluster = !asksEvery();
             List<DrainRow> rows = new ArrayList<>();
             left.forEach((target, work) -> {
                 work.names().forEach(name -> rows.add(new DrainRow(name, isOfCluster ? "" : target.node(), "")));
@@ -359,19 +355,6 @@ final class SampleCommand implements Step {
                 }
             });
             return rows;
-        }
-
-        private void noteDoubts(int nodeCount) {
-            withErrorOutput.forEach((target, why) -> note(target, why + ". The run continues", "Error output is"));
-            if (nodeCount > 1 && !context.inputs().containsKey("ask")) {
-                String why = "it is the only one of %d nodes whose answer counted".formatted(nodeCount);
-                left.keySet().forEach(target -> note(target, why, "Which of them are asked?"));
-            }
-        }
-
-        private void note(Target target, String why, String field) {
-            context.note("%s, in the wait for '%s': %s. The call of Wait until does not fill in the field '%s'."
-                    .formatted(target.node(), Excerpt.truncate(line(), MAX_LINE_IN_NOTE), why, field));
         }
 
         private Failure failure(FailureReason reason, Map<Target, String> why) {

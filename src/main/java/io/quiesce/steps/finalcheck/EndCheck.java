@@ -87,10 +87,11 @@ final class EndCheck implements ResultCheck {
                         .map(missing -> "its plan has steps that were not done: " + Naming.firstFew(missing, 3)));
     }
 
-    private static boolean isWholeShutdown(ClusterLock lock, EndEvent end) {
+    private boolean isWholeShutdown(ClusterLock lock, EndEvent end) {
         return !lock.settings().containsKey(NodeSelector.NODE)
                 && end.getParentElement() instanceof Process process
-                && RunbookPurpose.declaredBy(process).orElseGet(() -> RunbookPurpose.guessFromId(lock.runbook()))
+                && RunbookPurpose.declaredBy(process)
+                                .orElseGet(() -> RunbookPurpose.byName(lock.runbook(), lock.cluster(), inventory))
                         == RunbookPurpose.SHUTDOWN;
     }
 

@@ -24,7 +24,7 @@ final class FinalCheckResults {
 
     static FinalCheck withoutSnapshot(Instant now) {
         return new FinalCheck(
-                "The final check has nothing to compare with, because an earlier release made the plan.",
+                "The final check has nothing to compare with, because no pre-flight checks have recorded the state before.",
                 null,
                 now,
                 List.of());

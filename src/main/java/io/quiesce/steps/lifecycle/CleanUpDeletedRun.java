@@ -1,5 +1,9 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.core.basics.Starter;
+import io.quiesce.record.transcript.AbortedRuns;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
@@ -7,13 +11,15 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.StackSupport;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
  * Cleans up after a deleted run, records the state of its nodes and releases its cluster lock. No diagram uses this
  * step. Past the point of no return it stops nothing, and keeps the lock until an administrator has checked the
- * cluster.
+ * cluster. After an upgrade has ended the run, it sends nothing at all.
  */
 @Component
 final class CleanUpDeletedRun implements Step {
@@ -24,6 +30,9 @@ final class CleanUpDeletedRun implements Step {
     private final List<StackSupport> stacks;
     private final OutstandingItemRecorder outstandingItems;
     private final StillInEffect stillInEffect;
+    private final AbortedRuns aborted;
+    private final Transcript transcript;
+    private final ChildRunControl children;
 
     CleanUpDeletedRun(
             @Qualifier("cleanUpRun") Step cleanUp,
@@ -31,7 +40,13 @@ final class CleanUpDeletedRun implements Step {
             ClusterLocks locks,
             List<StackSupport> stacks,
             OutstandingItemRecorder outstandingItems,
-            StillInEffect stillInEffect) {
+            StillInEffect stillInEffect,
+            AbortedRuns aborted,
+            Transcript transcript,
+            ChildRunControl children) {
+        this.aborted = aborted;
+        this.transcript = transcript;
+        this.children = children;
         this.stillInEffect = stillInEffect;
         this.cleanUp = cleanUp;
         this.reportNodeStates = reportNodeStates;
@@ -46,6 +61,11 @@ final class CleanUpDeletedRun implements Step {
         Optional<String> noWayBack = stacks.stream()
                 .flatMap(stack -> stack.pointOfNoReturnOf(runId).stream())
                 .findFirst();
+        if (aborted.find(runId)
+                .filter(abort -> abort.person().equals(Starter.UPGRADE))
+                .isPresent()) {
+            return endUntouched(context, noWayBack);
+        }
         if (noWayBack.isPresent()) {
             locks.keepAsEffectUnknown(runId);
             String kept = ": nothing was stopped, and the cluster stays locked until an administrator has checked it.";
@@ -65,5 +85,36 @@ final class CleanUpDeletedRun implements Step {
             }
         }
         return outcome;
+    }
+
+    /** Records what the run has left, and sends nothing. */
+    private Outcome endUntouched(StepContext context, Optional<String> noWayBack) {
+        String runId = context.runId();
+        if (!children.abortAll(context).isEmpty()) {
+            return Outcome.again(CleanUpRun.PAUSE);
+        }
+        outstandingItems.onRunEnded(runId);
+        stillInEffect.onRunEnded(runId);
+        Optional<String> doubt = noWayBack.or(() -> findDoubt(context.lock()));
+        if (doubt.isPresent()) {
+            locks.keepAsEffectUnknown(runId);
+            context.note(doubt.get() + ": the cluster stays locked until an administrator has checked it.");
+        } else {
+            locks.release(runId);
+        }
+        return Outcome.done();
+    }
+
+    private Optional<String> findDoubt(ClusterLock lock) {
+        String runId = lock.runId();
+        if (transcript.pointOfNoReturn(runId).isPresent()
+                || !transcript.powerOffRequests(runId).isEmpty()) {
+            return Optional.of("The run was past its point of no return");
+        }
+        Set<String> busy = new TreeSet<>(stillInEffect.findBusyNodes(lock));
+        transcript.findNodesWithOpenJobs(runId).forEach(target -> busy.add(target.node()));
+        return busy.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Commands of this run on %s may still be running".formatted(String.join(", ", busy)));
     }
 }

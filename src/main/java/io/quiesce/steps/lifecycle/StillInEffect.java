@@ -68,6 +68,16 @@ final class StillInEffect implements RunEndListener {
         });
     }
 
+    /** Returns the nodes on which a patch, a reboot or another command of this run may still be under way. */
+    List<String> findBusyNodes(ClusterLock lock) {
+        return changes.entries(lock.cluster()).stream()
+                .filter(entry -> entry.runId().equals(lock.runId()))
+                .map(OpenChanges.Entry::change)
+                .filter(change -> change.isRunningCommand() || change.mayTakeNodeDown())
+                .map(OpenChange::node)
+                .toList();
+    }
+
     /**
      * Records jobs that may still be running, for example after a skip, as open changes. Omits those on nodes that the
      * run has shut down or rebooted since.

@@ -33,7 +33,7 @@ final class NeededSecrets {
     /** @param linesOfStack the inventory's lines that the stack's own steps send, by the name to show for them */
     List<Finding> findings(String runId, Cluster cluster, List<DrawnAction> actions, Map<String, String> linesOfStack) {
         Map<String, Set<String>> users = new TreeMap<>();
-        for (DrawnRow row : drawn.rowsOf(runId, action -> action)) {
+        for (DrawnRow row : drawn.rowsOf(runId)) {
             Optional<DrawnAction> action = actions.stream()
                     .filter(one -> one.path().equals(row.details().path()))
                     .findFirst();

@@ -2,20 +2,18 @@ package io.quiesce.steps.planning;
 
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
-import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /** Plans the commands, checks and waits that a run's diagram defines, in addition to the plan of its stack. */
 @FunctionalInterface
 public interface DrawnActions {
 
-    /** Lists the steps of the diagram, each transformed by {@code given} first. */
-    DrawnPlan plan(String runId, UnaryOperator<DrawnAction> given);
+    /** Lists the steps of the diagram. */
+    DrawnPlan plan(String runId);
 
     /** Returns only the rows, possibly without their {@code RowStatus} and {@code RowMark}. */
-    default List<DrawnRow> rowsOf(String runId, UnaryOperator<DrawnAction> given) {
-        return plan(runId, given).rows();
+    default List<DrawnRow> rowsOf(String runId) {
+        return plan(runId).rows();
     }
 
     /** Lists the checks of the cluster's status runbook, each with the given text before its name. */

@@ -51,7 +51,7 @@ public final class NewPlans {
             PreflightStep preflight,
             PlanView view,
             Map<String, String> scriptsOfView) {
-        DrawnPlan own = drawn.plan(runId, action -> action);
+        DrawnPlan own = drawn.plan(runId);
         PlanView whole = DrawnPlanView.addTo(view, own);
         Map<String, String> scripts = new HashMap<>();
         RunPurpose purpose = preflight.purpose(runId);

@@ -10,7 +10,6 @@ import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.AgreedPlan;
-import io.quiesce.run.plan.LegacyRows;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanChanges;
 import io.quiesce.run.plan.PlanCompletion;
@@ -112,12 +111,7 @@ final class RenewOldPlan implements Step {
         if (agreed.isEmpty()) {
             return Outcome.failed(failure(PLAN_NOT_APPROVED, "Nobody has approved a plan of this run."));
         }
-        PreflightStep preflight = planTypes.findPreflightStep(plan).orElse(null);
-        if (preflight == null) {
-            context.note(
-                    "The plan is old. It was made by an earlier release, and its pre-flight checks are not repeated.");
-            return Outcome.done();
-        }
+        PreflightStep preflight = planTypes.findPreflightStep(plan).orElseThrow();
         if (!(preflight instanceof CompositePreflight begun && begun.isUnderWay(context))) {
             checks.repeat(context);
         }
@@ -172,10 +166,7 @@ final class RenewOldPlan implements Step {
                     new WholePlan(composed.withoutParts(before.plan()), before.drawn()),
                     new WholePlan(composed.withoutParts(now.plan()), now.drawn())));
         } else {
-            // an earlier release listed fewer rows for the same diagram, which is not a change of the plan
-            boolean isOnlyLonger = agreed.document().format().compareTo(PlanDocument.Format.EVERY_COMMAND) < 0
-                    && LegacyRows.areSame(before.drawn(), now.drawn());
-            changes.addAll(rule.apply(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
+            changes.addAll(rule.apply(before, now));
         }
         if (battery.isBatteryShutdown(runId)) {
             changes.removeAll(PlanChanges.notesOnBattery(now.findings()));

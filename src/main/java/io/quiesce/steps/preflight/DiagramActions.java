@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -66,12 +65,11 @@ final class DiagramActions implements DrawnActions {
     }
 
     @Override
-    public DrawnPlan plan(String runId, UnaryOperator<DrawnAction> given) {
+    public DrawnPlan plan(String runId) {
         RunScope scope = scope(runId);
         Map<String, List<String>> known = values.placeholders(scope);
         DrawnRunbook runbook = diagrams.readForRun(runId).runbook();
-        List<DrawnAction> actions =
-                runbook.outline().actions().stream().map(given).toList();
+        List<DrawnAction> actions = runbook.outline().actions();
         DrawnPlan plan = DrawnPlanner.plan(actions, scope, known);
         List<DrawnRow> shipped =
                 DrawnPlanner.plan(runbook.shippedActions(), scope, known).rows();
@@ -111,10 +109,9 @@ final class DiagramActions implements DrawnActions {
     }
 
     @Override
-    public List<DrawnRow> rowsOf(String runId, UnaryOperator<DrawnAction> given) {
+    public List<DrawnRow> rowsOf(String runId) {
         RunScope scope = scope(runId);
-        List<DrawnAction> actions =
-                diagrams.readForRun(runId).actions().stream().map(given).toList();
+        List<DrawnAction> actions = diagrams.readForRun(runId).actions();
         return DrawnPlanner.plan(actions, scope, values.placeholders(scope)).rows();
     }
 

@@ -29,7 +29,7 @@ public record CommandProgress(
         boolean isRetry,
         List<String> onlyAwaited) {
 
-    /** Earlier releases stored neither {@code exited} nor {@code onlyAwaited}. */
+    /** Older records have neither {@code exited} nor {@code onlyAwaited}. */
     public CommandProgress {
         begun = List.copyOf(begun);
         exited = exited == null ? Map.of() : Map.copyOf(exited);

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * @param values placeholder values by name: extra fields of the start form, and answers of hosts
  * @param visits the progress of each command, by work id
  * @param off nodes that shut down at the run's request and cannot have come up since
- * @param failedTries the changes whose last try failed, by a key of {@code CommandRetries}; absent in earlier releases
+ * @param failedTries the changes whose last try failed, by a key of {@code CommandRetries}; absent in older records
  * @param lastToAnswer the node that answered a script after others had not; empty if none did
  */
 public record DrawnRecord(

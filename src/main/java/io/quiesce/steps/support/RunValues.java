@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * The placeholder values for a run's commands: start inputs, cluster facts and answers of hosts. None is read from a
- * process variable, because any user who completes a task can write those.
+ * process variable, because a diagram or an administrator can write those.
  */
 @Component
 public final class RunValues {

@@ -48,7 +48,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
         return isProblem() || REFUSED.stream().anyMatch(entry::is) ? "q-status q-status-warning" : "";
     }
 
-    /** Also recognises flush polls that earlier releases recorded as changes. Sealed events cannot be corrected. */
+    /** Also recognises the flush polls that older events call changes. Sealed events cannot be corrected. */
     public boolean isPoll() {
         return entry.is(AuditKind.HOST_POLLED)
                 || (entry.is(AuditKind.HOST_CHANGED) && entry.text().startsWith("Sent 'volumes-poll' "));
@@ -105,7 +105,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
     public String details() {
         return DETAILS.stream()
                 .filter(entry.details()::containsKey)
-                // earlier releases have only the codes of accepted warnings
+                // older events have only the codes of accepted warnings
                 .filter(name ->
                         !name.equals("accepted") || entry.detail("warnings").isEmpty())
                 .map(name -> label(name) + VisibleText.reveal(name.equals("seenAt") ? seenAt() : entry.detail(name)))

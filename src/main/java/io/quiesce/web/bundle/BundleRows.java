@@ -136,7 +136,7 @@ final class BundleRows {
                     row.getLong("no"),
                     work,
                     label(row.getString("root_id"), work, row.getString("node"), row.getString("command_id")),
-                    row.getObject("by_user", Boolean.class),
+                    row.getBoolean("by_user"),
                     row.getString("script_sha256"),
                     row.getString("script_line")));
         });

@@ -8,20 +8,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a recorded command came from.
  *
- * @param byUser whether from a diagram or the inventory; null if an earlier release recorded it
+ * @param byUser whether from a diagram or the inventory
  * @param scriptLine the line, if it calls a script; else empty
  */
 record CommandSource(
         long no,
         String workId,
         String label,
-        @Nullable Boolean byUser,
+        boolean byUser,
         @Nullable String scriptSha256,
         String scriptLine) {
-
-    /** The labels under which earlier releases sent users' lines. A continued command has none. */
-    private static final Pattern EARLIER_LABELS = Pattern.compile(
-            "|patch|(run-command|check|may-stop|wait-until|application-|reboot-needed|needed-programs).*");
 
     private static final Pattern FURTHER_COMMAND = Pattern.compile("[;|&`(\\n]");
 
@@ -37,7 +33,7 @@ record CommandSource(
                             .filter(scriptSha256::equals)
                             .isEmpty();
         }
-        return byUser == null ? EARLIER_LABELS.matcher(label).matches() : byUser;
+        return byUser;
     }
 
     boolean isCheck() {

@@ -75,7 +75,6 @@ final class OldRuns {
             "caution",
             "open_change",
             "state_after",
-            "force_to_confirm",
             "point_of_no_return",
             "power_before",
             "notice",

@@ -77,7 +77,7 @@ public record DrainChart(
         return new Remainder(unit, total, counts, items).sentence(now);
     }
 
-    /** Samples of earlier releases lack fields. */
+    /** Older samples lack fields. */
     private static RemainingItem item(JsonNode row) {
         return new RemainingItem(
                 row.path("what").asText(),

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quiesce.core.api.RunDecision;
 import io.quiesce.core.basics.Json;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.transcript.BugReports;
@@ -30,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -288,7 +288,7 @@ public final class Evidence {
 
     private static InputDigest digest(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return new InputDigest(bytes.length, Sha256.hex(bytes));
+        return new InputDigest(bytes.length, DigestUtils.sha256Hex(bytes));
     }
 
     /** Returns the whole stored text of one output stream; empty unless the run or a child has such an output. */
@@ -323,7 +323,7 @@ public final class Evidence {
                 where sha256 in (select script_sha256 from command where root_id = :root)""";
         return database.sql(sql)
                 .param("root", runId)
-                .list((row, index) -> new ExportedInput(Sha256.hex(row.getString(1)), row.getString(1)));
+                .list((row, index) -> new ExportedInput(DigestUtils.sha256Hex(row.getString(1)), row.getString(1)));
     }
 
     /** Returns the latest decisions, the newest first. */
@@ -422,7 +422,8 @@ public final class Evidence {
         String person = decision.confirmedBy().orElse(decision.person());
         String sql = """
                 select t.PROC_INST_ID_ as instance, t.TASK_DEF_KEY_ as task, p.START_TIME_ as since,
-                    d.decided_at as at, d.question is not null as typed
+                    d.decided_at as at, exists (select 1 from decision r where r.root_id = d.root_id
+                        and r.confirm_task_id = d.task_id and char_length(r.force_request) > 0) as typed
                 from decision d
                 join ACT_HI_TASKINST t on t.ID_ = d.task_id
                 join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_
@@ -439,7 +440,7 @@ public final class Evidence {
 
     /**
      * @param since when the process instance that asked began
-     * @param typed false for an answer of an earlier release, whose force affected all that was left
+     * @param typed false for an answer from before V30, whose force affected all that was left
      */
     private record AnsweredTask(String instance, String task, Instant since, Instant at, boolean typed) {}
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param instance the process instance whose step sent it; null if that is not recorded
  * @param cancelled whether Quiesce stopped waiting for it; its effect is unknown
  * @param change whether it may have changed something; false for a read-only command and a query to a BMC
- * @param name what it does, in words; null in the records of earlier releases
+ * @param name what it does, in words; null in rows from before V79
  * @param sentence the first comment line of its script; null if it ran none
  * @param input its standard input, or its script with the files that it uses; null if it has neither
  * @param millis how long it took; null while it is not over

@@ -20,7 +20,7 @@ final class ShownTables {
 
     private ShownTables() {}
 
-    /** @param stored the data stored with a decision; returned unchanged if an earlier release stored no columns */
+    /** @param stored the data stored with a decision; returned unchanged if it names no columns */
     static JsonNode asInForm(JsonNode stored) {
         if (!(stored instanceof ObjectNode) || !stored.path(TABLES).isArray()) {
             return stored;

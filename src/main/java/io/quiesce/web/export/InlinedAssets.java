@@ -1,6 +1,5 @@
 package io.quiesce.web.export;
 
-import io.quiesce.core.basics.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -94,7 +94,7 @@ record InlinedAssets(List<String> libraries, String script, String style, String
     }
 
     private static String policyHash(String text) {
-        byte[] digest = Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
+        byte[] digest = DigestUtils.getSha256Digest().digest(text.getBytes(StandardCharsets.UTF_8));
         return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.web.export;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.record.transcript.BugReportText;
 import io.quiesce.record.transcript.BugReports;
 import io.quiesce.record.transcript.BugReports.BugReportSummary;
@@ -8,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.stereotype.Component;
 
 /** Builds the download files of bug reports on request. A file has the same bytes each time. Thread-safe. */
@@ -56,7 +56,8 @@ public final class ReportFiles {
                     byte[] bytes = file(runId, report, masked, format);
                     String name = name(report.number(), masked, format);
                     String path = "/runs/%s/reports/%d.%s?masked=%s".formatted(runId, report.number(), format, masked);
-                    files.add(new ReportFile(report.number(), masked, name, path, bytes.length, Sha256.hex(bytes)));
+                    files.add(new ReportFile(
+                            report.number(), masked, name, path, bytes.length, DigestUtils.sha256Hex(bytes)));
                 }
             }
         }

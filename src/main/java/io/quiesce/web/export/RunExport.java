@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param run the run as the pages show it, with all entries but without commands
  * @param plan the plan that was made last, or null if there was none
  * @param drains all drains with all samples
- * @param results what the steps have proved, with all rows; empty for a run of an earlier release
+ * @param results what the steps have proved, with all rows; empty for a run from before V74
  * @param shown the data that each decision's task showed, keyed by the decision's number
  * @param reportFiles the files of the bug reports, the newest report first. Their content is omitted, because the
  *     record already has their logs as command output

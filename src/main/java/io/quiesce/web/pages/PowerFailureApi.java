@@ -26,7 +26,6 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -108,13 +107,10 @@ final class PowerFailureApi {
     /** @param clusters the clusters that are losing power; an empty list never means all */
     @PostMapping("/power-failure")
     ResponseEntity<List<PowerReportOutcome>> begin(
-            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
-            @RequestHeader(name = "User-Agent", defaultValue = "") String client,
-            Visitor visitor) {
-        // the script of earlier releases leaves curl's own name in place
-        boolean mayBeEarlierScript = client.startsWith("curl/");
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+
         List<PowerReportOutcome> outcomes =
-                report(clusters, visitor, own -> failures.reportFailure(own, visitor.person(), mayBeEarlierScript));
+                report(clusters, visitor, own -> failures.reportFailure(own, visitor.person()));
         return ResponseEntity.status(status(outcomes)).body(outcomes);
     }
 

@@ -1,6 +1,7 @@
 /**
  * The routes of {@code /api/v1} for clusters and runs. They call what the pages call, and convert the results to the
- * types of {@code io.quiesce.core.api}. So a page's JSON may change without breaking a user's program.
+ * types of {@code io.quiesce.core.api}. The JSON of {@code /runs/RUN/live} must stay too: it is documented,
+ * and sealed records contain it.
  */
 @NullMarked
 package io.quiesce.web.rest;

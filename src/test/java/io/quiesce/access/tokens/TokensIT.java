@@ -10,7 +10,6 @@ import io.quiesce.core.api.TokenEntry;
 import io.quiesce.core.api.TokenEntry.State;
 import io.quiesce.core.api.TokenRequest;
 import io.quiesce.core.basics.ServiceAccounts;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.transcript.TestRows;
@@ -24,6 +23,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import javax.sql.DataSource;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
@@ -123,7 +123,7 @@ class TokensIT {
 
         assertThat(Tokens.hasTokenFormat(issued.secret())).isTrue();
         assertThat(jdbc.sql("select * from api_token").query().singleRow().toString() + issued)
-                .contains(Sha256.hex(issued.secret()))
+                .contains(DigestUtils.sha256Hex(issued.secret()))
                 .doesNotContain(issued.secret().substring(4));
     }
 

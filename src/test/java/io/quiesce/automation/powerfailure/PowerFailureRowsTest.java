@@ -8,8 +8,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 class PowerFailureRowsTest {
@@ -51,17 +49,6 @@ class PowerFailureRowsTest {
         after(61).renew("lab");
 
         assertThat(after(61).find("lab").orElseThrow().failedAt()).isEqualTo(FIRST.plusSeconds(60));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"14, false", "15, true", "19, true", "20, false", "120, false"})
-    void onlyAReportInTheRhythmOfTheEarlierScriptIsARetry(long seconds, boolean isRetry) {
-        assertThat(report(0, "lab").expectsRetry(FIRST.plusSeconds(seconds))).isFalse();
-
-        after(0).markRefused("lab");
-
-        assertThat(after(0).find("lab").orElseThrow().expectsRetry(FIRST.plusSeconds(seconds)))
-                .isEqualTo(isRetry);
     }
 
     @Test

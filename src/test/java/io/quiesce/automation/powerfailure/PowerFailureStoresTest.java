@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class PowerFailureStoresTest extends StoreFixture {
 
     private static final PowerFailure FAILURE =
-            new PowerFailure("east", "ups", at(-9), at(-8), null, null, false, false, false, 1);
+            new PowerFailure("east", "ups", at(-9), at(-8), null, false, false, false, 1);
 
     private final PowerFailureRuns runs = new PowerFailureRuns(jdbc, clock);
 
@@ -76,11 +76,11 @@ class PowerFailureStoresTest extends StoreFixture {
         rows.renew("east");
         new PowerFailureRows(jdbc, clockAt(1)).report("east", "ups");
         rows.markInDoubt(rows.find("east").orElseThrow());
-        new PowerFailureRows(jdbc, clockAt(2)).markRefused("east");
+
         new PowerFailureRows(jdbc, clockAt(3)).markPowerBack("east", "olga", true);
 
         assertThat(rows.findUnsettled())
-                .containsExactly(new PowerFailure("east", "olga", NOW, at(1), at(2), at(3), true, true, false, 6));
+                .containsExactly(new PowerFailure("east", "olga", NOW, at(1), at(3), true, true, false, 5));
     }
 
     @Test

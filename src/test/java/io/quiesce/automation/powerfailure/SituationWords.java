@@ -103,7 +103,6 @@ final class SituationWords {
                 "ups",
                 ago("failed", failed),
                 ago("reported", reported),
-                null,
                 has("back") ? NOW : null,
                 false,
                 has("doubted"),

@@ -1,6 +1,5 @@
 package io.quiesce.crash.hook;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.cfg.TransactionState;
@@ -83,7 +83,7 @@ public class CrashHook {
 
     /** Returns the start of the run's command ids, up to the dot. */
     private static String runKey(String runId) {
-        return Sha256.hex(runId).substring(0, 10);
+        return DigestUtils.sha256Hex(runId).substring(0, 10);
     }
 
     private static String text(ObjectProvider<DataSource> database, String sql, Object... values) {

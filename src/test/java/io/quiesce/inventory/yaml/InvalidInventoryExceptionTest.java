@@ -473,12 +473,16 @@ class InvalidInventoryExceptionTest extends InventoryFolder {
     @Test
     void refusesAFileThatIsNoText() throws IOException {
         Path file = folder.resolve("inventory.yml");
-        Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
+        Files.write(file, new byte[] {(byte) 0x89, 80, 78, 71});
 
         InvalidInventoryException faults = catchThrowableOfType(
                 InvalidInventoryException.class, () -> InventoryFile.read(file, Stacks.KNOWN, home));
 
-        assertThat(faults.faults()).extracting(InventoryFault::value).containsExactly("not UTF-8");
+        assertThat(faults.faults())
+                .extracting(InventoryFault::value)
+                .singleElement()
+                .asString()
+                .startsWith("not UTF-8");
     }
 
     @Test

@@ -36,11 +36,11 @@ class SavedInventoriesTest extends InventoryFolder {
 
     /** The server also relies on this equality, to tell which clusters a new file has changed. */
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void theEncodingTheByteOrderMarkAndTheLineEndsMakeNoDifference(String charset) throws IOException {
         Inventory.Entries expected = saved(sample().getBytes(UTF_8));
 
-        for (String mark : List.of("", "\uFEFF")) {
+        for (String mark : charset.equals("UTF-8") ? List.of("", "\uFEFF") : List.of("\uFEFF")) {
             for (String lineEnd : List.of("\n", "\r\n", "\r")) {
                 assertThat(saved((mark + sample().replace("\n", lineEnd)).getBytes(charset)))
                         .isEqualTo(expected);
@@ -63,8 +63,7 @@ class SavedInventoriesTest extends InventoryFolder {
         InventoryFault fault = faultOf(
                 ONE_NODE.replace("  clusters:", "  clusters: # Z\u00fcrich").getBytes(ISO_8859_1));
 
-        assertThat(fault)
-                .hasToString("line 2, column 16, %s: not UTF-8; expected a text file in UTF-8", YamlValue.ROOT);
+        assertThat(fault.value()).isEqualTo("not UTF-8: line 2 has a character in another encoding");
     }
 
     /** A crash can leave zeros in place of the end of a file. */
@@ -72,7 +71,7 @@ class SavedInventoriesTest extends InventoryFolder {
     void namesTheLineOfAControlCharacter() {
         InventoryFault fault = faultOf((ONE_NODE + "\0\0\0").getBytes(UTF_8));
 
-        assertThat(fault.line()).hasValue(7);
-        assertThat(fault.value()).isEqualTo("the control character U+0000");
+        assertThat(fault.value()).contains("line 7 has a zero byte");
+        assertThat(faultOf((ONE_NODE + "\1").getBytes(UTF_8)).value()).isEqualTo("the control character U+0001");
     }
 }

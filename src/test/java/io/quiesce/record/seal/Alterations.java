@@ -1,6 +1,5 @@
 package io.quiesce.record.seal;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.record.seal.chain.Seal;
 import io.quiesce.record.seal.chain.SealedFiles;
 import io.quiesce.record.seal.chain.Signer;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Alters copies of an export, as somebody would who has a key of their own but none of an engine. */
 final class Alterations {
@@ -193,7 +193,7 @@ final class Alterations {
     }
 
     private static String hash(String bytes) {
-        return Sha256.hex(bytes.getBytes(StandardCharsets.ISO_8859_1));
+        return DigestUtils.sha256Hex(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private void removeSeal(int no) {

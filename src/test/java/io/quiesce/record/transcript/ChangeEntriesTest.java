@@ -194,17 +194,6 @@ class ChangeEntriesTest extends StoreFixture {
     }
 
     @Test
-    void theEntriesOfAnEarlierReleaseStayAndItsChangeIsCollected() {
-        insert("command", "command_id, root_id, kind, outcome", PATCH.id(), "run", "act", "timed out");
-
-        poll(RUNS, DONE);
-
-        assertThat(outcomes()).containsExactly("timed out", "exited");
-        assertThat(causes()).containsExactly("upgrade");
-        assertThat(TestRows.texts(jdbc, "select text from audit_event")).isEmpty();
-    }
-
-    @Test
     void aLongChangeThatFailsLaterKeepsItsEntry() {
         Command join = Command.longChange("join", "hastart", Duration.ofSeconds(5));
         for (int code : new int[] {0, 0, 3}) {

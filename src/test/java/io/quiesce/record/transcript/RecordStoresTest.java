@@ -11,8 +11,6 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.OutstandingKind;
-import io.quiesce.record.transcript.decisions.ForceToConfirm;
-import io.quiesce.record.transcript.decisions.ForcefulDecision;
 import io.quiesce.record.transcript.decisions.ListedObject;
 import io.quiesce.record.transcript.decisions.ObjectLists;
 import io.quiesce.record.transcript.decisions.RecordedDecision;
@@ -42,16 +40,6 @@ class RecordStoresTest extends StoreFixture {
 
         assertThat(new SqlClient(jdbc).sql("select used_at from script_text").list(Instant.class))
                 .containsExactly(at(3601));
-    }
-
-    @Test
-    void findsTheRequestForForceOfAnEarlierRelease() {
-        insert("force_to_confirm", "root_id", "run");
-        ForceToConfirm requests = new ForceToConfirm(jdbc);
-        assertThat(requests.findByTask("run", "task")).contains(new ForcefulDecision("person", "text"));
-
-        requests.close("run", "task", Optional.empty());
-        assertThat(requests.findByTask("run", "task")).isEmpty();
     }
 
     @Test

@@ -169,7 +169,7 @@ class NoSecretTest {
 
         askEverything(new Ipmi("10.1.1.1", "admin", password(), 3, IpmiPrivilege.ADMINISTRATOR, Optional.empty()));
 
-        assertThat(seen).anyMatch(text -> text.contains("holds a NUL character"));
+        assertThat(seen).anyMatch(text -> text.contains("has a zero byte"));
         nothingSecretWasSeen("s3cret");
     }
 

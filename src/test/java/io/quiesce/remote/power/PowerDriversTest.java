@@ -263,7 +263,7 @@ class PowerDriversTest {
             }
         });
 
-        assertThat(whyUnknown(read("1"))).contains("longer than 1048576 bytes");
+        assertThat(whyUnknown(read("1"))).contains("exceeds capacity: 1048576");
     }
 
     @Test

@@ -119,21 +119,6 @@ class ScriptsTest {
         }
     }
 
-    /** Released versions gave the leader its directory as an argument, and set no other variable than the mark. */
-    @Test
-    void anActOfAReleasedVersionIsAttachedAndStopped() throws Exception {
-        Path directory = Files.createDirectories(home.resolve(".quiesce/one"));
-        Process leader =
-                start("exec env QUIESCE_COMMAND=one sh -c 'echo $$ > $1/pid; sleep 60; :' quiesce .quiesce/one");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> directory.resolve("pid").toFile().length() > 0);
-
-        assertThat(output(start(launch("true", Duration.ofMillis(10)))))
-                .isEqualTo("quiesce attached\nquiesce running\n");
-        assertThat(output(start(Scripts.stop("one", false, false)))).isEqualTo("0\n");
-        assertThat(leader.waitFor()).isEqualTo(143);
-    }
-
     private static String launch(String line, Duration patience) {
         return Scripts.launch(Command.change("one", line, Duration.ofMinutes(2)), patience, 1000, false, List.of());
     }

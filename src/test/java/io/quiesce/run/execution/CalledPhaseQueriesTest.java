@@ -104,7 +104,7 @@ class CalledPhaseQueriesTest extends StoreFixture {
         insert("plan", "root_id, cluster, hash, body, approved_by", run, "east", hash, body, "olga");
         BmcsInMemory stores = new BmcsInMemory(source);
         var provider = services.getBeanProvider(RuntimeService.class);
-        PlanCheck check = new PlanCheck(stores.leases(), stores.plans(), null, provider, null, transcript, jdbc);
+        PlanCheck check = new PlanCheck(stores.leases(), stores.plans(), null, provider, transcript, jdbc);
 
         runtime.setVariable(phase, "planHash", hash);
         assertThat(check.requireApproved(run, EmptyPlan.class).cluster()).isEqualTo("east");

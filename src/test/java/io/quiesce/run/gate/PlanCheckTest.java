@@ -13,7 +13,6 @@ import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.run.lock.BmcsInMemory;
-import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.ServicesForSteps;
@@ -23,7 +22,6 @@ import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.planning.DrawnActions;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.PlanFixtures;
-import io.quiesce.steps.preflight.DiagramPreflightResult;
 import io.quiesce.steps.preflight.DrawnPlanner;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +49,7 @@ class PlanCheckTest {
     /** What the planner makes of the cluster's values. */
     private Map<String, List<String>> values = Map.of("pool", List.of("a"));
 
-    private final DrawnActions drawn = (run, given) -> DrawnPlanner.plan(
+    private final DrawnActions drawn = run -> DrawnPlanner.plan(
             List.of(
                     PlanFixtures.act("Ask", "runCommand", Map.of("nodes", "all", "command", "count", "keepAs", "osds")),
                     PlanFixtures.act("Stop", "runCommand", inputs(stop), Placement.ALWAYS, scripts),
@@ -59,7 +57,7 @@ class PlanCheckTest {
             PlanFixtures.whole(PlanFixtures.TEST_OVS),
             values);
 
-    private final PlanCheck check = PlanFixtures.planCheck(kept, plans, OffPlan.class, () -> planHash, drawn);
+    private final PlanCheck check = PlanFixtures.planCheck(kept, plans, OffPlan.class, () -> planHash);
 
     record OffPlan(String cluster, String hash, List<PlannedAction> actions, List<Finding> findings)
             implements PreflightResult {
@@ -79,10 +77,14 @@ class PlanCheckTest {
     }
 
     private void plan() {
+        plan("test-ovs");
+    }
+
+    private void plan(String cluster) {
         planHash = new NewPlans(plans, drawn, PlanFixtures.DRAINS)
                 .save(
                         RUN,
-                        new OffPlan("test-ovs", "off", List.of(), List.of()),
+                        new OffPlan(cluster, "off", List.of(), List.of()),
                         new PlanFixtures.Look(OffPlan.class),
                         new PlanView("a test", "", "olga", "", null, null, List.of(), List.of(), null, null))
                 .hash();
@@ -225,12 +227,17 @@ class PlanCheckTest {
     }
 
     @Test
-    void aRunWithoutAPlanOrWithOneOfTheFirstReleaseHasNothingToCompare() {
+    void aRunWithoutAPlanHasNothingToCompare() {
         assertThatCode(() -> send("n3", "stop all")).doesNotThrowAnyException();
+    }
 
-        plans.save(RUN, "test-ovs", "old", "{\"cluster\":\"test-ovs\",\"findings\":[]}", "look");
+    @Test
+    void aPlanWithoutRowsPermitsNothing() {
+        planHash = "off";
+        plans.save(RUN, "test-ovs", planHash, "{\"cluster\":\"test-ovs\",\"hash\":\"off\",\"findings\":[]}", "look");
+        plans.approve(RUN, "olga");
 
-        assertThatCode(() -> send("n3", "stop all")).doesNotThrowAnyException();
+        assertThatRefusal(() -> send("n3", "stop all")).hasReason(GateRefusal.PLAN_ALTERED);
     }
 
     @Test
@@ -270,47 +277,18 @@ class PlanCheckTest {
         assertThatCode(() -> readUnplanned("powerOffNodes")).doesNotThrowAnyException();
     }
 
-    /** Approves a plan without permits, as earlier releases stored it. */
-    private void approveReleased(String cluster, boolean listsEveryCommand, String preflight) {
-        String body = """
-                {"cluster":"%s","hash":"off","acts":[],"findings":[],"drawn":[],"listsEveryCommand":%s}""".formatted(cluster, listsEveryCommand);
-        planHash = PlanDocument.parse(body).fingerprint(OffPlan.class);
-        plans.save(RUN, cluster, planHash, body, preflight);
-        plans.approve(RUN, "olga");
-    }
-
     @Test
-    void aReleasedPlanLimitsReadOnlyCommandsIfItListsThem() {
-        approveReleased("test-ovs", false, "look");
-        assertThatCode(() -> readUnplanned("runCommand")).doesNotThrowAnyException();
-
-        approveReleased("test-ovs", true, "look");
-        assertThatRefusal(() -> readUnplanned("runCommand")).hasReason(GateRefusal.NOT_IN_PLAN);
-    }
-
-    @Test
-    void aStepInJavaIsNotComparedWithAnUnapprovedOrAReleasedPlan() {
+    void aStepInJavaIsNotComparedWithAnUnapprovedPlan() {
         plan();
-        assertThat(pass("Task_Off", "powerOffNodes", Map.of())).isSameAs(PlanCheck.Pass.ANYTHING);
 
-        approveReleased("test-ovs", true, "look");
         assertThat(pass("Task_Off", "powerOffNodes", Map.of())).isSameAs(PlanCheck.Pass.ANYTHING);
     }
 
     @Test
     void thePlanOfAnotherClusterIsRefused() {
-        approveReleased("other", true, "look");
+        plan("other");
+        plans.approve(RUN, "olga");
 
         assertThatRefusal(() -> check.requireApproved(RUN)).hasReason(GateRefusal.PLAN_FOR_OTHER_CLUSTER);
-    }
-
-    @Test
-    void theCallerChoosesTheTypeOnlyOfAPlanThatNamesNone() {
-        approveReleased("test-ovs", false, null);
-        assertThat(check.requireApprovedOfAnyType(RUN, OffPlan.class)).isInstanceOf(OffPlan.class);
-
-        approve();
-        assertThat(check.requireApprovedOfAnyType(RUN, DiagramPreflightResult.class))
-                .isInstanceOf(OffPlan.class);
     }
 }

@@ -47,11 +47,12 @@ class RowMatchTest {
     @Test
     void aRowThatWasRemovedOrBypassedOrHasNoPermitAdmitsNothing() {
         DrawnRow row = row(StepKind.change, false);
-        List<DrawnRow> plan =
-                List.of(row.marked(RowMark.REMOVED, ""), row.with(RowStatus.NOT_RUN), row.withoutPermit(), row);
+        DrawnRow withoutPermit =
+                new DrawnRow(row.element(), "", row.nodes(), "", "", "", false, "", row.details(), row.review(), null);
+        List<DrawnRow> plan = List.of(row.marked(RowMark.REMOVED, ""), row.with(RowStatus.NOT_RUN), withoutPermit, row);
 
         assertThat(RowMatch.rowsOfStep(plan, "Task_Stop", INPUTS)).containsExactly(row);
-        assertThat(RowMatch.permits(row.withoutPermit(), "n1", STOP)).isFalse();
+        assertThat(RowMatch.permits(withoutPermit, "n1", STOP)).isFalse();
     }
 
     @ParameterizedTest

@@ -22,8 +22,13 @@ class CommandSpecTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"runCheck, '', true", "runCheck, first, false", "sampleCommand, '', false", "sampleCommand, all, true"})
-    void byDefaultACheckAsksEveryNodeAndAWaitAsksOne(String bean, String ask, boolean asksEveryNode) {
+    @CsvSource({
+        "runCheck, '', true",
+        "runCheck, first, false",
+        "sampleCommand, first, false",
+        "sampleCommand, every, true"
+    })
+    void everyNodeIsAskedUnlessTheFirstIsEnough(String bean, String ask, boolean asksEveryNode) {
         assertThat(CommandSpec.of(bean, Map.of("ask", ask)).asksEveryNode()).isEqualTo(asksEveryNode);
     }
 

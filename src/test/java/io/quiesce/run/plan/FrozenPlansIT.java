@@ -18,27 +18,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The plans that earlier releases really stored keep their fingerprints. */
+/** The plans that the last release really stored keep their fingerprints, so its runs can go on. */
 @Tag(Part.STORIES)
 class FrozenPlansIT {
 
     @ParameterizedTest
-    @CsvSource({
-        LeftBehind.FORMAT_1 + ", NO_ROWS",
-        LeftBehind.FORMAT_2 + ", CHANGES_ONLY",
-        LeftBehind.FORMAT_3 + ", EVERY_COMMAND",
-        LeftBehind.FORMAT_4 + ", PERMITS",
-        LeftBehind.FORMAT_5 + ", PERMITS",
-        LeftBehind.FORMAT_6 + ", PERMITS",
-        LeftBehind.FORMAT_6_MIXED + ", PERMITS",
-        LeftBehind.FORMAT_7 + ", PERMITS"
-    })
-    void eachPlanHasTheFingerprintThatWasStoredWithIt(
-            String archive, PlanDocument.Format format, @TempDir Path directory) throws IOException {
+    @ValueSource(strings = {LeftBehind.FORMAT_7, LeftBehind.FORMAT_7_OPEN})
+    void eachPlanHasTheFingerprintThatWasStoredWithIt(String archive, @TempDir Path directory) throws IOException {
         Files.createDirectory(directory.resolve("lab"));
         LeftBehind.putInto(directory, archive);
         JdbcClient jdbc =
@@ -47,7 +37,7 @@ class FrozenPlansIT {
         List<Map.Entry<String, String>> plans = jdbc.sql("select hash, body, cluster from plan")
                 .query((row, index) -> {
                     PlanDocument plan = PlanDocument.parse(row.getString("body"));
-                    assertThat(plan.format()).isEqualTo(format);
+
                     return Map.entry(row.getString("hash"), plan.fingerprint(typeOf(row.getString("cluster"), plan)));
                 })
                 .list();

@@ -10,6 +10,7 @@ import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.core.facts.SampleCode;
 import io.quiesce.steps.machines.HostCode;
+import io.quiesce.steps.planning.PlanFixtures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,7 @@ class PlanChangesTest {
 
     @Test
     void aChildMayNotLoseARowOfItsDiagram() {
-        DrawnRow row = new DrawnRow("p/Task", "Sync", List.of("e1"), "all", "sync", "", false, "");
+        DrawnRow row = PlanFixtures.row("p/Task", "Sync", List.of("e1"), "all", "sync", "", false, "");
 
         assertThat(PlanChanges.beyond(
                         new WholePlan(doing(STOP, OFF), List.of(row)), new WholePlan(doing(OFF), List.of())))

@@ -229,16 +229,6 @@ class InventoryInForceTest {
     }
 
     @Test
-    void aRunOfAnEarlierReleaseKeepsTheInventoryOfTheUpgrade() {
-        insertLock("web", "web", "old");
-        Engine upgraded = new Engine("first", text(WEB));
-
-        upgraded.save(OTHER_WEB);
-
-        assertThat(upgraded.nodes("web")).containsExactly("a:2201", "b:2202");
-    }
-
-    @Test
     void aCopyThatHasBecomeFaultyIsNamedAndDoesNotStopTheStart() throws IOException {
         Path certificate = write(folder.resolve("ca.pem"), "");
         new Engine("first", text(WEB, bmc("ca.pem"))).lock("web", "run");

@@ -2,13 +2,16 @@ package io.quiesce.runbooks.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunState;
 import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.folder.Xml;
+import io.quiesce.support.Stacks;
 import io.quiesce.support.StoreFixture;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +39,7 @@ class DeploymentStoresTest extends StoreFixture {
         assertThat(runbooks.deploymentOfLatestVersion("ceph-reboot")).contains("d1");
         assertThat(runbooks.latestVersionsOf("ceph")).containsExactly("p1");
         assertThat(runbooks.startableIds()).containsExactly("ceph-reboot");
-        assertThat(new VersionHistory(jdbc, null).findCurrent("ceph-reboot"))
+        assertThat(new VersionHistory(jdbc, null, null).findCurrent("ceph-reboot"))
                 .contains(new DeployedVersion("p1", "ceph-reboot", "Reboot", 3, "d1", NOW, "modeler", ""));
     }
 
@@ -64,7 +67,7 @@ class DeploymentStoresTest extends StoreFixture {
         createEngineTables();
         deploy("retired", DeploymentSource.SHIPPED.sourceName());
         deploy("own", "modeler");
-        VersionHistory history = new VersionHistory(jdbc, ShippedFiles.inJar());
+        VersionHistory history = new VersionHistory(jdbc, ShippedFiles.inJar(), null);
 
         assertThat(history.findFiles(history.findCurrent("retired").orElseThrow()))
                 .extracting(DeployedFile::status)
@@ -76,12 +79,14 @@ class DeploymentStoresTest extends StoreFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "hosts-restart-nginx,    other,    OTHER",
-        "hosts-power-on,         restart,  RESTART",
-        "hosts-restart-then-off, Shutdown, SHUTDOWN",
-        "hosts-restart-rack-9,   '',       RESTART",
-        "hosts-shutdown-restart, '',       SHUTDOWN",
-        "hosts-reboot-host,      '',       OTHER"
+        "plain-restart-nginx,    other,    OTHER",
+        "plain-power-on,         restart,  RESTART",
+        "plain-restart-then-off, Shutdown, SHUTDOWN",
+        "plain-restart,          '',       RESTART",
+        "plain-shutdown,         '',       SHUTDOWN",
+        "plain-restart-service,  '',       OTHER",
+        "plain-rolling-restart,  '',       OTHER",
+        "plain-shutdown-rack-9,  '',       OTHER"
     })
     void aDeclaredPurposeComesBeforeTheName(String id, String declared, RunbookPurpose expected) {
         createEngineTables();
@@ -89,19 +94,24 @@ class DeploymentStoresTest extends StoreFixture {
         String extension = "<extensionElements><camunda:properties>%s</camunda:properties></extensionElements>";
         deploy(id, "modeler", Xml.file(Xml.process(id, "", extension.formatted(property))));
 
-        assertThat(new VersionHistory(jdbc, null).findPurpose(run(id))).isEqualTo(expected);
+        assertThat(history().findPurpose(run(id))).isEqualTo(expected);
+    }
+
+    private VersionHistory history() {
+        return new VersionHistory(
+                jdbc, null, InventoryFile.read(Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN));
     }
 
     @Test
     void theNameDecidesThePurposeOfADeletedVersion() {
         createEngineTables();
 
-        assertThat(new VersionHistory(jdbc, null).findPurpose(run("ceph-restart")))
-                .isEqualTo(RunbookPurpose.RESTART);
+        assertThat(history().findPurpose(run("plain-restart"))).isEqualTo(RunbookPurpose.RESTART);
     }
 
     private static RunRow run(String runbook) {
-        return new RunRow("run", runbook, runbook, null, "", "", null, "", RunState.ended, null, null, NOW, NOW);
+        return new RunRow(
+                "run", runbook, runbook, null, "test-plain", "", null, "", RunState.ended, null, null, NOW, NOW);
     }
 
     private void deploy(String id, String sourceName) {

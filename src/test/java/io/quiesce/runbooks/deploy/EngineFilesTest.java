@@ -30,9 +30,9 @@ class EngineFilesTest {
 
     @Test
     void areInUtf8() {
-        String declared = "<?xml version='1.0' encoding='windows-1252'?>" + DIAGRAM;
+        String declared = "<?xml version='1.0' encoding='UTF-16'?>" + DIAGRAM;
 
-        ResourceEntity resource = deployed("x.bpmn", declared, Charset.forName("windows-1252"), /* isNew= */ true);
+        ResourceEntity resource = deployed("x.bpmn", declared, StandardCharsets.UTF_16, /* isNew= */ true);
 
         assertThat(new String(resource.getBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("<?xml version='1.0' encoding=\"UTF-8\"?>" + DIAGRAM);

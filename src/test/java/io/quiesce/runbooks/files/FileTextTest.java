@@ -14,7 +14,7 @@ class FileTextTest {
     private static final String FORM = "{\"id\": \"Prüfung\"}";
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void isReadByItsByteOrderMark(String encoding) {
         byte[] marked = ("\uFEFF" + FORM).getBytes(Charset.forName(encoding));
 
@@ -22,17 +22,13 @@ class FileTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void isReadWithoutAMark(String encoding) {
-        assertThat(FileText.of(FORM.getBytes(Charset.forName(encoding)))).isEqualTo(FileText.of(FORM));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"ISO-8859-1", "windows-1252", "IBM850"})
-    void isReadInTheCodePageThatADiagramNames(String encoding) {
-        String diagram = "<?xml version='1.0' encoding='%s'?>\n<a name=\"Prüfung\"/>".formatted(encoding);
-
-        assertThat(FileText.of(diagram.getBytes(Charset.forName(encoding)))).isEqualTo(FileText.of(diagram));
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void namesWideCharactersWithoutAMark(String encoding) {
+        assertThat(FileText.of("{}".getBytes(Charset.forName(encoding)))
+                        .fault()
+                        .orElseThrow()
+                        .problem())
+                .contains("line 1 has a zero byte", "UTF-16 without a byte order mark");
     }
 
     @Test
@@ -43,21 +39,11 @@ class FileTextTest {
     }
 
     @Test
-    void namesTheLineAndTheByteThatAreNotInItsEncoding() {
+    void namesTheLineThatIsInAnotherEncoding() {
         String diagram = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<a name=\"Prüfung\"/>";
 
         assertThat(FileText.of(diagram.getBytes(StandardCharsets.ISO_8859_1)).fault())
                 .contains(new DecodingFault(
-                        "It is not valid UTF-8: line 2 has the invalid byte FC." + " In Windows-1252 it is 'ü'.",
-                        "Save it as UTF-8."));
-    }
-
-    @Test
-    void namesAnEncodingThatDoesNotExist() {
-        byte[] diagram = "<?xml version=\"1.0\" encoding=\"latin\"?><a/>".getBytes(StandardCharsets.UTF_8);
-
-        assertThat(FileText.of(diagram).fault())
-                .contains(new DecodingFault(
-                        "Its first line names the encoding 'latin', which does not exist.", "Save it as UTF-8."));
+                        "It is not UTF-8: line 2 has a character in another encoding.", "Save it as UTF-8."));
     }
 }

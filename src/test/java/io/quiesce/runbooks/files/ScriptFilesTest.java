@@ -25,13 +25,7 @@ class ScriptFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-8, true, CRLF",
-        "UTF-8, false, CR",
-        "UTF-16LE, true, CRLF",
-        "UTF-16LE, false, LF",
-        "UTF-16BE, true, LF"
-    })
+    @CsvSource({"UTF-8, true, CRLF", "UTF-8, false, CR", "UTF-16LE, true, CRLF", "UTF-16BE, true, LF"})
     void isTheSameScriptHoweverItWasSaved(String charset, boolean hasMark, String lineEnd) {
         String saved = (hasMark ? "\uFEFF" : "")
                 + TEXT.replace("\n", lineEnd.replace("CR", "\r").replace("LF", "\n"));
@@ -117,12 +111,13 @@ class ScriptFilesTest {
                     scripts/x.sh       | #!/usr/bin/env    | names no program
                     scripts/x.sh       | # uses: lib.sh    | 'scripts/lib.sh', which 'scripts/x.sh' uses, is not in
                     scripts/x.sh       | # uses: ../lib.sh | expected the name of a file in the same folder
-                    scripts/x.sh       | abNUL             | contains a zero byte
+                    scripts/x.sh       | abNUL             | has a zero byte
                     scripts/x.sh       | # aCRrebootLF     | has a carriage return
                     """)
     void isRefusedByName(String name, String text, String problem) {
         String content = text.replace("NUL", "\0").replace("CR", "\r").replace("LF", "\n");
-        ScriptFiles files = ScriptFiles.of(Map.of("x.sh", content, "../lib.sh", "true"));
+        ScriptFiles files = new ScriptFiles(Map.of(
+                "x.sh", FileText.of(content.getBytes(StandardCharsets.UTF_8)), "../lib.sh", FileText.of("true")));
 
         assertThatThrownBy(() -> files.require(name))
                 .isInstanceOf(UnusableScriptException.class)

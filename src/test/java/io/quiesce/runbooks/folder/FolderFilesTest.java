@@ -92,7 +92,7 @@ class FolderFilesTest {
                 .isInstanceOfSatisfying(
                         FolderFileContent.Unusable.class,
                         latin -> assertThat(latin.why())
-                                .startsWith("It is not valid UTF-8: line 1 has the invalid byte FC.")
+                                .startsWith("It is not UTF-8: line 1 has")
                                 .endsWith(" Save it as UTF-8."));
     }
 

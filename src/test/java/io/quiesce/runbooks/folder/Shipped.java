@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.run.catalogue.StepCatalogue;
-import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.RunbookRules;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -79,23 +77,6 @@ public final class Shipped {
 
     public static Map<String, String> runbook(String id) {
         return of(id, RUNBOOKS);
-    }
-
-    /** A runbook as the previous release had it, with the phases and forms of today. */
-    static Map<String, String> earlier(String id) {
-        Map<String, String> earlier = RunbookFiles.read(
-                        Path.of("src/test/resources/previous-release/processes"), "none", FileKind.DIAGRAM)
-                .texts();
-        return WholeRunbook.of(id, Objects.requireNonNull(earlier.get(id + ".bpmn20.xml"), id));
-    }
-
-    /** A runbook as the previous release had it, with its phases of that time. */
-    static Map<String, String> released(String id) {
-        Map<String, String> diagrams = new TreeMap<>();
-        RunbookFiles.read(Path.of("src/test/resources/previous-release/processes"), "none", FileKind.DIAGRAM)
-                .texts()
-                .forEach((file, text) -> diagrams.put(file.replace(".bpmn20.xml", ".bpmn"), text));
-        return of(id, Runbook.among(diagrams, FORMS, SCRIPTS));
     }
 
     private static Map<String, String> of(String id, List<Runbook> runbooks) {

@@ -2,6 +2,8 @@ package io.quiesce.runbooks.questions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.decisions.ListedObject;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
@@ -158,12 +160,22 @@ class ShownValuesIT {
         run = engine.getRuntimeService()
                 .startProcessInstanceById(process, variables)
                 .getId();
+        variables.keySet().forEach(this::storeList);
         engine.getTaskService().complete(runs.awaitTask(run, "Task_Decide").getId(), answer);
         return jdbc.sql("select shown from decision where root_id = ?")
                 .param(run)
                 .query(String.class)
                 .single()
                 .replace('"', '\'');
+    }
+
+    /** Stores the list behind a variable, as a step does. */
+    private void storeList(String variable) {
+        String objects = Json.write(List.of(ListedObject.of("n1", Map.of("node", "n1"))));
+        jdbc.sql("insert into object_list (objects, changed_at, name, root_id, instance_id, step)"
+                        + " values (?, current_timestamp, ?, ?, ?, 'step')")
+                .params(objects, variable, run, run)
+                .update();
     }
 
     private static Object json(String text) {

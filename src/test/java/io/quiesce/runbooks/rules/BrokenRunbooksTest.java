@@ -235,6 +235,12 @@ class BrokenRunbooksTest {
                 when("a runbook that is a copy of none", SHUTDOWN)
                         .redrawing(it -> element(it, SHUTDOWN, Process.class).setId("open-vstorage-shut-down"))
                         .breaks(UNKNOWN_RUNBOOK, "open-vstorage-shut-down"),
+                when("a long wait that does not say so", SHUTDOWN, FLUSH)
+                        .replacing("<camunda:property name=\"questionType\" value=\"long-wait\" />", "")
+                        .breaks(Rule.OUTDATED_FORM, "Task_DecideLongFlush"),
+                when("a wait that does not say whom it asks", "ceph-shutdown", "ceph-stop-clients")
+                        .replacing("<camunda:in sourceExpression=\"first\" target=\"ask\" />", "")
+                        .breaks(Rule.OUTDATED_FORM, "Call_ClientsLeft"),
                 when("a decision that is read from elsewhere", SHUTDOWN, FLUSH)
                         .redrawing(it -> remove(input(it, "Task_ConfirmForce", "decision")))
                         .breaks(DECISION_NOT_LOCAL, "Task_ConfirmForce"),

@@ -74,7 +74,7 @@ class CallInputsTest {
     }
 
     private static List<Violation> violations(String phase, String mappings, String moreFields) {
-        String limit = phase.equals("wait-until") ? in("drainLimit", "PT5M") : "";
+        String limit = phase.equals("wait-until") ? in("drainLimit", "PT5M") + in("ask", "every") : "";
         Map<String, String> files = Xml.runbook(call("Call", phase, mappings + limit) + flows("Lease", "Call", "End"));
         files.put("start.form", Xml.startForm(", {'type': 'select', 'key': 'ticket'}" + moreFields));
         return Shipped.broken(Xml.withShipped(files));

@@ -136,7 +136,7 @@ class ChangeBeforeApprovalTest {
 
     @Test
     void anExceptionToAnotherRuleDoesNotHideAChange() {
-        String wait = call("Wait", "wait-until", in("nodes", "all") + in("command", "true"))
+        String wait = call("Wait", "wait-until", in("nodes", "all") + in("ask", "first") + in("command", "true"))
                 + CHANGE
                 + PLAN
                 + flows("Lease", "Wait", "Stop", "Survey")

@@ -46,8 +46,8 @@ class SubmissionTest {
         assertThat(faults(files))
                 .singleElement()
                 .satisfies(fault -> assertThat(fault)
-                        .startsWith(WATCH + " [unreadable-file]: It is not valid UTF-8: line ")
-                        .endsWith(" has the invalid byte FC. In Windows-1252 it is 'ü'. Save it as UTF-8."));
+                        .startsWith(WATCH + " [unreadable-file]: It is not UTF-8: line ")
+                        .endsWith(" has a character in another encoding. Save it as UTF-8."));
     }
 
     @ParameterizedTest

@@ -7,6 +7,8 @@ import io.quiesce.scenario.hosts.DrawnScenarioIT;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.support.Part;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
@@ -38,8 +40,11 @@ class PlanInBrowserIT extends DrawnScenarioIT {
                         List.of("Call_Note", "Nodes", "all"),
                         List.of("Call_Note", "Command", COMMAND),
                         List.of("Call_Note", "Does it change something?", "yes")));
-        edited.<UserTask>getModelElementById("Task_ApprovePlan").setCamundaFormRef("approve-leave");
-        deployed("hosts-shutdown", edited, 200);
+
+        edited.<UserTask>getModelElementById("Task_ApprovePlan").setCamundaFormRef("our-approval");
+        String form =
+                Files.readString(Path.of("forms/approve-plan.form")).replace("\"approve-plan\"", "\"our-approval\"");
+        deployed("hosts-shutdown", edited, Map.of("our-approval.form", form), 200);
         Run run = start("hosts-shutdown", START);
         run.awaitTask("Task_ApprovePlan");
 

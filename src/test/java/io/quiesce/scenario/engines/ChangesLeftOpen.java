@@ -98,8 +98,19 @@ abstract class ChangesLeftOpen {
 
     @Test
     void aShutdownWhoseTimeHasPassedDuringTheUpgradeChangesNothing() {
-        assertThat(upgrade.earlierRun(OVS).end()).isEqualTo(RunRow.MISSED);
+        assertThat(upgrade.earlierRun(OVS).end())
+                .isEqualTo(archive.equals(LeftBehind.FORMAT_7_OPEN) ? RunRow.MISSED : RunRow.ABORTED);
         assertThat(upgrade.hosts(OVS).effects()).isEmpty();
+    }
+
+    final void assertTheWaitingRestartIsEndedAndANewOneUndoesTheShutdown() {
+        assertThat(upgrade.earlierRun(HOSTS, "hosts-restart").end()).isEqualTo(RunRow.ABORTED);
+        assertThat(upgrade.hosts(HOSTS).off()).containsExactly("db-1", "db-2");
+
+        Run restart = Run.start(upgrade.port(), "hosts-restart", Map.of("cluster", HOSTS, "reason", "power is back"));
+        restart.approve();
+
+        assertUndoesTheShutdown(restart);
     }
 
     @Test

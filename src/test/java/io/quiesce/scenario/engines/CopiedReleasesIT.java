@@ -5,7 +5,7 @@ import io.quiesce.support.Part;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** The runs of each earlier release end as well after {@code quiesce database copy}. */
+/** Each format opens just as well after {@code quiesce database copy}. */
 @Tag(Part.UPGRADE)
 class CopiedReleasesIT {
 

@@ -1,9 +1,5 @@
 package io.quiesce.scenario.engines;
 
-import static io.quiesce.scenario.engines.Upgrade.HOSTS;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.quiesce.scenario.Run;
 import io.quiesce.support.Part;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,13 +13,7 @@ class OpenChangesOfFormat4IT extends ChangesLeftOpen {
     }
 
     @Test
-    void aWaitingRestartAsksAgainBecauseItsRunbookIsNewAndThenUndoesTheShutdown() {
-        Run restart = upgrade.earlierRun(HOSTS, "hosts-restart");
-        restart.awaitTask("Task_ApprovePlan");
-        assertThat(upgrade.hosts(HOSTS).off()).containsExactly("db-1", "db-2");
-
-        restart.approve();
-
-        assertUndoesTheShutdown(restart);
+    void aWaitingRestartIsEndedAndANewOneUndoesTheShutdown() {
+        assertTheWaitingRestartIsEndedAndANewOneUndoesTheShutdown();
     }
 }

@@ -1,8 +1,5 @@
 package io.quiesce.scenario.engines;
 
-import static io.quiesce.scenario.engines.Upgrade.HOSTS;
-
-import io.quiesce.scenario.Run;
 import io.quiesce.support.Part;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,14 +13,8 @@ class OpenChangesOfFormat5IT extends ChangesLeftOpen {
     }
 
     @Test
-    void aWaitingRestartAsksAgainOnlyBecauseItsRunbookIsNew() {
-        Run restart = upgrade.earlierRun(HOSTS, "hosts-restart");
-        restart.awaitTask("Task_ApprovePlan");
-        assertOnlyItsRunbookIsNew(restart);
-
-        restart.approve();
-
-        assertUndoesTheShutdown(restart);
+    void aWaitingRestartIsEndedAndANewOneUndoesTheShutdown() {
+        assertTheWaitingRestartIsEndedAndANewOneUndoesTheShutdown();
     }
 
     @Test

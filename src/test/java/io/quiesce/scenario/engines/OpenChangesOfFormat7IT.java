@@ -1,17 +1,20 @@
 package io.quiesce.scenario.engines;
 
+import static io.quiesce.scenario.engines.Upgrade.HOSTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.Run;
 import io.quiesce.support.Part;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The open changes and waiting runs of release 1.4.0, which must fare like those of 1.3.0. */
+/** The open changes and waiting runs of release 1.4.0. */
 @Tag(Part.UPGRADE)
-class OpenChangesOfFormat7IT extends RecentChangesLeftOpen {
+class OpenChangesOfFormat7IT extends ChangesLeftOpen {
 
     OpenChangesOfFormat7IT() {
         super(LeftBehind.FORMAT_7_OPEN);
@@ -31,5 +34,24 @@ class OpenChangesOfFormat7IT extends RecentChangesLeftOpen {
                                 Map.of("cluster", "hosts-lab", "node", "db-1", "reason", "work", "planOnly", true))
                         .ok())
                 .isTrue();
+    }
+
+    @Test
+    void aWaitingRestartKeepsItsApprovalUnlessItsRunbookIsNew() {
+        Run restart = upgrade.earlierRun(HOSTS, "hosts-restart");
+
+        await().atMost(Run.PATIENCE)
+                .until(() -> restart.ended() || restart.tasks().contains("Task_ApprovePlan"));
+        if (!restart.ended()) {
+            assertOnlyItsRunbookIsNew(restart);
+            restart.approve();
+        }
+
+        assertUndoesTheShutdown(restart);
+    }
+
+    @Test
+    void aVcsNodeRejoinsAndTakesBackTheGroupThatWasSwitched() {
+        assertVcsNodeRejoinsAndTakesBackItsGroup();
     }
 }

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The runs of release 1.2.0. */
 @Tag(Part.UPGRADE)
-class UpgradeFromFormat5IT extends RunsInFlight {
+class UpgradeFromFormat5IT extends OlderRuns {
 
     UpgradeFromFormat5IT() {
         super(LeftBehind.FORMAT_5);

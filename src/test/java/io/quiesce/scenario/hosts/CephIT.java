@@ -5,12 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Run;
 import io.quiesce.support.Part;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.camunda.bpm.model.bpmn.Bpmn;
-import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -98,30 +94,5 @@ class CephIT extends CephScenarioIT {
         assertEnd(restart, "End_ClusterIsBack");
         assertThat(hosts.off()).containsExactly("ce-1");
         awaitOutput("ce-2", "rbd status vms/ledger", "watcher=10.79.0.15");
-    }
-
-    @Test
-    void copiesOfTheReleasedRunbooksWorkWithThePhasesOfToday() throws IOException {
-        assertEnd(approved(releasedCopy("ceph-stop-host"), variablesFor("ce-4")), "End_HostIsOff");
-        assertEnd(approved(releasedCopy("ceph-start-host"), variablesFor("ce-4")), "End_HostIsBack");
-        assertThat(happened("host flag unset")).containsExactly("noout osd.3", "noout osd.4");
-
-        assertEnd(approved(releasedCopy("ceph-shutdown"), WHOLE), "End_ClusterIsOff");
-        assertThat(hosts.off()).containsExactly("ce-1", "ce-2", "ce-3", "ce-4");
-        assertEnd(approved(releasedCopy("ceph-restart"), WHOLE), "End_ClusterIsBack");
-
-        assertThat(happened("flag unset")).containsExactly("noout");
-        assertWhole();
-    }
-
-    /** Deploys a copy of a released runbook, and returns its id. */
-    private String releasedCopy(String runbook) throws IOException {
-        BpmnModelInstance diagram =
-                Bpmn.readModelFromFile(Path.of("src/test/resources/previous-release/processes", runbook + ".bpmn20.xml")
-                        .toFile());
-        String copy = runbook + "-ours";
-        diagram.getModelElementById(runbook).setAttributeValue("id", copy);
-        deployed(copy, diagram, 200);
-        return copy;
     }
 }

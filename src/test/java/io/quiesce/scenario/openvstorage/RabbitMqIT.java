@@ -12,6 +12,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -25,6 +26,7 @@ import io.quiesce.stacks.openvstorage.rabbitmq.ForcedBoot;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitMq;
 import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -182,16 +184,19 @@ class RabbitMqIT extends ScenarioIT {
                 .getId();
         locks.take(
                 new ClusterLock(cluster, id, "only-start-rabbitmq", "operator", "power work", Map.of(), Instant.now()));
-        plans.save(id, cluster, plan.hash(), body(plan), "surveyBeforeRestart");
+        String body = body(plan, masters);
+        String hash = PlanDocument.parse(body).fingerprint(RestartPreflightResult.class);
+        plans.save(id, cluster, hash, body, "surveyBeforeRestart");
         plans.approve(id, "operator");
-        runtime.setVariable(id, "planHash", plan.hash());
+        runtime.setVariable(id, "planHash", hash);
         runtime.createMessageCorrelation("Begin").processInstanceId(id).correlate();
         return new Run(port, id, cluster);
     }
 
-    private static String body(RestartPlan plan) {
+    private static String body(RestartPlan plan, String... masters) {
+        Map<String, String[]> steps = Map.of("startRabbitMq", masters, "forceBootRabbitMq", masters);
         return new ObjectMapper()
-                .valueToTree(Map.of("plan", plan, "findings", List.of()))
+                .valueToTree(Map.of("plan", plan, "findings", List.of(), "nodesOfJavaSteps", steps))
                 .toString();
     }
 

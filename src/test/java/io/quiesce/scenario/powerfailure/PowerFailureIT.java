@@ -3,25 +3,19 @@ package io.quiesce.scenario.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.core.basics.Json;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.openvstorage.PowerScenarioIT;
 import io.quiesce.support.Part;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The power fails, and nobody is there to answer. */
 @Tag(Part.PROGRAMS)
@@ -57,52 +51,15 @@ class PowerFailureIT extends PowerScenarioIT {
         run.abort("operator", "the power is back");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "docs/ups/quiesce-power-failure",
-                "src/test/resources/ups/first-version",
-                "src/test/resources/ups/second-version"
-            })
-    void theScriptAndInstalledCopiesOfTheEarlierOneReportAndTakeBack(String script) throws IOException {
+    @Test
+    void theScriptReportsAndTakesBack() throws IOException {
+        String script = "docs/ups/quiesce-power-failure";
         callScript(script, "fails");
         Run run = awaitShutdown();
 
         callScript(script, "back");
 
         assertThat(endWithoutPeople(run)).isEqualTo("End_PlanWasRejected");
-    }
-
-    /** Without its state file, the script of earlier releases goes on repeating a refused report after the failure. */
-    @Test
-    void aRetryOfTheEarlierScriptStartsNothingAfterThePowerIsBack() throws Exception {
-        String both = REPORT + "&cluster=vx-lab";
-        Run run = new Run(port, postByCurl(both).at("/0/run").asText());
-        ups().delete(both);
-        run.abort("operator", "the power is back");
-        run.end();
-
-        jdbc.sql("update power_failure set refused_at = ? where refused_at is not null")
-                .param(OffsetDateTime.now().minusSeconds(15))
-                .update();
-
-        assertThat(postByCurl(both).findValuesAsText("state")).containsExactly("ignored", "ignored");
-        assertThat(leases()).isZero();
-    }
-
-    private JsonNode postByCurl(String path) throws IOException {
-        Process curl = new ProcessBuilder(
-                        "curl",
-                        "-s",
-                        "--noproxy",
-                        "*",
-                        "-u",
-                        "powersupply:lab",
-                        "-X",
-                        "POST",
-                        "http://127.0.0.1:" + port + path)
-                .start();
-        return Json.readTree("the answer", new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }
 
     /** Calls a script as a UPS daemon does. */

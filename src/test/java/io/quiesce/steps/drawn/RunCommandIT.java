@@ -327,26 +327,13 @@ class RunCommandIT {
     void aZeroWithErrorOutputIsTrustedOnlyIfThatIsDeclaredHarmless() {
         nodes.when("busy --pipe").exits(0, "0\n", "cat: missing: No such file\n");
 
-        String suspect = waitFor("busy --pipe", Map.of("ask", "first", "errorOutput", "suspect"));
+        String suspect = waitFor("busy --pipe", Map.of("ask", "first"));
         runs.awaitTask(suspect, "Task_ResolveFailure");
         String harmless = waitFor("busy --pipe", Map.of("ask", "first", "errorOutput", "harmless"));
         runs.awaitTask(harmless, "Task_After");
 
         assertThat(runtime.getVariable(harmless, "drained")).isEqualTo(true);
         assertThat(notes(harmless)).isEmpty();
-    }
-
-    @Test
-    void aReleasedWaitAsksTheFirstNodeAndGoesOnWithNotes() {
-        nodes.when("busy --old").prints("7\n").when("n1", "busy --old").exits(0, "0\n", "cat: missing\n");
-
-        String run = waitFor("busy --old", Map.of());
-
-        runs.awaitTask(run, "Task_After");
-        assertThat(runtime.getVariable(run, "drained")).isEqualTo(true);
-        assertThat(notes(run))
-                .anyMatch(note -> note.contains("printed the error 'cat: missing'"))
-                .anyMatch(note -> note.contains("the only one of 3 nodes"));
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.quiesce.steps.drawn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.ScriptedCommandRunner.Asked;
 import io.quiesce.run.plan.Plans;
@@ -14,6 +13,7 @@ import io.quiesce.support.Part;
 import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.evidence.ExportedInput;
 import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,7 +137,9 @@ class ScriptsIT {
                 .list();
 
         assertThat(numbers).hasSize(2);
-        assertThat(evidence.input(run.id(), numbers.get(0))).map(Sha256::hex).contains(sha256);
+        assertThat(evidence.input(run.id(), numbers.get(0)))
+                .map(DigestUtils::sha256Hex)
+                .contains(sha256);
         assertThat(evidence.inputs(run.id()))
                 .hasSize(2)
                 .allSatisfy(input -> assertThat(input.text()).contains(LIBRARY))

@@ -134,18 +134,6 @@ class ConsentIT {
                 .isEmpty();
     }
 
-    @Test
-    void aListThatAnEarlierReleaseLeftInAVariableCoversItsRows() {
-        Object drain = json("{'left':150,'rows':[{'what':'web','node':'n1'}]}");
-        run = runs.start(forceBehind(start(), "destroy").endEvent().done(), SCRIPT, Map.of("drain", drain));
-
-        answer("olga", "Task_Wait", "destroy");
-        answer("arno", "Task_Second", "confirm");
-
-        assertThat(decisions.findConfirmed(run, "destroy").orElseThrow().objects())
-                .containsExactly("n1/web");
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aForcedWaitCountsWhereverARetryOfAnotherBranchFalls(boolean retryInBetween) {

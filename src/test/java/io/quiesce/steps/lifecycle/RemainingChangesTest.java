@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.Transcript.ChangeLine;
 import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.steps.planning.PlanFixtures;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RemainingChangesTest {
 
     private static DrawnRow row(String element, String step, String what) {
-        return new DrawnRow(element, step, List.of("n1"), "all", what, "", false, "");
+        return PlanFixtures.row(element, step, List.of("n1"), "all", what, "", false, "");
     }
 
     private static final List<DrawnRow> PLAN = List.of(

@@ -1,5 +1,6 @@
 package io.quiesce.steps.machines;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.FanOut;
@@ -21,7 +22,12 @@ import io.quiesce.run.changes.OpenChanges;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.lock.PlansInMemory;
+import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.Permit;
+import io.quiesce.run.plan.PlanDocument;
 import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ServicesForSteps;
@@ -29,7 +35,6 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepServices;
 import io.quiesce.steps.openchanges.SentShutdowns;
-import io.quiesce.steps.planning.DrawnActions;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.preflight.DiagramPreflightResult;
 import io.quiesce.steps.support.ChosenNodes;
@@ -48,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -108,11 +114,22 @@ public final class ApprovedRun {
 
     private PlanCheck plans() {
         Plans all = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-        all.save(ID, CLUSTER, PLAN.hash(), Json.write(PLAN), "look");
+        List<DrawnRow> rows = Stream.of(
+                        SharedSteps.HALT_APPLICATIONS,
+                        SharedSteps.START_APPLICATIONS,
+                        SharedSteps.SHUT_DOWN_HOSTS,
+                        SharedSteps.SWITCH_ON_HOSTS)
+                .map(bean -> new Permit(CommandSpec.of(bean, Map.of("nodes", "all")), Map.of(), List.of(), true))
+                .map(permit ->
+                        new DrawnRow("x/Task_Step", "Step", List.of(), "all", "", "", false, "", null, null, permit))
+                .toList();
+        String body =
+                ((ObjectNode) Json.treeOf(PLAN)).set("drawn", Json.treeOf(rows)).toString();
+        String hash = PlanDocument.parse(body).fingerprint(DiagramPreflightResult.class);
+        all.save(ID, CLUSTER, hash, body, "look");
         all.approve(ID, "olga");
 
-        DrawnActions none = (run, given) -> PlanFixtures.NOTHING_DRAWN;
-        return PlanFixtures.planCheck(kept, all, DiagramPreflightResult.class, PLAN::hash, none);
+        return PlanFixtures.planCheck(kept, all, DiagramPreflightResult.class, () -> hash);
     }
 
     /** A step that is for all nodes of the cluster. */

@@ -12,6 +12,7 @@ import io.quiesce.inventory.Tolerance;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.steps.planning.PlanFixtures;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,8 +50,8 @@ class NeededSecretsTest {
                 Optional.empty(),
                 secrets,
                 Tolerance.AS_SHIPPED);
-        DrawnRow row = new DrawnRow("Task_Dump", "Dump", List.of("n"), "all", line, "", false, "");
-        return new NeededSecrets((run, given) -> new DrawnPlan(List.of(row), List.of()), fetcher)
+        DrawnRow row = PlanFixtures.row("Task_Dump", "Dump", List.of("n"), "all", line, "", false, "");
+        return new NeededSecrets(run -> new DrawnPlan(List.of(row), List.of()), fetcher)
                 .findings("run", cluster, List.of(), Map.of("ledger", line));
     }
 

@@ -36,9 +36,8 @@ class ApprovedPlanTest {
 
     private final BmcsInMemory kept = new BmcsInMemory();
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-    private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn, PlanFixtures.DRAINS);
-    private final PlanCheck check =
-            PlanFixtures.planCheck(kept, plans, StopPlan.class, () -> this.planHash, (run, given) -> this.drawn);
+    private final NewPlans approved = new NewPlans(plans, run -> this.drawn, PlanFixtures.DRAINS);
+    private final PlanCheck check = PlanFixtures.planCheck(kept, plans, StopPlan.class, () -> this.planHash);
 
     /** The actions that the diagram itself defines. */
     private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
@@ -93,7 +92,7 @@ class ApprovedPlanTest {
     }
 
     private static DrawnRow row(String line, String after) {
-        return new DrawnRow("x/Task_Tell", "Tell others", List.of("e1", "m1"), "1", line, "Sure? yes", true, after);
+        return PlanFixtures.row("x/Task_Tell", "Tell others", List.of("e1", "m1"), "1", line, "Sure? yes", true, after);
     }
 
     @Test
@@ -141,15 +140,6 @@ class ApprovedPlanTest {
     }
 
     @Test
-    void readsAPlanStoredByAnEarlierRelease() {
-        planHash = "hash of web";
-        plans.save(RUN, "ovs", planHash, "{\"machine\":\"web\",\"findings\":[]}", "look");
-        plans.approve(RUN, "olga");
-
-        assertThat(check.requireApproved(RUN, StopPlan.class).machine()).isEqualTo("web");
-    }
-
-    @Test
     void saysHowManyActsTheFormDoesNotShow() {
         drawn = new DrawnPlan(Collections.nCopies(203, row("tell all", "")), List.of());
 
@@ -170,6 +160,6 @@ class ApprovedPlanTest {
 
         assertThatRefusal(() -> check.requireApproved(RUN, StopPlan.class))
                 .hasReason(PLAN_ALTERED)
-                .mentions("hash of db", "hash of web");
+                .mentions("expected hash of web");
     }
 }

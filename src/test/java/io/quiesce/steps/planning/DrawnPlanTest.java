@@ -13,7 +13,6 @@ import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
-import io.quiesce.run.plan.LegacyRows;
 import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.WholePlan;
@@ -198,10 +197,6 @@ class DrawnPlanTest {
                         "halt what runs of: db (db halt)",
                         "db (db up)",
                         "start the applications that an earlier run has halted, of: db (db start)");
-        assertThat(LegacyRows.convert(rows))
-                .extracting(DrawnRow::what)
-                .containsExactly(
-                        "halt what runs of: db (db halt)", "start the applications that an earlier run has halted");
     }
 
     @Test
@@ -245,7 +240,7 @@ class DrawnPlanTest {
         "runCommand, acts, yes",
         "runCommand, after, check",
         "sampleCommand, left, lines",
-        "sampleCommand, ask, every",
+        "sampleCommand, ask, first",
         "sampleCommand, errorOutput, harmless",
         "sampleCommand, nodes, n1"
     })
@@ -273,16 +268,6 @@ class DrawnPlanTest {
                 .extracting(PlannedAction::where, PlannedAction::power)
                 .containsExactly(
                         tuple("n1", PlannedPower.OFF), tuple("n2", PlannedPower.OFF), tuple("n3", PlannedPower.ON));
-    }
-
-    /** The gate compares this text with the one that an earlier release has stored. */
-    @Test
-    void aPowerOnKeepsItsReleasedText() {
-        DrawnAction powerOn = PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "n3"));
-
-        assertThat(LegacyRows.convert(plan(powerOn).rows()))
-                .extracting(DrawnRow::what)
-                .containsExactly("switch on");
     }
 
     private static WholePlan whole(DrawnAction... acts) {

@@ -33,7 +33,7 @@ class DrawnPlanViewTest {
             List.of());
 
     private static DrawnRow row(String command) {
-        return new DrawnRow("x/Task_Do", "Do", List.of("e1", "e2"), "1", command, "", false, "Flush volumes");
+        return PlanFixtures.row("x/Task_Do", "Do", List.of("e1", "e2"), "1", command, "", false, "Flush volumes");
     }
 
     private static PlanView view(PlannedAction... ofStack) {
@@ -83,9 +83,7 @@ class DrawnPlanViewTest {
                 .mapToObj(number -> new Guest("e1", number == 207 ? name : "vm" + number, "running", "no"))
                 .toList();
         NewPlans approved = new NewPlans(
-                PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()),
-                (run, given) -> DRAWN,
-                PlanFixtures.DRAINS);
+                PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC()), run -> DRAWN, PlanFixtures.DRAINS);
         PreflightStep preflight = new PlanFixtures.Look(PlanFixtures.StopPlan.class);
         return approved.save("run", new PlanFixtures.StopPlan("web", List.of()), preflight, view().withGuests(guests))
                 .hash();

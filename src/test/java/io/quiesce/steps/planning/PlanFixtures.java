@@ -10,7 +10,10 @@ import io.quiesce.run.catalogue.StepDescription;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.DrawnPlan;
+import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.plan.Permit;
 import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
@@ -118,6 +121,31 @@ public final class PlanFixtures {
                 false);
     }
 
+    /** A change of one task, without a script. */
+    public static DrawnRow row(
+            String element,
+            String step,
+            List<String> nodes,
+            String atOnce,
+            String what,
+            String when,
+            boolean forceful,
+            String after) {
+        CommandSpec spec = CommandSpec.of("actByCommand", Map.of("command", what, "atOnce", atOnce));
+        return new DrawnRow(
+                element,
+                step,
+                nodes,
+                atOnce,
+                what,
+                when,
+                forceful,
+                after,
+                null,
+                null,
+                new Permit(spec, Map.of("line", what, "after", after), List.of(), false));
+    }
+
     public static RunScope whole(Cluster cluster) {
         return scope(cluster, Map.of());
     }
@@ -138,19 +166,8 @@ public final class PlanFixtures {
 
     /** Returns the gate's check of plans, for plans of the step {@code look}. */
     public static PlanCheck planCheck(
-            BmcsInMemory kept,
-            Plans plans,
-            Class<? extends PreflightResult> type,
-            Supplier<String> planHash,
-            DrawnActions drawn) {
-        return new PlanCheck(
-                kept.leases(),
-                plans,
-                typesOf(type),
-                engineWith(planHash),
-                new ReplanningComparison(drawn),
-                kept.transcript(),
-                kept.jdbc());
+            BmcsInMemory kept, Plans plans, Class<? extends PreflightResult> type, Supplier<String> planHash) {
+        return new PlanCheck(kept.leases(), plans, typesOf(type), engineWith(planHash), kept.transcript(), kept.jdbc());
     }
 
     static PlanTypes typesOf(Class<? extends PreflightResult> type) {

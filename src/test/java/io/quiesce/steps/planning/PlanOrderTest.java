@@ -156,7 +156,7 @@ class PlanOrderTest {
     @Test
     void aPhaseThatIsCalledTwiceIsListedTwiceAndARetryByAPersonIsNoRepetition() {
         Drawing phase = new Drawing("phase")
-                .call("wait-until", "nodes", "all", "command", "quiet")
+                .call("wait-until", "nodes", "all", "ask", "first", "command", "quiet")
                 .call("run-command", "nodes", "all", "command", "stop");
 
         assertThat(commands(approved().call("phase").read("look").call("phase"), phase))

@@ -15,7 +15,6 @@ import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.DrawnPlan;
-import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.PlanView;
@@ -52,7 +51,7 @@ class RenewOldPlanTest {
     private final Plans plans = PlansInMemory.plans(database, clock);
     private final NodeMachines machines = PlansInMemory.machines(database, clock);
 
-    private final NewPlans approved = new NewPlans(plans, (run, given) -> this.drawn, PlanFixtures.DRAINS);
+    private final NewPlans approved = new NewPlans(plans, run -> this.drawn, PlanFixtures.DRAINS);
 
     private final Look countingPreflight = new Look();
     private final StepContext context = new StepContext(
@@ -218,7 +217,7 @@ class RenewOldPlanTest {
     void anotherCommandOfTheDiagramIsAChange() {
         later(20);
         drawn = new DrawnPlan(
-                List.of(new DrawnRow("x/Task_Tell", "Tell", List.of("e1"), "all", "tell all", "", false, "")),
+                List.of(PlanFixtures.row("x/Task_Tell", "Tell", List.of("e1"), "all", "tell all", "", false, "")),
                 List.of());
 
         Outcome.Failed failed = (Outcome.Failed) step.run(context);

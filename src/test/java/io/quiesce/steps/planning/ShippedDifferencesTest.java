@@ -138,7 +138,6 @@ class ShippedDifferencesTest {
     /** Keeps the labels of gateways and flows: the approver reads them as the condition of a step. */
     private static String asReleased(String diagram) {
         return diagram.replaceAll(" camunda:modelerTemplate(Version)?=\"[^\"]*\"", "")
-                .replaceAll("<camunda:property name=\"(questionType|closedBy)\"[^>]*>", "")
                 .replaceAll("(id=\"(?!Gateway|Flow)[A-Z]\\w+\" name=\")(?!Abort\")", "$1Old ")
                 .replace("sourceExpression=\"${drainLimit}\"", "source=\"drainLimit\"");
     }
@@ -176,7 +175,7 @@ class ShippedDifferencesTest {
         assertThat(plan.marked()).singleElement().satisfies(row -> {
             assertThat(row.description()).startsWith("[removed, does not run]");
             assertThat(row.what()).isEqualTo("ok-to-stop");
-            assertThat(row.covers(row)).isFalse();
+            assertThat(row.mayRun()).isFalse();
         });
     }
 

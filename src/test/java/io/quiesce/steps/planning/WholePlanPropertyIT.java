@@ -168,7 +168,7 @@ class WholePlanPropertyIT {
             if (kind == 0) {
                 drawing.read(line("read"));
             } else if (kind == 1) {
-                drawing.call("wait-until", "nodes", "p1", "command", line("wait"));
+                drawing.call("wait-until", "nodes", "p1", "ask", "first", "command", line("wait"));
             } else if (!isApproved) {
                 drawing.change(line("early")).orElse(same -> {});
             } else if (kind == 2) {

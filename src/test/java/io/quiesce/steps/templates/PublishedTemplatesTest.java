@@ -11,10 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
@@ -68,37 +64,10 @@ class PublishedTemplatesTest {
     }
 
     @Test
-    void aSupersededTemplateIsDeprecatedAndNamesItsSuccessor() {
-        assertThat(PUBLISHED.find("decideOnLongDrain").at("/deprecated/message").asText())
-                .contains(PUBLISHED.find("wait-until").path("name").asText());
-    }
-
-    /** The Modeler offers no update for a deprecated version. */
-    @Test
-    void everyEarlierVersionIsKeptAndCanBeUpdated() {
-        assertThat(VERSIONS)
-                .containsExactlyInAnyOrderElementsOf(NEWEST.stream()
-                        .flatMap(template -> IntStream.rangeClosed(
-                                        1, template.path("version").asInt())
-                                .mapToObj(version -> id(template) + " " + version))
-                        .toList());
-        assertThat(PUBLISHED.earlier()).isNotEmpty().noneMatch(template -> template.has("deprecated"));
-    }
-
-    @Test
-    void theDiagramsOfThePreviousReleaseFindTheirTemplates() throws IOException {
-        Pattern applied = Pattern.compile("modelerTemplate=\"([^\"]+)\" camunda:modelerTemplateVersion=\"(\\d+)\"");
-        Set<String> used = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/test/resources/previous-release"))) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".bpmn20.xml"))
-                    .toList()) {
-                applied.matcher(Files.readString(file))
-                        .results()
-                        .forEach(match -> used.add(match.group(1) + " " + match.group(2)));
-            }
-        }
-
-        assertThat(used).hasSizeGreaterThan(50).isSubsetOf(VERSIONS);
+    void theDiagramsOfTheLastReleaseFindTheirTemplates() throws IOException {
+        assertThat(Files.readAllLines(Path.of("src/test/resources/previous-release/templates.txt")))
+                .hasSizeGreaterThan(100)
+                .isSubsetOf(VERSIONS);
     }
 
     @Test
@@ -110,13 +79,13 @@ class PublishedTemplatesTest {
             }
             assertThat(NEWEST)
                     .as("the template of %s", element.getId())
-                    .filteredOn(template -> id(template).equals(id) && !template.has("deprecated"))
+                    .filteredOn(template -> id(template).equals(id))
                     .singleElement()
                     .satisfies(template -> assertFits(element, template));
         });
     }
 
-    /** The phase that supersedes the step <i>Run command</i> offers a skip, which must not lead to a reboot. The step's own template is deprecated. */
+    /** These tasks declare what they leave in effect, for which the template of <i>Run command</i> has no field. */
     private static boolean mustNotBeSkipped(Activity element) {
         return element.getModelInstance().getModelElementById("ceph-drain-host") != null
                 && "${runCommand}".equals(element.getAttributeValueNs(CAMUNDA_NS, "delegateExpression"));

@@ -11,16 +11,9 @@ import java.util.List;
  * @param key the last part of its id
  * @param text describes the person's task and the elements that the editor must draw with the question
  * @param settings what the task holds; the groups, the answer's variable and the texts for people become fields
- * @param supersededBy what to use instead; empty unless the template is deprecated
+ *
  */
-record QuestionTemplate(
-        Category category,
-        String key,
-        int version,
-        String name,
-        String text,
-        List<Setting> settings,
-        String supersededBy)
+record QuestionTemplate(Category category, String key, int version, String name, String text, List<Setting> settings)
         implements Template {
 
     static final String PREFIX = "io.quiesce.questions.";
@@ -54,9 +47,7 @@ record QuestionTemplate(
     public ObjectNode tree() {
         String description = "%s Answers: %s.".formatted(text, String.join(", ", choices()));
         TemplateDraft draft = new TemplateDraft(this, version, description, "bpmn:UserTask");
-        if (!supersededBy.isEmpty()) {
-            draft.deprecated(supersededBy);
-        }
+
         settings.forEach(setting -> add(setting, draft));
         return draft.tree();
     }

@@ -58,20 +58,19 @@ final class QuestionTemplates {
             shipped(INTERNALS, "resolveFailedReboot", 2, "Resolve failed patch or reboot"),
             shipped(INTERNALS, "confirmKill", 1, "Confirm killing a patch"),
             shipped(INTERNALS, "resumeSeries", 1, "Resume series"),
-            shipped(INTERNALS, "resolveFailedPoll", 3, "Resolve failed poll"),
-            decideOnLongDrain());
+            shipped(INTERNALS, "resolveFailedPoll", 3, "Resolve failed poll"));
 
     private QuestionTemplates() {}
 
     private static QuestionTemplate shared(String key, int version, String name, String text) {
         Activity task = ShippedDiagrams.using(QuestionTemplate.PREFIX + key);
-        return new QuestionTemplate(SHARED, key, version, name, text, Setting.of(task), "");
+        return new QuestionTemplate(SHARED, key, version, name, text, Setting.of(task));
     }
 
     private static QuestionTemplate shipped(Category category, String key, int version, String name) {
         Activity task = ShippedDiagrams.using(QuestionTemplate.PREFIX + key);
         return new QuestionTemplate(
-                category, key, version, name, ShippedDiagrams.documentation(task), Setting.of(task), "");
+                category, key, version, name, ShippedDiagrams.documentation(task), Setting.of(task));
     }
 
     private static QuestionTemplate askPerson() {
@@ -87,24 +86,6 @@ final class QuestionTemplates {
                 new Setting(Binding.EXTENSION, "questionType", "custom"),
                 new Setting(Binding.EXTENSION, "choices", "yes,no"));
         String text = "A person answers your Question with yes or no.";
-        return new QuestionTemplate(SHARED, "askPerson", 2, "Ask a person", text, settings, "");
-    }
-
-    /** The question of the phase <i>Wait until</i>, for diagrams that drew the whole wait themselves. */
-    private static QuestionTemplate decideOnLongDrain() {
-        List<Setting> settings =
-                Setting.of(ShippedDiagrams.using(QuestionTemplate.PREFIX + "decideOnLongWait")).stream()
-                        .map(setting -> setting.name().equals("cost")
-                                ? new Setting(setting.binding(), "cost", "What it costs depends on what follows.")
-                                : setting)
-                        .toList();
-        return new QuestionTemplate(
-                INTERNALS,
-                "decideOnLongDrain",
-                2,
-                "Decide on long drain",
-                "A person sees what is left to wait for, and says how to go on. Lead proceed to Confirm force.",
-                settings,
-                "Call the phase Wait until, which polls and asks this question itself.");
+        return new QuestionTemplate(SHARED, "askPerson", 2, "Ask a person", text, settings);
     }
 }

@@ -46,7 +46,9 @@ final class StepFiles {
                     .toList();
             files.put(published.folder().resolve(category.file()), TemplateDraft.json(templates));
         }
-        files.put(published.folder().resolve(PublishedTemplates.EARLIER), TemplateDraft.json(earlierVersions()));
+        if (!earlierVersions().isEmpty()) {
+            files.put(published.folder().resolve(PublishedTemplates.EARLIER), TemplateDraft.json(earlierVersions()));
+        }
         return files;
     }
 
@@ -79,7 +81,7 @@ final class StepFiles {
         for (JsonNode before : published.newest()) {
             JsonNode now = offered.get(id(before));
             if (now == null) {
-                faults.add("%s is published; deprecate it instead of removing it".formatted(id(before)));
+                faults.add("%s is published, so users' diagrams may need it".formatted(id(before)));
                 continue;
             }
             boolean changed = !TemplateDraft.effect(now).equals(TemplateDraft.effect(before));

@@ -86,7 +86,7 @@ class StepFilesTest {
     void refusesToRemoveAPublishedTemplate() throws IOException {
         publish(template(1, "${count}"));
 
-        assertThatThrownBy(this::publish).hasMessage(ID + " is published; deprecate it instead of removing it");
+        assertThatThrownBy(this::publish).hasMessage(ID + " is published, so users' diagrams may need it");
     }
 
     @Test

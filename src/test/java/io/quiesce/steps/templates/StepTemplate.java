@@ -29,9 +29,7 @@ record StepTemplate(StepDescription step, Category category) implements Template
         if (!step.bean().equals(TAKE_LEASE)) {
             draft.fixed(Binding.ATTRIBUTE, "camunda:asyncBefore", "true");
         }
-        if (step.bean().equals(SharedSteps.RUN_COMMAND)) {
-            draft.deprecated("Use the call 'Run command, ask if it fails'. It has the same fields.");
-        }
+
         step.inputs().stream()
                 .filter(input -> !input.variable())
                 .forEach(input -> draft.field(Binding.INPUT, input.name(), input));

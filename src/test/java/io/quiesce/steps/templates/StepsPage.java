@@ -56,9 +56,9 @@ final class StepsPage {
             variable that gateways read.
             """;
 
-    private static final String DEPRECATED_COMMAND =
-            "**This step is deprecated,** but diagrams that have it keep working."
-                    + " In new diagrams, use the phase [Run command, ask if it fails](#run-command-ask-if-it-fails), which has the same fields.";
+    private static final String RUN_COMMAND =
+            "It has the fields of the phase [Run command, ask if it fails](#run-command-ask-if-it-fails), but raises `StepFailed`."
+                    + " Use it where nobody may skip a failure.";
 
     private final Map<String, String> sectionByRow = new HashMap<>();
 
@@ -97,8 +97,9 @@ final class StepsPage {
 
     private String section(StepDescription step) {
         if (step.bean().equals(SharedSteps.RUN_COMMAND)) {
-            return section(step.name(), DEPRECATED_COMMAND, List.of(), Map.of());
+            return section(step.name(), RUN_COMMAND, List.of(), Map.of());
         }
+
         Map<String, String> sets = new LinkedHashMap<>(step.sets());
         sets.keySet()
                 .removeIf(name -> name.equals("failure") || step.input(name).isPresent());

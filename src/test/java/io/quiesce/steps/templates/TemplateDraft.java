@@ -52,12 +52,6 @@ final class TemplateDraft {
         return this;
     }
 
-    /** The Modeler no longer offers the template, but still shows its fields where it is applied. */
-    TemplateDraft deprecated(String advice) {
-        head.putObject("deprecated").put("message", advice);
-        return this;
-    }
-
     /** The element becomes one of this kind. */
     TemplateDraft turnsInto(String kind) {
         head.putObject("elementType").put("value", kind);

@@ -163,7 +163,7 @@ class HostsFinalCheckIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
-    void aRunOfAnEarlierReleaseGetsOnlyANote() {
+    void aRunWithoutASnapshotGetsOnlyANote() {
         StoryRun run = rebooting("db-2");
         jdbc.sql("delete from final_check_record").update();
         hosts.stopWorkload("ledger");
@@ -171,7 +171,7 @@ class HostsFinalCheckIT extends SeriesStory<ScriptedHosts> {
         run.endsAt(BACK);
 
         assertThat(run.page("live").at("/run/owed")).isEmpty();
-        assertThat(run.notes()).anyMatch(note -> note.contains("earlier release"));
+        assertThat(run.notes()).anyMatch(note -> note.contains("nothing to compare with"));
     }
 
     @Test

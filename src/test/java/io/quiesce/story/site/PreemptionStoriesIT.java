@@ -211,8 +211,8 @@ class PreemptionStoriesIT extends BatteryStory {
     }
 
     @ParameterizedTest
-    @CsvSource({"other, true", "shutdown, false", "'', false"})
-    void aCopyOfTheShutdownYieldsOnlyIfItDeclaresAnotherPurpose(String purpose, boolean yields) throws IOException {
+    @CsvSource({"other, true", "shutdown, false", "'', true"})
+    void aCopyOfTheShutdownYieldsUnlessItDeclaresThatPurpose(String purpose, boolean yields) throws IOException {
         String copy = "hosts-shutdown-as" + purpose;
         String diagram = Files.readString(Path.of("processes/hosts-shutdown.bpmn"))
                 .replace("\"hosts-shutdown\"", '"' + copy + '"')

@@ -21,8 +21,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @Tag(Part.STORIES)
@@ -95,15 +93,11 @@ class SupportBundleIT extends Story<ScriptedVxvm> {
         assertThat(run.page(ROUTE + "?ownCommands=true").toString()).doesNotContainIgnoringCase(PRIVATE);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void ownCommandsAreLeftOutUnlessAskedFor(boolean isOfEarlierRelease) {
+    @Test
+    void ownCommandsAreLeftOutUnlessAskedFor() {
         hosts.on("batch stop", (node, line) -> ScriptedVxvm.exits(1, "the vault opens with sesame"));
         StoryRun run = plan().approve();
         run.failsAt("Task_HaltOtherApplications");
-        if (isOfEarlierRelease) {
-            jdbc.sql("update command set by_user = null").update();
-        }
 
         SupportBundle bundle = bundle(run);
 

@@ -36,6 +36,6 @@ class BundleRowsTest extends StoreFixture {
 
         List<CommandSource> sources = new ArrayList<>();
         rows.forEachSource(runs, sources::add);
-        assertThat(sources).containsExactly(new CommandSource(1, "work_id", "", null, null, ""));
+        assertThat(sources).containsExactly(new CommandSource(1, "work_id", "", false, null, ""));
     }
 }

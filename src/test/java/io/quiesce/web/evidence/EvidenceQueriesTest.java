@@ -3,13 +3,13 @@ package io.quiesce.web.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.support.StoreFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 
 class EvidenceQueriesTest extends StoreFixture {
@@ -47,7 +47,7 @@ class EvidenceQueriesTest extends StoreFixture {
                 .containsExactly(new CommandTally("node", "step", "Stop", 1, 0, 0, 0));
         assertThat(evidence.output("run", 1, "out")).contains("done: Stopped.");
         assertThat(evidence.input("run", 1)).contains("input");
-        assertThat(evidence.inputs("run")).containsExactly(new ExportedInput(Sha256.hex("input"), "input"));
+        assertThat(evidence.inputs("run")).containsExactly(new ExportedInput(DigestUtils.sha256Hex("input"), "input"));
         assertThat(evidence.changesOfChildren("parent", step -> "Stop"))
                 .containsExactly(new ChildChange("run", NOW, "node", "Stopped."));
         var scope = new StepCommands.StepScope("run", Set.of("step"), Set.of());

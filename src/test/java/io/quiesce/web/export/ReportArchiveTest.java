@@ -2,7 +2,6 @@ package io.quiesce.web.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.basics.Sha256;
 import io.quiesce.record.transcript.BugReportText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.TimeZone;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 
 class ReportArchiveTest {
@@ -45,7 +45,7 @@ class ReportArchiveTest {
         try {
             TimeZone.setDefault(TimeZone.getTimeZone("Europe/Prague"));
 
-            assertThat(Sha256.hex(ReportArchive.pack(REPORT, MADE)))
+            assertThat(DigestUtils.sha256Hex(ReportArchive.pack(REPORT, MADE)))
                     .isEqualTo("dc7bd9f71c4821eba364154458a8a549550a449039f40ac7e8efb52077341d4e");
         } finally {
             TimeZone.setDefault(here);

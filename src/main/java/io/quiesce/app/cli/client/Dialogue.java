@@ -68,9 +68,8 @@ final class Dialogue {
         return new Dialogue(console, quiesceClient, question, plan == null ? null : plan.hash());
     }
 
-    /** A server of an earlier release does not say when the plan starts. */
     private static String approvalTitle(Question question, Plan plan) {
-        String start = question.starts() == null || plan.blocked() ? "" : " and start " + question.starts();
+        String start = plan.blocked() ? "" : " and start " + question.starts();
         String ofForm = question.title().endsWith(plan.title()) ? "" : question.title() + " - ";
         return ofForm + "Approve this plan" + start + "?";
     }

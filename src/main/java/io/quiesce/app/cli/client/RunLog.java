@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -119,8 +118,7 @@ final class RunLog {
             console.line(detail.advice());
         }
         detail.warnings().forEach(warning -> console.line(Text.warning(warning)));
-        // an earlier release does not send the list
-        Objects.requireNonNullElse(detail.openChanges(), List.<RunDetail.OpenChange>of())
+        detail.openChanges()
                 .forEach(change -> console.line(
                         "Still in effect: ",
                         change.node().isEmpty() ? change.text() : change.node() + ": " + change.text()));

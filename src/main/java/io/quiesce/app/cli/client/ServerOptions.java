@@ -6,6 +6,8 @@ import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.ShellWord;
 import io.quiesce.core.basics.CaFile;
+import io.quiesce.core.basics.TextFile;
+import io.quiesce.core.basics.TextFile.NotTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -101,7 +103,9 @@ final class ServerOptions {
 
     private static String readToken(String file) {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
-            return new String(in.readNBytes(MAX_TOKEN_BYTES), UTF_8).replace("\uFEFF", "");
+            return TextFile.decode(in.readNBytes(MAX_TOKEN_BYTES));
+        } catch (NotTextException e) {
+            throw CliException.usage("The token file %s is %s.".formatted(file, e.getMessage()));
         } catch (IOException e) {
             throw CliException.usage(
                     file.startsWith(TOKEN_PREFIX)

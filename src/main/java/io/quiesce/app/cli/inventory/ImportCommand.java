@@ -1,12 +1,12 @@
 package io.quiesce.app.cli.inventory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Spelling;
 import io.quiesce.app.cli.Text;
+import io.quiesce.core.basics.TextFile;
+import io.quiesce.core.basics.TextFile.NotTextException;
 import io.quiesce.inventory.FactSyntax;
 import io.quiesce.inventory.Names;
 import io.quiesce.inventory.Stack;
@@ -114,7 +114,9 @@ final class ImportCommand implements Callable<Integer> {
             if (bytes.length > MAX_BYTES) {
                 throw CliException.fault("The input is larger than %d MiB.".formatted(MAX_BYTES >> 20));
             }
-            return new String(bytes, UTF_8);
+            return TextFile.decode(bytes);
+        } catch (NotTextException e) {
+            throw CliException.fault("The input is %s. Expected %s.".formatted(e.getMessage(), TextFile.EXPECTED));
         } catch (IOException unreadable) {
             throw CliException.fault("The input cannot be read: " + unreadable);
         }

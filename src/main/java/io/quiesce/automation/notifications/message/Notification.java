@@ -17,7 +17,7 @@ import java.util.List;
  * @param subject the key of the notification thread, such as the id of the task, the incident or the run
  * @param node the node that the run is about; empty if it is about the whole cluster
  * @param what the name of the question or step, how the run ended, or the headline of any other notification
- * @param question the question in one sentence; empty if there is none, or if an earlier release stored the
+ * @param question the question in one sentence; empty if there is none, or if it is missing in the stored
  *     notification
  * @param detail further text; may be empty
  * @param mayAnswer the groups and people who can answer or help

@@ -8,7 +8,6 @@ import static io.quiesce.record.seal.chain.SealFault.Kind.UNKNOWN_KEY;
 import static io.quiesce.record.seal.chain.SealFault.Kind.UNLINKED;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quiesce.core.basics.Sha256;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies a whole chain. Its first fault is the one at which {@code verify.sh} stops. */
@@ -127,7 +127,7 @@ public final class ChainVerifier {
         if (!follows(seal)) {
             add(new SealFault(UNLINKED, subject));
         }
-        head = new Stamp(number, seal.time(), Sha256.hex(text));
+        head = new Stamp(number, seal.time(), DigestUtils.sha256Hex(text));
         sealsRead++;
         checkEvents(seal);
         checkRecords(seal);
@@ -184,7 +184,7 @@ public final class ChainVerifier {
     }
 
     private boolean hasHash(String name, String hash) throws IOException {
-        try (DigestInputStream in = new DigestInputStream(files.open(name), Sha256.newDigest())) {
+        try (DigestInputStream in = new DigestInputStream(files.open(name), DigestUtils.getSha256Digest())) {
             in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest()).equals(hash);
         } catch (ZipException | EOFException damaged) {

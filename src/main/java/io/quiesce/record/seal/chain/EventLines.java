@@ -5,7 +5,6 @@ import static io.quiesce.record.seal.chain.SealFault.Kind.CHANGED;
 import static io.quiesce.record.seal.chain.SealFault.Kind.MISSING;
 import static io.quiesce.record.seal.chain.SealFault.Kind.REORDERED;
 
-import io.quiesce.core.basics.Sha256;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Names the events by which a file differs from its seal. */
 final class EventLines {
@@ -68,7 +68,7 @@ final class EventLines {
     /** Keeps no line in memory, because it may have any length. Stops after {@link #MAX_LINES} lines. */
     private static List<Line> read(InputStream in) throws IOException {
         List<Line> lines = new ArrayList<>();
-        MessageDigest digest = Sha256.newDigest();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         StringBuilder start = new StringBuilder();
         int next = 0;
         while (next >= 0 && lines.size() < MAX_LINES) {

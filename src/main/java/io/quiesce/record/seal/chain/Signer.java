@@ -1,6 +1,5 @@
 package io.quiesce.record.seal.chain;
 
-import io.quiesce.core.basics.Sha256;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * An engine's public Ed25519 key.
@@ -84,7 +84,7 @@ public record Signer(String key) {
         return "SHA256:"
                 + Base64.getEncoder()
                         .withoutPadding()
-                        .encodeToString(Sha256.newDigest().digest(blob()));
+                        .encodeToString(DigestUtils.getSha256Digest().digest(blob()));
     }
 
     byte[] blob() {

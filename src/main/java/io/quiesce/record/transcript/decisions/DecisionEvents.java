@@ -90,7 +90,7 @@ public final class DecisionEvents {
     }
 
     /**
-     * Names warnings by their codes and objects by their keys, as a released migration needs it.
+     * Names warnings by their codes and objects by their keys, as a migration needs it.
      *
      * @param decisions all decisions of the run
      */
@@ -297,7 +297,7 @@ public final class DecisionEvents {
                 task,
                 Optional.ofNullable(row.getString("question"))
                         .flatMap(Question::named)
-                        .orElseGet(() -> LegacyDecisions.question(task)),
+                        .orElseGet(() -> Question.recordedAt(task)),
                 row.getString("person"),
                 row.getString("choice"),
                 Objects.toString(row.getString("choice_label"), ""),

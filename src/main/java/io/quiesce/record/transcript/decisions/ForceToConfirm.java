@@ -8,7 +8,6 @@ import org.springframework.stereotype.Component;
  * Ties each <i>Confirm force</i> task to the one forceful decision that it is about. Administrators can change the
  * engine's own data, but not these rows. Each change belongs to the caller's transaction.
  *
- * <p>Earlier releases kept one pending request per run, in a table of its own. It serves the tasks that they opened.
  */
 @Component
 public final class ForceToConfirm {
@@ -32,14 +31,7 @@ public final class ForceToConfirm {
     /** Returns the request that this task is about; empty if nobody has asked for force. */
     public Optional<ForcefulDecision> findByTask(String runId, String taskId) {
         String sql = "select person, force_request as text from decision where root_id = ? and confirm_task_id = ?";
-        return jdbc.sql(sql)
-                .params(runId, taskId)
-                .query(ForcefulDecision.class)
-                .optional()
-                .or(() -> jdbc.sql("select person, text from force_to_confirm where root_id = ?")
-                        .param(runId)
-                        .query(ForcefulDecision.class)
-                        .optional());
+        return jdbc.sql(sql).params(runId, taskId).query(ForcefulDecision.class).optional();
     }
 
     /**
@@ -48,14 +40,9 @@ public final class ForceToConfirm {
      * @param confirmedBy empty if the request was refused or withdrawn
      */
     public void close(String runId, String taskId, Optional<String> confirmedBy) {
-        int typed = jdbc.sql("update decision set confirmed_by = ? where root_id = ? and confirm_task_id = ?")
+        jdbc.sql("update decision set confirmed_by = ? where root_id = ? and confirm_task_id = ?")
                 .param(confirmedBy.orElse(null))
                 .params(runId, taskId)
                 .update();
-        if (typed == 0) {
-            jdbc.sql("delete from force_to_confirm where root_id = ?")
-                    .param(runId)
-                    .update();
-        }
     }
 }

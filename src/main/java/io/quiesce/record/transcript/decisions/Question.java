@@ -3,6 +3,7 @@ package io.quiesce.record.transcript.decisions;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +48,19 @@ public enum Question {
         return Stream.of(values())
                 .filter(question -> !taskId.isEmpty() && question.fixedId.equals(taskId))
                 .findFirst();
+    }
+
+    /** Returns the question of a task that declares none. A choice {@code confirm} always needs a second person. */
+    public static Question byDefault(String taskId, Collection<String> choices) {
+        if (choices.contains("confirm")) {
+            return CONFIRM_FORCE;
+        }
+        return withId(taskId).orElse(Set.copyOf(choices).equals(Set.of("approve", "reject")) ? APPROVE_PLAN : CUSTOM);
+    }
+
+    /** Returns the question of a decision that was stored before V30, which has only the id of its task. */
+    public static Question recordedAt(String taskId) {
+        return withId(taskId).orElse(taskId.startsWith("Task_DecideLong") ? LONG_WAIT : CUSTOM);
     }
 
     /**

@@ -1,4 +1,4 @@
-/** What a person decided, as typed values, and the adapter for the rows of earlier releases. */
+/** What a person decided, as typed values. */
 @NullMarked
 package io.quiesce.record.transcript.decisions;
 

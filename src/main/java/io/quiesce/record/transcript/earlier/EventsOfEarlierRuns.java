@@ -3,7 +3,6 @@ package io.quiesce.record.transcript.earlier;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditRows;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.decisions.DecisionEvents;
 import io.quiesce.record.transcript.decisions.DecisionEvents.DatedEvent;
 import java.time.OffsetDateTime;
@@ -61,7 +60,7 @@ final class EventsOfEarlierRuns extends BaseJavaMigration {
         String runbook = first(jdbc, "select runbook from work where root_id = ? and instance_id = root_id", runId)
                 .or(() -> first(jdbc, "select runbook from path where root_id = ? and instance_id = root_id", runId))
                 .orElse("");
-        DecisionEvents events = new DecisionEvents(jdbc, runId, Decisions.findStored(jdbc, runId));
+        DecisionEvents events = new DecisionEvents(jdbc, runId, UntypedDecisions.findByRun(jdbc, runId));
         jdbc.sql("select no from decision where root_id = ? order by no").param(runId).query(Long.class).list().stream()
                 .map(events::toEvent)
                 .forEach(each -> log.insertImported(

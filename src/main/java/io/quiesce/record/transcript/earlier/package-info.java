@@ -1,4 +1,4 @@
-/** Copies what earlier releases have recorded into the audit log. */
+/** The migrations that bring the records of older formats into today's tables. */
 @NullMarked
 package io.quiesce.record.transcript.earlier;
 

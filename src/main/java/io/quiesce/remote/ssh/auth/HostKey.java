@@ -1,7 +1,7 @@
 package io.quiesce.remote.ssh.auth;
 
-import io.quiesce.core.basics.Sha256;
 import java.util.Base64;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** The public key of a server or of its authority, in Base64 as known_hosts has it. */
 public record HostKey(String type, String encoded) {
@@ -12,7 +12,7 @@ public record HostKey(String type, String encoded) {
 
     /** {@code SHA256:…}, as OpenSSH prints it. */
     public String fingerprint() {
-        byte[] hash = Sha256.newDigest().digest(Base64.getDecoder().decode(encoded));
+        byte[] hash = DigestUtils.getSha256Digest().digest(Base64.getDecoder().decode(encoded));
         return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.run.execution.engines;
 
-import io.quiesce.core.basics.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -9,6 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -150,7 +150,7 @@ final class NameGuard implements AutoCloseable {
     private long key(String lock) {
         try {
             String path = "quiesce/%s/%s".formatted(openSession().getSchema(), lock);
-            return ByteBuffer.wrap(Sha256.newDigest().digest(path.getBytes(StandardCharsets.UTF_8)))
+            return ByteBuffer.wrap(DigestUtils.getSha256Digest().digest(path.getBytes(StandardCharsets.UTF_8)))
                     .getLong();
         } catch (SQLException e) {
             throw noAnswer(e);

@@ -76,7 +76,7 @@ final class CommandRules {
      * sent again when its answer is lost.
      */
     private static Optional<Violation> changeAsRead(GivenInputs given, String input, String line) {
-        // calls of earlier releases have no such input, and always make a change
+        // a call that does not say, or gives an expression, counts as a change
         boolean isChangeByDefault = given.step().destructive()
                 && given.step().input("acts").map(StepInput::ofCall).orElse(true);
         boolean isChange = given.constants()

@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules.drawn;
 
-import io.quiesce.record.transcript.decisions.Question;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.ElementFields.Field;
 import io.quiesce.runbooks.rules.model.Diagram;
@@ -16,8 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 
 /**
  * How a process differs from an original of the same id, in what the engine does. Layout, labels, documentation
@@ -37,9 +34,6 @@ public record DiagramDifference(
             "extension property stage",
             "extension property leaves",
             "extension property clears");
-
-    /** The diagrams of earlier releases lack these properties, and the engine infers them. */
-    private static final Set<String> DECLARATIONS = Set.of(Question.PROPERTY, "closedBy");
 
     /** Whether both texts hold this process, readable and without a difference. */
     public static boolean doTheSame(String process, String shipped, String edited) {
@@ -85,11 +79,7 @@ public record DiagramDifference(
     static Optional<DiagramDifference> between(Diagram shipped, Diagram edited) {
         Map<String, FlowNode> originals = new LinkedHashMap<>();
         reached(shipped).forEach(node -> originals.put(node.getId(), node));
-        boolean declaresQuestions = edited.all(UserTask.class)
-                .flatMap(task -> Diagram.extensions(task, CamundaProperties.class))
-                .flatMap(properties -> properties.getCamundaProperties().stream())
-                .anyMatch(property -> DECLARATIONS.contains(String.valueOf(property.getCamundaName())));
-        Set<String> inferred = declaresQuestions ? Set.of() : DECLARATIONS;
+
         List<String> added = new ArrayList<>();
         List<String> changed = new ArrayList<>();
         List<String> rerouted = new ArrayList<>();
@@ -97,7 +87,7 @@ public record DiagramDifference(
             FlowNode original = originals.remove(node.getId());
             if (original == null) {
                 added.add(FlowLabels.name(node));
-            } else if (!definition(shipped, original, inferred).equals(definition(edited, node, inferred))) {
+            } else if (!definition(shipped, original).equals(definition(edited, node))) {
                 changed.add(FlowLabels.name(node));
             } else if (!routes(shipped, original).equals(routes(edited, node))) {
                 rerouted.add(FlowLabels.name(node));
@@ -117,11 +107,9 @@ public record DiagramDifference(
                 .toList();
     }
 
-    private static List<Field> definition(Diagram diagram, FlowNode node, Set<String> inferred) {
+    private static List<Field> definition(Diagram diagram, FlowNode node) {
         return ElementFields.of(diagram.xmlOf(node)).stream()
                 .filter(field -> !DESCRIPTIVE.contains(field.name()))
-                .filter(field ->
-                        inferred.stream().noneMatch(name -> field.name().equals("extension property " + name)))
                 .toList();
     }
 }

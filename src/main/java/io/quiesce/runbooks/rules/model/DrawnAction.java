@@ -82,12 +82,6 @@ public record DrawnAction(
         return scripts.calledBy(input(input));
     }
 
-    /** Returns a copy with the input values of an actual run. */
-    public DrawnAction withInputs(Map<String, String> given) {
-        return new DrawnAction(
-                process, path, name, step, given, placement, stage, after, scripts, properties, hasReturn);
-    }
-
     public DrawnAction named(String other) {
         return new DrawnAction(
                 process, path, other, step, inputs, placement, stage, after, scripts, properties, hasReturn);

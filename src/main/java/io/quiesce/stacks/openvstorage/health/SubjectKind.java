@@ -18,7 +18,7 @@ public enum SubjectKind {
     PROBE_FILES("files of the probe on "),
     VOLUMES("volumes"),
     VOLUMES_OF("volumes of "),
-    /** The services that start after the named service. Occurs only in the records of earlier releases. */
+    /** The services that start after the named service. Occurs only in older records. */
     BEHIND("services behind "),
     SERVICE("");
 

@@ -138,7 +138,7 @@ public final class RestartComparison {
     private void compareServices(String node, NodeFacts facts) {
         Set<String> ran = new TreeSet<>(before.services().getOrDefault(node, List.of()));
         for (String name : ran) {
-            // the record of an earlier release may have a temporary unit
+            // an older record may have a temporary unit
             if (!facts.runs(name) && !ServiceUnit.isTemporary(name)) {
                 String state = facts.service(name).map(ServiceUnit::state).orElse("not installed");
                 addUnlessKnown(node, name, RUNNING, state);

@@ -56,7 +56,7 @@ public record RestartPlan(
         leftAlone = List.copyOf(leftAlone);
         machines = List.copyOf(machines);
         known = List.copyOf(known);
-        // plans stored by an earlier release lack this field
+        // older plans lack this field
         unflushed = unflushed == null ? List.of() : List.copyOf(unflushed);
     }
 
@@ -222,7 +222,7 @@ public record RestartPlan(
                 .add("machines")
                 .add(String.valueOf(machines.size()));
         machines.forEach(machine -> text.add(machine.node()).add(machine.name()));
-        // adds nothing to a plan without such data, so plans stored by an earlier release keep their hash
+
         unflushed.forEach(data -> text.list("unflushed on " + data.node(), data.volumes()));
         return text.sha256();
     }

@@ -60,7 +60,7 @@ public record ShutdownPlan(
         masters = List.copyOf(masters);
         backends = List.copyOf(backends);
         unknown = List.copyOf(unknown);
-        // plans stored by an earlier release lack these two fields
+        // older plans lack these two fields
         disks = disks == null ? Map.of() : Map.copyOf(disks);
         leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
     }
@@ -267,7 +267,7 @@ public record ShutdownPlan(
         addNodes(text, "masters", masters);
         addNodes(text, "backends", backends);
         text.list("unknown", unknown);
-        // an empty list is omitted, so that plans stored by an earlier release keep their hash
+        // added only if present: active runs are checked against this formula
         if (!leftOut.isEmpty()) {
             text.list("left out", leftOut);
         }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A virtual machine to be stopped. Its record still describes it while its node is off.
  *
- * @param uuid empty if it is unknown, as in the records of release 1.3.0 and earlier
+ * @param uuid empty if it is unknown, as in records of formats 1 to 6
  * @param disks likewise
  * @param openStack whether OpenStack manages it
  */

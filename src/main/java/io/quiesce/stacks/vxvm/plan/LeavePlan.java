@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * @param survivors members that stay, by their names in the inventory
  * @param reasonBefore the reason that {@code nodestate} printed for the previous leave; may be stale
  * @param recovering volumes that already needed resynchronisation before the leave
- * @param mirrors the plexes of mirrored volumes that were current; not in the hash, and empty in plans of earlier releases
+ * @param mirrors the plexes of mirrored volumes that were current; not in the hash, and empty in older plans
  */
 public record LeavePlan(
         String cluster,
@@ -277,7 +277,7 @@ public record LeavePlan(
     private static void addMove(Canonical text, GroupMove move) {
         text.add(move.group()).add(move.to()).add(String.valueOf(move.mounts()));
         if (!move.waitsFor().isEmpty()) {
-            // added only if present, so that a plan of an earlier release keeps its hash
+            // added only if present: active runs are checked against this formula
             text.add(move.from()).list("waits for", move.waitsFor());
         }
         GroupContents contents = move.contents();
@@ -306,7 +306,7 @@ public record LeavePlan(
                 .add(mount.lockKey())
                 .add(mount.primary());
         if (!mount.options().isEmpty()) {
-            // added only if present, so that a plan of an earlier release keeps its hash
+            // added only if present: active runs are checked against this formula
             text.add(mount.options());
         }
         if (mount.isBind()) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record GroupContents(
         List<String> online, List<String> programs, ProgramOrder order, List<PeerApplication> applications) {
 
-    /** The contents of each move that an earlier release planned. */
+    /** The contents of a move whose record has none. */
     public static final GroupContents UNKNOWN = new GroupContents(List.of(), List.of(), ProgramOrder.NONE, List.of());
 
     /** When the programs of a group stop. */

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a leave does to a service group on one system. Plans and records store it. Those of earlier releases lack some of
+ * What a leave does to a service group on one system. Plans and records store it. Older ones lack some of
  * the components after {@code mounts}.
  *
  * @param to the system on which the group runs afterwards; empty if it is only taken offline
  * @param mounts whether the group is stopped after the drain: it mounts file systems on the leaving node, or such a group
- *     needs it. Earlier releases stopped a group with both programs and mounts before the drain
+ *     needs it. In older records, a group with both programs and mounts stops before the drain
  * @param from empty for a group on the leaving node. Otherwise the system of a parent that must stop for its child
  * @param waitsFor the groups of the leaving node that must move while this one is offline; empty for a plain switch
  * @param points the mount points of the group on the leaving node

@@ -17,7 +17,7 @@ public final class GroupReturns {
 
     /**
      * Brings recorded moves up to date, since days may have passed: where each failover group runs now, and which programs
-     * must stop before its mounts can return. An earlier release has recorded no programs at all.
+     * must stop before its mounts can return. Older records name no programs at all.
      */
     public static List<GroupMove> refresh(List<GroupMove> moves, Vcs vcs, String host) {
         return moves.stream()

@@ -10,11 +10,11 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
  * @param lock whether the mount is locked with {@code mntlock}, so that a plain {@code umount} fails
  * @param lockKey the key of that lock; empty if the mount is not locked
  * @param primary the host that is the CFS primary; empty if unreadable or if this is not a cluster mount
- * @param options the mount options without the lock; empty in data stored by an earlier release. CFS refuses a mount
+ * @param options the mount options without the lock; empty in older records. CFS refuses a mount
  *     whose options differ from those on other nodes. For a bind mount, the flags to set after binding; empty if it
  *     has those of its source.
- * @param bindSource the absolute path that is bound to {@code point}; empty for an ordinary mount, and in data stored
- *     by an earlier release. A bind mount has no lock and no primary of its own.
+ * @param bindSource the absolute path that is bound to {@code point}; empty for an ordinary mount, and in
+ *     older records. A bind mount has no lock and no primary of its own.
  */
 public record ClusterMount(
         String volume,

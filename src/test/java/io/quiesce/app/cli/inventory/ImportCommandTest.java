@@ -8,6 +8,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -190,6 +191,15 @@ class ImportCommandTest {
         Node node = cluster().nodes().get(0);
         assertThat(node.ssh().options().keys().identities())
                 .containsExactly(Path.of("keys/ops").toAbsolutePath());
+    }
+
+    @Test
+    void readsAnExportThatPowerShellHasSaved() throws IOException {
+        Path saved = Files.writeString(
+                output.resolveSibling("list.json"), Files.readString(Path.of(LIST)), StandardCharsets.UTF_16);
+
+        assertThat(imported(saved.toString(), "--cluster=web=hosts").exitCode()).isZero();
+        assertThat(cluster().name()).isEqualTo("web");
     }
 
     @Test

@@ -29,4 +29,16 @@ class QuestionTest {
         assertThat(Question.refusal("Task_Ask", type, List.of(choices.split(" "))))
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Task_Ask, confirm refuse, CONFIRM_FORCE",
+        "Task_ApprovePlan, confirm refuse, CONFIRM_FORCE",
+        "Task_Ask, reject approve, APPROVE_PLAN",
+        "Task_ResolveFailure, retry abandon, RESOLVE_FAILURE",
+        "Task_Ask, yes no, CUSTOM"
+    })
+    void withoutADeclarationTheIdAndTheReservedChoicesDecide(String task, String choices, Question expected) {
+        assertThat(Question.byDefault(task, List.of(choices.split(" ")))).isEqualTo(expected);
+    }
 }

@@ -6,16 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditInMemory;
 import io.quiesce.record.transcript.TestRows;
-import io.quiesce.record.transcript.TranscriptsInMemory;
-import io.quiesce.record.transcript.decisions.Answer;
-import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
-import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.record.transcript.decisions.Question;
-import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -114,30 +107,5 @@ class EventsOfEarlierRunsTest {
         assertThat(migration.getDescription()).isEqualTo("events of earlier runs");
         assertThat(migration.getChecksum()).isNull();
         assertThat(migration.canExecuteInTransaction()).isTrue();
-    }
-
-    @Test
-    void aForceThatWasRequestedBeforeTheUpgradeIsOneEventWhenItIsConfirmed() {
-        jdbc.sql("insert into lease values ('ovs', 'run', 'ovs-shutdown', 'olga', 'power work', '{}', ?, 'held')")
-                .param(THEN.atOffset(ZoneOffset.UTC))
-                .update();
-        answered("Task_DecideLongVmDrain", "olga", "destroy", "it hangs", "{}");
-        upgrade();
-
-        AnsweredTask task = new AnsweredTask("run", "run", "second", "Task_ConfirmForce", Question.CONFIRM_FORCE);
-        TranscriptsInMemory.decisions(jdbc, Clock.systemUTC())
-                .record(new Answer(
-                        task, "arno", "confirm", "", REQUEST.replace('\'', '"'), DecisionScope.NONE, Optional.empty()));
-
-        assertThat(AuditInMemory.entries(jdbc))
-                .last()
-                .extracting(
-                        AuditEntry::kind,
-                        AuditEntry::person,
-                        AuditEntry::secondPerson,
-                        AuditEntry::comment,
-                        AuditEntry::runbook,
-                        AuditEntry::imported)
-                .containsExactly("forced", "olga", "arno", "it hangs", "ovs-shutdown", false);
     }
 }

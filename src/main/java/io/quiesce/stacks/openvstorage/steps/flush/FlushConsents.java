@@ -7,7 +7,6 @@ import io.quiesce.record.transcript.decisions.Decision;
 import io.quiesce.record.transcript.decisions.ListedObject;
 import io.quiesce.record.transcript.decisions.ObjectLists;
 import io.quiesce.run.step.Step;
-import io.quiesce.steps.drain.Drains;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,13 +20,11 @@ public final class FlushConsents {
     private final Decisions decisions;
     private final ObjectLists lists;
     private final Transcript transcript;
-    private final Drains drains;
 
-    FlushConsents(Decisions decisions, ObjectLists lists, Transcript transcript, Drains drains) {
+    FlushConsents(Decisions decisions, ObjectLists lists, Transcript transcript) {
         this.decisions = decisions;
         this.lists = lists;
         this.transcript = transcript;
-        this.drains = drains;
     }
 
     /** @param samples the samples of the run's flush, oldest first */
@@ -35,10 +32,8 @@ public final class FlushConsents {
         if (samples.isEmpty()) {
             return FlushConsent.NONE;
         }
-        // an earlier release stored no list beside its samples
-        Stream<String> unflushed = lists.findLatest(runId, SampleFlush.DRAIN)
-                .map(list -> list.objects().stream().map(ListedObject::key))
-                .orElseGet(() -> drains.read(samples.getLast()).stream().map(row -> row.what()));
+        Stream<String> unflushed = lists.findLatest(runId, SampleFlush.DRAIN).stream()
+                .flatMap(list -> list.objects().stream().map(ListedObject::key));
         return new FlushConsent(findForced(runId), unflushed.collect(Collectors.toSet()));
     }
 

@@ -98,7 +98,7 @@ public final class CheckEnvironment implements Step {
     }
 
     /**
-     * Returns the guests that runs have stopped. The open changes lack those that an earlier release stopped, and those
+     * Returns the guests that runs have stopped. The open changes lack those of older records, and those
      * that shut down long after the request, so the shutdown record is read too.
      */
     private List<MachineToStart> stoppedByRuns(Cluster cluster) {

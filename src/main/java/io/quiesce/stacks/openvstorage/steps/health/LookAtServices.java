@@ -28,10 +28,10 @@ import org.springframework.stereotype.Component;
         text = "Checks every node of the cluster. If the services are healthy, it also tests each vPool with a small"
                 + " volume. If a problem may be temporary, the run waits, up to its drain limit.",
         sets = {
-            @Described.Sets(name = "healthy", roles = VariableRole.CLOSES_QUESTION, text = "true if nothing is wrong"),
+            @Described.Sets(name = "healthy", text = "true if nothing is wrong"),
             @Described.Sets(
                     name = "repairable",
-                    roles = {VariableRole.CLOSES_QUESTION, VariableRole.REQUESTS_ROUND},
+                    roles = VariableRole.REQUESTS_ROUND,
                     text = "true if a service needs to be started or restarted"),
             @Described.Sets(
                     name = "worthWaiting",

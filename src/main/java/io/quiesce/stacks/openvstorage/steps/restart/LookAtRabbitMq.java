@@ -29,10 +29,7 @@ import org.springframework.stereotype.Component;
         text = "Checks the broker on every master of the approved plan, and decides which to start now and which to"
                 + " wait for.",
         sets = {
-            @Described.Sets(
-                    name = "rabbitRuns",
-                    roles = VariableRole.CLOSES_QUESTION,
-                    text = "true if the broker of every master runs"),
+            @Described.Sets(name = "rabbitRuns", text = "true if the broker of every master runs"),
             @Described.Sets(
                     name = "rabbitStartable",
                     roles = VariableRole.REQUESTS_ROUND,

@@ -11,7 +11,6 @@ import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.health.NodeBasics;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
@@ -49,10 +48,7 @@ import org.springframework.stereotype.Component;
                         required = true,
                         variable = true),
         sets = {
-            @Described.Sets(
-                    name = "nodesUp",
-                    roles = VariableRole.CLOSES_QUESTION,
-                    text = "true if no node is pending"),
+            @Described.Sets(name = "nodesUp", text = "true if no node is pending"),
             @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(
                     name = "nodes",

@@ -74,8 +74,7 @@ public final class LiveObstacles {
 
     private List<Finding> findings(StepContext context, Target nodeToStop, PreflightReadings preflight) {
         QuorumVerdict quorum = MasterCount.checkQuorumWithout(nodeToStop, preflight);
-        if (!(plans.requireApprovedOfAnyType(context.runId(), ShutdownPreflightResult.class)
-                instanceof ShutdownPreflightResult preflightResult)) {
+        if (!(plans.requireApproved(context.runId()) instanceof ShutdownPreflightResult preflightResult)) {
             // keep only what blocks: a plan of another kind has no such warnings, so nobody could have accepted them
             return NodeStopObstacles.find(preflight, nodeToStop, quorum, Set.of()).stream()
                     .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)

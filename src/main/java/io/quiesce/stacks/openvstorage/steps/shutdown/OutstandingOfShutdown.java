@@ -184,7 +184,7 @@ public final class OutstandingOfShutdown {
     /**
      * Returns the data that earlier runs left unflushed, and that nobody has seen in the backend since.
      *
-     * @param toUndo the run that the restart undoes; if an earlier release ran it, it has stored no warning
+     * @param toUndo the run that the restart undoes; one from before V38 has no stored warning
      */
     public List<UnflushedWrites> stillUnflushed(String cluster, Optional<String> toUndo) {
         Map<String, UnflushedWrites> byNode = new TreeMap<>();

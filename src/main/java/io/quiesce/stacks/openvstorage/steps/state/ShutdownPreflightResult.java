@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param services the units that ran on each node, for the restart
  * @param roles the role of each node that was up
  * @param known the problems that existed before the shutdown, see {@link PreflightReadings#problemKeys}
- * @param withLog the keys of the volumes that had a transaction log; empty in the plan of an earlier release
+ * @param withLog the keys of the volumes that had a transaction log; empty in older plans
  * @param reboot null unless the plan's one node is rebooted instead of powered off
  * @param autostart the guests that libvirt starts at boot, whether they ran or not; a stored plan may lack them
  */

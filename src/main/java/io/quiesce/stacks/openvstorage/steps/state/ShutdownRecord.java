@@ -61,7 +61,7 @@ public record ShutdownRecord(
 
         leftOut = List.copyOf(leftOut);
         stopped = List.copyOf(stopped);
-        // records stored by an earlier release lack these fields
+        // older records lack these fields
         secondFlush = secondFlush == null ? SecondFlushState.NOT_DUE : secondFlush;
         progress = progress == null ? FlushProgress.NONE : progress;
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The result of the pre-flight checks before a leave.
  *
- * @param reboots whether the run goes on to reboot the node and bring it back; false in plans of earlier releases
+ * @param reboots whether the run goes on to reboot the node and bring it back
  * @param earlier what earlier runs stopped or moved on the node, which a reboot restores too. Its progress is
  *     {@code OUT} if the node has left already
  */
@@ -47,7 +47,7 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
             return plan.hash();
         }
         Canonical text = new Canonical(plan.hash()).add("reboots");
-        // nothing is added without earlier changes, so a plan of an earlier release keeps its hash
+
         RejoinPlan.undoingByKind(earlier).forEach(text::add);
         return (resumes() ? text.add("resumes") : text).sha256();
     }

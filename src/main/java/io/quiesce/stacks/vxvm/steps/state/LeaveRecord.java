@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param primaries mount points whose CFS primary was moved away from the node
  * @param recovered the number of recovered blocks just before the leave, by survivor and disk group
  * @param mirrors the plexes that were current before the leave, and must be so again after the rejoin
- * @param listed whether its changes were entered as open changes; false in records of earlier releases
+ *
  */
 public record LeaveRecord(
         String node,
@@ -30,11 +30,10 @@ public record LeaveRecord(
         List<String> primaries,
         LeaveProgress leave,
         Map<String, Map<String, Long>> recovered,
-        List<String> mirrors,
-        boolean listed) {
+        List<String> mirrors) {
 
     public static final LeaveRecord EMPTY = new LeaveRecord(
-            "", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of(), List.of(), false);
+            "", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of(), List.of());
 
     public LeaveRecord {
         groups = List.copyOf(groups);
@@ -46,7 +45,7 @@ public record LeaveRecord(
     }
 
     public LeaveRecord withNode(String name) {
-        return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered, mirrors, listed);
+        return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered, mirrors);
     }
 
     /** A later move of the same group takes the place of the earlier one. */
@@ -68,40 +67,34 @@ public record LeaveRecord(
     }
 
     public LeaveRecord withGroups(List<GroupMove> moves) {
-        return new LeaveRecord(node, moves, applications, mounts, primaries, leave, recovered, mirrors, listed);
+        return new LeaveRecord(node, moves, applications, mounts, primaries, leave, recovered, mirrors);
     }
 
     public LeaveRecord withApplication(String name) {
-        return new LeaveRecord(
-                node, groups, added(applications, name), mounts, primaries, leave, recovered, mirrors, listed);
+        return new LeaveRecord(node, groups, added(applications, name), mounts, primaries, leave, recovered, mirrors);
     }
 
     public LeaveRecord withMount(ClusterMount mount) {
         return mounts.stream().anyMatch(known -> known.point().equals(mount.point()))
                 ? this
                 : new LeaveRecord(
-                        node, groups, applications, added(mounts, mount), primaries, leave, recovered, mirrors, listed);
+                        node, groups, applications, added(mounts, mount), primaries, leave, recovered, mirrors);
     }
 
     public LeaveRecord withPrimary(String point) {
-        return new LeaveRecord(
-                node, groups, applications, mounts, added(primaries, point), leave, recovered, mirrors, listed);
+        return new LeaveRecord(node, groups, applications, mounts, added(primaries, point), leave, recovered, mirrors);
     }
 
     public LeaveRecord withLeave(LeaveProgress now) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered, mirrors, listed);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered, mirrors);
     }
 
     public LeaveRecord withRecovered(Map<String, Map<String, Long>> blocks) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks, mirrors, listed);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks, mirrors);
     }
 
     public LeaveRecord withMirrors(List<String> plexes) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, plexes, listed);
-    }
-
-    LeaveRecord asListed() {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, mirrors, true);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, plexes);
     }
 
     /** Adds the changes of a later leave of the same node, and takes over its progress. */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -51,13 +52,8 @@ public final class LeaveRecords implements NeededRuns {
                             .toList())
                     : all;
         }
-        RejoinPreflightResult rejoin = context.approvedPlan(RejoinPreflightResult.class);
-        if (rejoin.taken() != null) {
-            return rejoin.taken();
-        }
-        return rejoin.plan().leaveRun().isEmpty()
-                ? LeaveRecord.EMPTY
-                : findByRun(rejoin.plan().leaveRun());
+        return Objects.requireNonNull(
+                context.approvedPlan(RejoinPreflightResult.class).taken());
     }
 
     public void change(String runId, UnaryOperator<LeaveRecord> change) {

@@ -131,7 +131,7 @@ final class MountGuard {
         if (holders.isEmpty()) {
             return Optional.empty();
         }
-        // somebody may have started an application again, and a plan of an earlier release stops them after its groups
+        // somebody may have started an application again
         Optional<Outcome> halting =
                 drain.scope() == Scope.GROUP && drain.system().equals(work.host())
                         ? round.haltApplications(work.applications())

@@ -11,7 +11,6 @@ public final class MovedGroups {
 
     private MovedGroups() {}
 
-    /** A run that an earlier release started lacks the variable. */
     public static boolean stay(ClusterLock lock) {
         return "stay".equals(lock.settings().get(NAME));
     }

@@ -49,10 +49,9 @@ public final class NodeChanges {
         LeaveRecord before = records.findByRun(context.runId());
         List<OpenChange> fresh =
                 new ArrayList<>(toOpenChanges(change.apply(before).withNode(node)));
-        fresh.removeAll(before.listed() ? toOpenChanges(before) : List.of());
+        fresh.removeAll(toOpenChanges(before));
         fresh.forEach(one -> open.open(context, one));
-        records.change(
-                context.runId(), record -> change.apply(record).withNode(node).asListed());
+        records.change(context.runId(), record -> change.apply(record).withNode(node));
     }
 
     /**
@@ -120,8 +119,8 @@ public final class NodeChanges {
     /** Ends the run's leave if its node was out and is a member again, because somebody or a boot has joined it. */
     public void closeIfJoined(StepContext context, Membership now) {
         LeaveRecord record = records.findByRun(context.runId());
-        // leave the record of an earlier release as it is: that run has no open changes, so the rejoin depends on it
-        if (now.isMember() && record.leave() == LeaveProgress.OUT && record.listed()) {
+
+        if (now.isMember() && record.leave() == LeaveProgress.OUT) {
             close(context, record.node(), MEMBERSHIP, "");
             records.change(context.runId(), before -> before.withLeave(LeaveProgress.BACK));
         }
@@ -154,8 +153,7 @@ public final class NodeChanges {
      * of the last of these runs. Its progress is {@code OUT} if one of them has taken the node out of the cluster.
      */
     public Optional<DatedLeaveRecord> findPending(String cluster, String node) {
-        Optional<DatedLeaveRecord> all = records.findLastLeave(cluster, node)
-                .filter(last -> !last.record().listed());
+        Optional<DatedLeaveRecord> all = Optional.empty();
         Remedy rejoin = new Remedy(RejoinPreflightResult.REJOIN, node);
         List<OpenChanges.Entry> entries = open.entries(cluster).stream()
                 .filter(entry -> entry.change().node().equals(node)
@@ -163,8 +161,8 @@ public final class NodeChanges {
                 .toList();
         Map<String, Instant> runs = new LinkedHashMap<>();
         LeaveRecord.lastFirst(entries).forEach(entry -> runs.putIfAbsent(entry.runId(), entry.since()));
-        LeaveRecord taken = all.map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY);
-        boolean isOut = all.isPresent() || !names(cluster, node, MEMBERSHIP).isEmpty();
+        LeaveRecord taken = LeaveRecord.EMPTY;
+        boolean isOut = !names(cluster, node, MEMBERSHIP).isEmpty();
         for (Map.Entry<String, Instant> run : runs.entrySet()) {
             LeaveRecord record = records.findByRun(run.getKey());
             if (record.node().equals(node)) {
@@ -185,8 +183,7 @@ public final class NodeChanges {
                 stillOpen(cluster, record.node(), PRIMARY, record.primaries(), point -> point),
                 record.leave(),
                 Map.of(),
-                record.mirrors(),
-                true);
+                record.mirrors());
     }
 
     /**
@@ -229,7 +226,7 @@ public final class NodeChanges {
                 .withDetail(move.stopsPrograms() ? effect : "");
     }
 
-    private static List<OpenChange> toOpenChanges(LeaveRecord record) {
+    static List<OpenChange> toOpenChanges(LeaveRecord record) {
         String node = record.node();
         List<OpenChange> changes = new ArrayList<>();
         record.groups().forEach(move -> changes.add(toOpenChange(node, move)));

@@ -109,7 +109,7 @@ public final class NodeRounds {
         return new ApplicationChange(verb, application, settings.doneWithin(), context, changes);
     }
 
-    /** Returns how long to wait before asking the operator. A diagram from an earlier release may lack this input. */
+    /** Returns how long to wait before asking the operator. The input is optional. */
     public static Duration drainLimit(StepContext context) {
         return Duration.parse(context.inputs().getOrDefault("drainLimit", "PT30M"));
     }

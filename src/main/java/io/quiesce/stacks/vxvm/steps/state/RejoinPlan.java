@@ -95,8 +95,7 @@ public record RejoinPlan(
                 leave.primaries().stream().map(PrimaryMove::point).toList(),
                 LeaveProgress.OUT,
                 Map.of(),
-                leave.mirrors(),
-                false));
+                leave.mirrors()));
     }
 
     public Target target() {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of the pre-flight checks before a rejoin.
  *
- * @param taken what the run puts back; null in plans of earlier releases, which only name the run of the leave
+ * @param taken what the run puts back; null in plans of formats 1 to 3
  */
 public record RejoinPreflightResult(
         RejoinPlan plan, List<Finding> findings, @Nullable LeaveRecord taken) implements PreflightResult.WithPlan {

@@ -56,14 +56,12 @@ class DestroyVirtualMachinesTest {
     private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
     private final BmcsInMemory locks = new BmcsInMemory();
-    private final NewPlans approved =
-            new NewPlans(plans, (run, given) -> PlanFixtures.NOTHING_DRAWN, PlanFixtures.DRAINS);
+    private final NewPlans approved = new NewPlans(plans, run -> PlanFixtures.NOTHING_DRAWN, PlanFixtures.DRAINS);
     private final PlanCheck check = PlanFixtures.planCheck(
             locks,
             plans,
             ShutdownPreflightResult.class,
-            () -> plans.find(RUN).orElseThrow().hash(),
-            (run, given) -> PlanFixtures.NOTHING_DRAWN);
+            () -> plans.find(RUN).orElseThrow().hash());
     private final OpenChanges openChanges = new OpenChanges(
             jdbc,
             TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC()),

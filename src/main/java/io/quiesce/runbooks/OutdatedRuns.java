@@ -1,0 +1,105 @@
+package io.quiesce.runbooks;
+
+import io.quiesce.core.basics.Starter;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.record.transcript.RecordedAbort;
+import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.runbooks.release.StoredFaults;
+import io.quiesce.runbooks.release.StoredRunbooks;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.camunda.bpm.engine.BadUserRequestException;
+import org.camunda.bpm.engine.OptimisticLockingException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Ends the runs that this release cannot continue, before any step works. Their clean-up sends nothing to the hosts.
+ *
+ * <p>A release that changes fingerprints or the stored state of steps sets {@code run.is_outdated} in a migration. One
+ * that stops reading something in a diagram refuses it under the rule {@code outdated-form}.
+ */
+@Component
+public final class OutdatedRuns {
+
+    private static final Logger log = LoggerFactory.getLogger(OutdatedRuns.class);
+
+    private final JdbcClient jdbc;
+    private final StoredRunbooks runbooks;
+    private final UndrawnAbort abort;
+    private final OpenChanges changes;
+    private final Transcript transcript;
+    private final TransactionTemplate transaction;
+
+    private record ActiveRun(
+            String id, @Nullable String parentId, String definitionId, String cluster, boolean isOutdated) {}
+
+    OutdatedRuns(
+            JdbcClient jdbc,
+            StoredRunbooks runbooks,
+            UndrawnAbort abort,
+            OpenChanges changes,
+            Transcript transcript,
+            TransactionTemplate transaction) {
+        this.jdbc = jdbc;
+        this.runbooks = runbooks;
+        this.abort = abort;
+        this.changes = changes;
+        this.transcript = transcript;
+        this.transaction = transaction;
+    }
+
+    /** Steps begin only at the later {@code ApplicationReadyEvent}. */
+    @EventListener(ApplicationStartedEvent.class)
+    public void endAll() {
+        String sql = """
+                select id, parent_id, definition_id, cluster, is_outdated from run
+                where state = 'running' order by started_at""";
+        List<ActiveRun> active = jdbc.sql(sql).query(ActiveRun.class).list();
+        Map<String, String> causes = new HashMap<>();
+        active.forEach(run -> findCause(run, causes.keySet()).ifPresent(why -> causes.put(run.id(), why)));
+        try {
+            // all at once, or the clean-up of a series could abort its turn in the usual way
+            transaction.executeWithoutResult(status -> active.forEach(
+                    run -> Optional.ofNullable(causes.get(run.id())).ifPresent(why -> end(run, why))));
+        } catch (DuplicateKeyException | BadUserRequestException | OptimisticLockingException e) {
+            log.info("another engine is ending the outdated runs: {}", e.toString());
+        }
+    }
+
+    private Optional<String> findCause(ActiveRun run, Set<String> ended) {
+        if (run.isOutdated()) {
+            return Optional.of("This release cannot check the plan of the release that began the run.");
+        }
+        if (ended.contains(run.parentId())) {
+            return Optional.of("The upgrade has ended its series.");
+        }
+        return runbooks.findFaults(run.definitionId())
+                .filter(StoredFaults::isOutdated)
+                .map(faults -> "This release no longer supports something in its diagram; see Runbooks.");
+    }
+
+    private void end(ActiveRun run, String why) {
+        List<String> open = changes.findByCluster(run.cluster()).stream()
+                .map(OpenChange::text)
+                .toList();
+        String left = open.isEmpty() ? "" : " Still in effect: %s.".formatted(Naming.firstFew(open, 3));
+        String reason = Finding.abridged(why + " The hosts were left as they were." + left);
+        abort.abort(run.id(), new RecordedAbort(Starter.UPGRADE, reason));
+        transcript.note(run.id(), "The upgrade has ended the run. " + reason);
+        log.warn("The upgrade ends the run {} on {}. {}", run.id(), run.cluster(), reason);
+    }
+}
