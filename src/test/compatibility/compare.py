@@ -13,13 +13,9 @@ from server import started
 
 Answers = dict[str, set[str]]
 
-# The accepted differences from 1.3.0: a pattern of requests, and one of the facts that they have lost.
+# The accepted differences from 1.4.0: a pattern of requests, and one of the facts that they have lost.
 ACCEPTED = {
-    'these routes are new, and got 404': (r'GET (/api/v1/runs/\{run}/changes|/runs/\{run}/log\.txt) ', '.*'),
-    'Run again leads to the start form, instead of asking only for the reason':
-        (r'GET /runs/\{run}/again ', 'status 200|Content-Type: text/html.*'),
-    'a poll of a long change is no longer an entry without an exit code':
-        (r'GET .*/support-bundle\.json', r'\$\.commands\[]\.exit: NoneType')}
+    'a stored plan no longer marks its format': (r'GET /runs/\{run}/record\.json ', r'\$\.plan\.body\.listsEveryCommand: bool')}
 
 
 def answers(jar: str) -> Answers:

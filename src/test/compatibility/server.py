@@ -17,6 +17,12 @@ VARYING = re.compile(r"[0-9a-f]{8}(-?[0-9a-f]{4}){0,6}|nonce-[^']+|(?<=127\.0\.0
 TIME = re.compile(r'\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)')
 
 
+def sorted_query(header: str) -> str:
+    """The order of a redirect's parameters differs from start to start."""
+    path, mark, query = header.partition('?')
+    return path + mark + '&'.join(sorted(query.split('&')))
+
+
 def shape(value: Any, path: str) -> Iterator[str]:
     """Yields the type of each field, and how a time writes its zone."""
     moment = TIME.fullmatch(value) if isinstance(value, str) else None
@@ -56,7 +62,7 @@ class Server:
             content = b'' if 'event-stream' in kind else response.read()
         self.location = response.getheader('Location', '')
         facts = {f'status {response.status}'}
-        facts |= {f'{name}: ' + VARYING.sub('*', value) for name, value in response.getheaders() if name.lower() not in TRANSPORT}
+        facts |= {f'{name}: ' + VARYING.sub('*', sorted_query(value)) for name, value in response.getheaders() if name.lower() not in TRANSPORT}
         document = None
         with contextlib.suppress(ValueError):
             document = json.loads(content)

@@ -5,8 +5,8 @@ from pathlib import Path
 from harness import REPOSITORY, HarnessError, image, sandbox
 from harness.machine import attempt, execute
 
-VERSION = "1.3.0"
-COMMIT = "2db3f3829b08dd6562828ab9c58358344e4273eb"
+VERSION = "1.4.0"
+COMMIT = "bbfcd05229290c7d5c0c65d6bc2f9fa7afe58ea8"
 
 
 def package() -> Path:
