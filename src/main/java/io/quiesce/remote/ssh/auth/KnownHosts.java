@@ -1,20 +1,19 @@
 package io.quiesce.remote.ssh.auth;
 
-import io.quiesce.core.basics.Wildcards;
+import com.hierynomus.sshj.transport.verification.KnownHostMatchers;
+import com.hierynomus.sshj.transport.verification.KnownHostMatchers.HostMatcher;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import net.schmizz.sshj.common.SSHException;
 
 /**
  * The trusted host keys of {@code known_hosts} files. Immutable and thread-safe.
@@ -56,16 +55,22 @@ final class KnownHosts {
 
     private record HostKeyLine(HostKey key, int line, Marker marker) {}
 
-    private record Hashed(byte[] salt, byte[] hash, HostKeyLine entry) {}
+    private record HostsLine(HostMatcher hosts, HostKeyLine entry) {
 
-    private record Patterns(List<String> names, HostKeyLine entry) {}
+        /** The matcher of a hashed name is not thread-safe. */
+        synchronized boolean matches(String name) {
+            try {
+                return hosts.match(name);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
 
     private static final List<String> CERTIFIED_TYPES =
             List.of("ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-rsa");
 
-    private final Map<String, List<HostKeyLine>> byName = new HashMap<>();
-    private final List<Hashed> hashed = new ArrayList<>();
-    private final List<Patterns> patterns = new ArrayList<>();
+    private final List<HostsLine> lines = new ArrayList<>();
     private final List<UnreadableKeyLine> faults = new ArrayList<>();
     // cached per host, because trying every salt of a large file takes tens of milliseconds
     private final Map<String, List<HostKeyLine>> entriesByHost = new ConcurrentHashMap<>();
@@ -90,12 +95,7 @@ final class KnownHosts {
     /** Merges several files. Each line keeps its number. */
     static KnownHosts of(List<KnownHosts> files) {
         KnownHosts all = new KnownHosts();
-        for (KnownHosts file : files) {
-            file.byName.forEach((name, lines) ->
-                    all.byName.computeIfAbsent(name, any -> new ArrayList<>()).addAll(lines));
-            all.hashed.addAll(file.hashed);
-            all.patterns.addAll(file.patterns);
-        }
+        files.forEach(file -> all.lines.addAll(file.lines));
         return all;
     }
 
@@ -190,16 +190,10 @@ final class KnownHosts {
     }
 
     private List<HostKeyLine> search(String name) {
-        List<HostKeyLine> entries = new ArrayList<>(byName.getOrDefault(name, List.of()));
-        hashed.stream()
-                .filter(h -> MessageDigest.isEqual(h.hash(), hmac(h.salt(), name)))
-                .map(Hashed::entry)
-                .forEach(entries::add);
-        patterns.stream()
-                .filter(p -> Wildcards.match(p.names(), name))
-                .map(Patterns::entry)
-                .forEach(entries::add);
-        return List.copyOf(entries);
+        return lines.stream()
+                .filter(line -> line.matches(name))
+                .map(HostsLine::entry)
+                .toList();
     }
 
     private void add(String line, int number) {
@@ -210,11 +204,7 @@ final class KnownHosts {
         }
         HostKey key = key(fields.get(1), fields.get(2));
         HostKeyLine entry = new HostKeyLine(marker == Marker.REVOKED ? plain(key) : key, number, marker);
-        if (fields.get(0).startsWith("|")) {
-            addHashed(fields.get(0), entry);
-        } else {
-            addNames(fields.get(0).toLowerCase(Locale.ROOT).split(","), entry);
-        }
+        lines.add(new HostsLine(matcher(fields.get(0)), entry));
     }
 
     private static HostKey key(String type, String base64) {
@@ -242,22 +232,22 @@ final class KnownHosts {
                 certificate.plain().blob());
     }
 
-    private void addHashed(String field, HostKeyLine entry) {
-        String[] parts = field.split("\\|", -1);
-        if (parts.length != 4 || !parts[1].equals("1")) {
-            throw new IllegalArgumentException("the hashed host is not of the form |1|salt|hash");
-        }
-        hashed.add(new Hashed(decoded("salt", parts[2]), decoded("hash", parts[3]), entry));
-    }
-
-    private void addNames(String[] names, HostKeyLine entry) {
-        if (Arrays.stream(names).noneMatch(n -> n.startsWith("!") || n.contains("*") || n.contains("?"))) {
-            for (String name : names) {
-                byName.computeIfAbsent(name, n -> new ArrayList<>()).add(entry);
+    private static HostMatcher matcher(String hosts) {
+        boolean isHashed = hosts.startsWith("|");
+        if (isHashed) {
+            // sshj would notice this only when it compares a name
+            String[] parts = hosts.split("\\|", -1);
+            if (parts.length != 4 || !parts[1].equals("1")) {
+                throw new IllegalArgumentException("the hashed host is not of the form |1|salt|hash");
             }
-            return;
+            decoded("salt", parts[2]);
+            decoded("hash", parts[3]);
         }
-        patterns.add(new Patterns(List.of(names), entry));
+        try {
+            return KnownHostMatchers.createMatcher(isHashed ? hosts : hosts.toLowerCase(Locale.ROOT));
+        } catch (SSHException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     private static byte[] decoded(String what, String base64) {
@@ -270,15 +260,5 @@ final class KnownHosts {
             throw new IllegalArgumentException("the %s is not base64".formatted(what), e);
         }
         throw new IllegalArgumentException("the %s is empty".formatted(what));
-    }
-
-    private static byte[] hmac(byte[] salt, String name) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA1");
-            mac.init(new SecretKeySpec(salt, "HmacSHA1"));
-            return mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA1", e);
-        }
     }
 }
