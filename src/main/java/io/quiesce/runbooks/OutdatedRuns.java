@@ -1,9 +1,7 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.core.basics.Starter;
-import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
-import io.quiesce.core.facts.OpenChange;
 import io.quiesce.record.transcript.RecordedAbort;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.changes.OpenChanges;
@@ -82,24 +80,22 @@ public final class OutdatedRuns {
 
     private Optional<String> findCause(ActiveRun run, Set<String> ended) {
         if (run.isOutdated()) {
-            return Optional.of("This release cannot check the plan of the release that began the run.");
+            return Optional.of("its plan is too old for this release");
         }
         if (ended.contains(run.parentId())) {
-            return Optional.of("The upgrade has ended its series.");
+            return Optional.of("its series cannot go on");
         }
         return runbooks.findFaults(run.definitionId())
                 .filter(StoredFaults::isOutdated)
-                .map(faults -> "This release no longer supports something in its diagram; see Runbooks.");
+                .map(faults -> "its diagram breaks the rule outdated-form");
     }
 
     private void end(ActiveRun run, String why) {
-        List<String> open = changes.findByCluster(run.cluster()).stream()
-                .map(OpenChange::text)
-                .toList();
-        String left = open.isEmpty() ? "" : " Still in effect: %s.".formatted(Naming.firstFew(open, 3));
-        String reason = Finding.abridged(why + " The hosts were left as they were." + left);
+        int open = changes.findByCluster(run.cluster()).size();
+        String reason =
+                open == 0 ? why : "%s, and %s had yet to be undone".formatted(why, Naming.counted(open, "change"));
         abort.abort(run.id(), new RecordedAbort(Starter.UPGRADE, reason));
-        transcript.note(run.id(), "The upgrade has ended the run. " + reason);
-        log.warn("The upgrade ends the run {} on {}. {}", run.id(), run.cluster(), reason);
+        transcript.note(run.id(), "The upgrade has ended the run without touching the hosts: %s.".formatted(reason));
+        log.warn("The upgrade ends the run {} on {}: {}", run.id(), run.cluster(), reason);
     }
 }

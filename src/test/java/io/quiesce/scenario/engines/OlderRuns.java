@@ -53,7 +53,7 @@ abstract class OlderRuns {
     void aLeaveInItsDrainNamesWhatItStoppedAndOffersTheRejoin() {
         LabHosts hosts = upgrade.hosts(Upgrade.VX);
         Run leave = upgrade.earlierRun(Upgrade.VX + "/vx-3");
-        assertThat(leave.ending()).contains("Still in effect", "oradb");
+        assertThat(leave.ending()).contains("changes had yet to be undone");
         int startsBefore = hosts.effects("group online").size();
 
         await().atMost(Run.PATIENCE)

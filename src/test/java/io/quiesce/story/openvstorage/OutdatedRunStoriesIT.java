@@ -60,7 +60,8 @@ class OutdatedRunStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
         upgrade(down);
 
         down.endsAt(RunRow.ABORTED);
-        assertThat(down.ending()).startsWith("Aborted by the upgrade").contains("Still in effect", "web01");
+        assertThat(down.ending()).startsWith("Aborted by the upgrade").contains("had yet to be undone");
+        assertThat(down.notes()).anyMatch(note -> note.startsWith("Still in effect") && note.contains("web01"));
         assertThat(hosts.off()).isEmpty();
         hosts.fix("ovs-m2", Fault.FROZEN_FLUSH);
         down.until(
@@ -110,7 +111,7 @@ class OutdatedRunStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
         assertThat(series.column("select ending from run where parent_id = ? and kind = 'MAINTENANCE'"))
                 .singleElement()
                 .asString()
-                .contains("The upgrade has ended its series");
+                .contains("its series cannot go on");
     }
 
     @Test
@@ -135,7 +136,7 @@ class OutdatedRunStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
             outdated.endAll();
 
             run.until("its clean-up", () -> !run.isLocked());
-            assertThat(run.ending()).contains("no longer supports");
+            assertThat(run.ending()).contains("outdated-form");
         } finally {
             runbooks.removeAll();
         }
