@@ -3,7 +3,7 @@ import json
 import unittest
 from unittest import mock
 
-from bed import Bed, cluster, names, record, script, text
+from bed import Bed, cluster, names, script, text
 from test_may_stop import ask, only_pg, without_cephfs
 
 OK, WARNING, CRITICAL, UNKNOWN = range(4)

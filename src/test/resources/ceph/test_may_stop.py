@@ -140,7 +140,7 @@ class OwnDrain(unittest.TestCase):
             self.assertEqual(self.reported(bed, "slate"), ["MON_CLOCK_SKEW", "OSD_NEARFULL"])
 
     def test_the_record_remembers_an_mds_for_as_long_as_its_host(self) -> None:
-        bed, record = self.drained("slate", 2), script("record")
+        bed = self.drained("slate", 2)
 
         again = script("set-host-noout").decide(bed, ["slate", "gravel"])
 
