@@ -1,8 +1,8 @@
 package io.quiesce.access;
 
 import io.quiesce.inventory.ClusterRight;
-import io.quiesce.run.approval.ApprovalRules;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ApprovalRules;
+import io.quiesce.run.lock.ClusterRules;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.List;

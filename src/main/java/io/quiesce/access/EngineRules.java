@@ -2,7 +2,7 @@ package io.quiesce.access;
 
 import io.quiesce.core.basics.Administrators;
 import io.quiesce.record.audit.AuditLog;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.quiesce.core.basics.Starter;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.RecordedAbort;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.runbooks.release.StoredFaults;
 import io.quiesce.runbooks.release.StoredRunbooks;
 import java.util.HashMap;

@@ -5,7 +5,6 @@ import io.quiesce.core.database.EngineViews;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
-import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.RuntimeService;
 import org.slf4j.Logger;

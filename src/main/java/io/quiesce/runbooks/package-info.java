@@ -1,5 +1,6 @@
 /**
- * Deploys runbooks to the engine, and adds the behaviour that every diagram has without drawing it.
+ * Deploys runbooks to the engine, and adds the behaviour that every diagram has without drawing it. It also starts and
+ * ends the runs that hold no cluster lock: plan-only runs and status runs.
  *
  * <p>The package does the same for every diagram, so it knows no step. {@link RunbookParseListener} lists what it adds
  * to a diagram.

@@ -3,10 +3,10 @@ package io.quiesce.access;
 import static io.quiesce.access.WithDecideRunbook.PAGES_API;
 import static io.quiesce.access.WithDecideRunbook.REST;
 import static io.quiesce.access.WithDecideRunbook.assertStatus;
-import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
+import static io.quiesce.access.directory.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.access.ldap.TestDirectory;
+import io.quiesce.access.directory.TestDirectory;
 import io.quiesce.core.api.Routes;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.support.Part;

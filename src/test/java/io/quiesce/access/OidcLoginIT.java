@@ -1,11 +1,11 @@
 package io.quiesce.access;
 
 import static io.quiesce.access.WithDecideRunbook.assertStatus;
-import static io.quiesce.access.oidc.MockProvider.DISCOVERY;
-import static io.quiesce.access.oidc.MockProvider.parameter;
+import static io.quiesce.access.directory.MockProvider.DISCOVERY;
+import static io.quiesce.access.directory.MockProvider.parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.access.oidc.MockProvider;
+import io.quiesce.access.directory.MockProvider;
 import io.quiesce.core.api.Routes;
 import io.quiesce.record.audit.AuditEntry;
 import io.quiesce.record.audit.AuditInMemory;

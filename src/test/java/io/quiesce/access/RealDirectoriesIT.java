@@ -1,16 +1,16 @@
 package io.quiesce.access;
 
 import static io.quiesce.access.WithDecideRunbook.assertStatus;
-import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
+import static io.quiesce.access.directory.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.unboundid.ldap.sdk.DeleteRequest;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
 import com.unboundid.ldap.sdk.controls.ManageDsaITRequestControl;
-import io.quiesce.access.ldap.Slapd;
-import io.quiesce.access.oidc.Keycloak;
-import io.quiesce.access.oidc.MockProvider;
+import io.quiesce.access.directory.Slapd;
+import io.quiesce.access.directory.Keycloak;
+import io.quiesce.access.directory.MockProvider;
 import io.quiesce.core.api.Routes;
 import io.quiesce.support.Part;
 import java.net.URI;

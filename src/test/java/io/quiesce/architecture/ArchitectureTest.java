@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.quiesce.core.command.Command;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.support.ProductClasses;
 import java.io.IOException;
 import java.nio.file.Files;

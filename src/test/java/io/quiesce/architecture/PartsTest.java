@@ -93,7 +93,7 @@ class PartsTest {
                 .filteredOn(name -> name.endsWith("IT"))
                 .contains(OneShutdownIT.class.getName())
                 .allMatch(name -> name.matches(
-                        "io.quiesce.(access|run.approval|story.process)[.].*|.*[.](OneShutdownIT|JarContentsIT)"));
+                        "io.quiesce.(access|run.lock|story.process)[.].*|.*[.](OneShutdownIT|JarContentsIT)"));
     }
 
     @Test

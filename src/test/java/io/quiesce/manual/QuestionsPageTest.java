@@ -2,7 +2,7 @@ package io.quiesce.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.runbooks.questions.QuestionHelp;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.sandbox.ProductParser;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,9 +5,9 @@ import static org.camunda.bpm.model.bpmn.impl.BpmnModelConstants.CAMUNDA_NS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.run.catalogue.StepCatalogue;
-import io.quiesce.run.catalogue.StepDescription;
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepCatalogue;
+import io.quiesce.run.step.StepDescription;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.step.Failure;
 import java.io.IOException;
 import java.io.InputStream;

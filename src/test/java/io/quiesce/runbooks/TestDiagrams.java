@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.rules.DeploymentRules;
 import io.quiesce.runbooks.rules.RunbookRules;
 import io.quiesce.runbooks.rules.model.Originals;

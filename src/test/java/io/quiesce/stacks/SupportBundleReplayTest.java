@@ -8,7 +8,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.UnreadableOutputException;
 import io.quiesce.record.mask.MaskedNames;
 import io.quiesce.record.mask.NamePatterns;
-import io.quiesce.stacks.openvstorage.report.OpenVStorageNames;
+import io.quiesce.stacks.openvstorage.health.OpenVStorageNames;
 import io.quiesce.stacks.vxvm.steps.VxvmNamesForMask;
 import java.io.IOException;
 import java.nio.file.Files;

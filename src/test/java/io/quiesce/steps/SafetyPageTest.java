@@ -2,8 +2,8 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.catalogue.StepCatalogue;
-import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.step.StepCatalogue;
+import io.quiesce.run.step.StepDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

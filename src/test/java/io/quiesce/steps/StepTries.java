@@ -9,7 +9,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.TranscriptsInMemory;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.lock.PlansInMemory;

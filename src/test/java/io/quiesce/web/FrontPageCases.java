@@ -6,7 +6,7 @@ import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.support.Part;
 import io.quiesce.web.overview.Overview;
-import io.quiesce.web.search.ClusterHistory;
+import io.quiesce.web.history.ClusterHistory;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -1,5 +1,9 @@
 /**
- * Directory accounts: people whom LDAP or OpenID Connect vouches for, mirrored as users of the engine.
+ * Single sign-on: people whom LDAP or OpenID Connect vouches for, mirrored as users of the engine and confirmed
+ * periodically.
+ *
+ * <p>Spring Security speaks OpenID Connect and validates the tokens. Its login filters are not used: they need the
+ * provider at the start, and keep a session of their own.
  *
  * <ul>
  *   <li>The engine's memberships hold what the directory said last. They stay while it is down, so an approval in

@@ -2,8 +2,8 @@ package io.quiesce.access.http;
 
 import io.quiesce.access.directory.LoginEvents;
 import io.quiesce.access.directory.NotAdmittedException;
-import io.quiesce.access.oidc.OidcException;
-import io.quiesce.access.oidc.OidcLogin;
+import io.quiesce.access.directory.OidcException;
+import io.quiesce.access.directory.OidcLogin;
 import io.quiesce.core.refusal.RequestRefused;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -1,6 +1,6 @@
 package io.quiesce.app.start;
 
-import io.quiesce.run.execution.engines.NameLost;
+import io.quiesce.run.execution.NameLost;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;

@@ -16,7 +16,7 @@ import io.quiesce.remote.secrets.SecretRunner;
 import io.quiesce.remote.ssh.SshCommandRunner;
 import io.quiesce.remote.ssh.SshSettings;
 import io.quiesce.run.execution.RunnerChain;
-import io.quiesce.run.execution.engines.Presence;
+import io.quiesce.run.execution.Presence;
 import io.quiesce.run.gate.CommandGate;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;

@@ -5,7 +5,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import java.util.Objects;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.slf4j.Logger;

@@ -1,13 +1,13 @@
 package io.quiesce.app.start;
 
 import io.quiesce.access.directory.InvalidSsoSettingException;
-import io.quiesce.automation.notifications.channels.NotificationSettingsException;
+import io.quiesce.automation.notifications.NotificationSettingsException;
 import io.quiesce.core.database.NotALabDatabaseException;
 import io.quiesce.core.database.UnusableDatabaseException;
 import io.quiesce.inventory.yaml.InvalidInventoryException;
 import io.quiesce.lab.state.LabException;
-import io.quiesce.run.execution.engines.EngineNameTakenException;
-import io.quiesce.run.execution.engines.SharedSessionsException;
+import io.quiesce.run.execution.EngineNameTakenException;
+import io.quiesce.run.execution.SharedSessionsException;
 import io.quiesce.runbooks.folder.UnusableFolderException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

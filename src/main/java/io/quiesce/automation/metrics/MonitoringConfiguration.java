@@ -1,10 +1,10 @@
 package io.quiesce.automation.metrics;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.quiesce.automation.schedule.Readinesses;
+import io.quiesce.automation.status.Readinesses;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.execution.engines.Presence;
+import io.quiesce.run.execution.Presence;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.runbooks.deploy.FolderRefusals;
 import java.time.Clock;

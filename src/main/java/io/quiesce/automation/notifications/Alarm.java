@@ -1,14 +1,6 @@
 package io.quiesce.automation.notifications;
 
 import io.quiesce.automation.notifications.AlarmRows.OpenAlarm;
-import io.quiesce.automation.notifications.channels.HomeAddress;
-import io.quiesce.automation.notifications.channels.NotificationSettings;
-import io.quiesce.automation.notifications.channels.Receivers;
-import io.quiesce.automation.notifications.channels.WebhookForm;
-import io.quiesce.automation.notifications.message.Notification;
-import io.quiesce.automation.notifications.message.NotificationChannel;
-import io.quiesce.automation.notifications.message.NotificationKind;
-import io.quiesce.automation.notifications.message.NotificationStage;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,12 +1,9 @@
 package io.quiesce.automation.notifications;
 
 import io.quiesce.automation.notifications.NotificationRows.QueuedNotification;
-import io.quiesce.automation.notifications.channels.NotificationSettings;
-import io.quiesce.automation.notifications.channels.Receivers;
-import io.quiesce.automation.notifications.channels.Webhook;
 import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.database.DatabaseTrouble;
-import io.quiesce.run.execution.engines.WorkSettings;
+import io.quiesce.run.execution.WorkSettings;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,8 @@
 package io.quiesce.automation.notifications;
 
 import io.quiesce.automation.notifications.NotificationRows.QueuedNotification;
-import io.quiesce.automation.notifications.channels.DeliveryFailedException;
-import io.quiesce.automation.notifications.channels.NotificationSender;
-import io.quiesce.automation.notifications.channels.NotificationSettings;
-import io.quiesce.automation.notifications.channels.Receipt;
-import io.quiesce.automation.notifications.message.NotificationText;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.execution.engines.WorkSettings;
+import io.quiesce.run.execution.WorkSettings;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

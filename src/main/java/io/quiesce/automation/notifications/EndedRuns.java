@@ -1,6 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.channels.NotificationSettings;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;

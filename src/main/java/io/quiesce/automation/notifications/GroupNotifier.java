@@ -1,12 +1,8 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.channels.HomeAddress;
-import io.quiesce.automation.notifications.channels.Receivers;
-import io.quiesce.automation.notifications.message.Notification;
-import io.quiesce.automation.notifications.message.NotificationKind;
 import io.quiesce.core.basics.Notifier;
 import io.quiesce.inventory.ClusterRight;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;

@@ -2,16 +2,8 @@ package io.quiesce.automation.notifications;
 
 import io.quiesce.automation.notifications.NotificationThreadRows.StuckCause;
 import io.quiesce.automation.notifications.NotificationThreadRows.UnansweredTask;
-import io.quiesce.automation.notifications.channels.HomeAddress;
-import io.quiesce.automation.notifications.channels.Receivers;
-import io.quiesce.automation.notifications.message.Notification;
-import io.quiesce.automation.notifications.message.NotificationKind;
-import io.quiesce.automation.notifications.message.NotificationQuestion;
-import io.quiesce.automation.notifications.message.NotificationStage;
-import io.quiesce.automation.notifications.message.RunWording;
-import io.quiesce.automation.notifications.message.RunWordings;
 import io.quiesce.inventory.ClusterRight;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.message.Notification;
-import io.quiesce.automation.notifications.message.NotificationChannel;
-import io.quiesce.automation.notifications.message.NotificationRoute;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.database.SqlClient;
 import java.sql.ResultSet;

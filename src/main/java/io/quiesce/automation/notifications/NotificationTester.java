@@ -1,14 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.channels.DeliveryFailedException;
-import io.quiesce.automation.notifications.channels.HomeAddress;
-import io.quiesce.automation.notifications.channels.NotificationSender;
-import io.quiesce.automation.notifications.channels.NotificationSettings;
-import io.quiesce.automation.notifications.channels.Receipt;
-import io.quiesce.automation.notifications.channels.Receivers;
-import io.quiesce.automation.notifications.message.Notification;
-import io.quiesce.automation.notifications.message.NotificationKind;
-import io.quiesce.automation.notifications.message.NotificationRoute;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;

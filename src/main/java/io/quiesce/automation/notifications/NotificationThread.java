@@ -1,6 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.message.NotificationKind;
 import java.time.Instant;
 
 /**

@@ -1,6 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.message.NotificationKind;
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.database.SqlClient;
 import java.time.Instant;

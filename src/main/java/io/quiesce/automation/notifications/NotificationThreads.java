@@ -1,8 +1,6 @@
 package io.quiesce.automation.notifications;
 
 import io.quiesce.automation.notifications.NotificationComposer.AddressedNotification;
-import io.quiesce.automation.notifications.channels.NotificationSettings;
-import io.quiesce.automation.notifications.message.NotificationKind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.channels.Receivers;
-import io.quiesce.automation.notifications.message.Notification;
-import io.quiesce.automation.notifications.message.NotificationChannel;
-import io.quiesce.automation.notifications.message.NotificationRoute;
-import io.quiesce.automation.notifications.message.NotificationText;
 import io.quiesce.record.transcript.Transcript;
 import java.time.Instant;
 import java.util.Collection;

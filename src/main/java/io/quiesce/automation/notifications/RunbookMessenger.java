@@ -1,11 +1,5 @@
 package io.quiesce.automation.notifications;
 
-import io.quiesce.automation.notifications.channels.HomeAddress;
-import io.quiesce.automation.notifications.message.Notification;
-import io.quiesce.automation.notifications.message.NotificationKind;
-import io.quiesce.automation.notifications.message.NotificationStage;
-import io.quiesce.automation.notifications.message.RunWording;
-import io.quiesce.automation.notifications.message.RunWordings;
 import io.quiesce.run.step.Messenger;
 import io.quiesce.run.step.RunbookMessage;
 import java.time.Clock;

@@ -1,7 +1,8 @@
 /**
- * Tells people by mail and by webhook that a run needs them, is stuck, or has ended.
+ * Tells people by mail and by webhook that a run needs them, is stuck, or has ended. It words each notification,
+ * decides who gets it, and sends it.
  *
- * <p>It gets the names of runs through {@link io.quiesce.automation.notifications.message.RunWordings}, so that
+ * <p>It gets the names of runs through {@link io.quiesce.automation.notifications.RunWordings}, so that
  * notifications and pages use the same words.
  *
  * <ul>

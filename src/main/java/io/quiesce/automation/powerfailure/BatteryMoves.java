@@ -7,7 +7,7 @@ import io.quiesce.automation.powerfailure.Situation.Question;
 import io.quiesce.automation.powerfailure.Situation.Topic;
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.series.SeriesControl;

@@ -2,7 +2,7 @@ package io.quiesce.automation.powerfailure;
 
 import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.ClusterRight;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.questions.StandingApproval.Grant;
 import java.util.ArrayList;

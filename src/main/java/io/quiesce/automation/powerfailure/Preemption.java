@@ -10,7 +10,7 @@ import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;

@@ -1,9 +1,9 @@
 package io.quiesce.automation.silences;
 
-import io.quiesce.automation.notifications.channels.DeliveryFailedException;
-import io.quiesce.automation.notifications.channels.HomeAddress;
-import io.quiesce.automation.notifications.channels.JsonServer;
-import io.quiesce.automation.notifications.channels.NotificationSettingsException;
+import io.quiesce.automation.notifications.DeliveryFailedException;
+import io.quiesce.automation.notifications.HomeAddress;
+import io.quiesce.automation.notifications.JsonServer;
+import io.quiesce.automation.notifications.NotificationSettingsException;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.basics.Starter;

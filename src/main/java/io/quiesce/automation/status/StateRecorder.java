@@ -8,10 +8,10 @@ import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLockListener;
 import io.quiesce.run.lock.ReadOnlyRun;
-import io.quiesce.runbooks.readonly.ReadOnlyRunEndListener;
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.steps.clusterstate.AbsentHosts;
-import io.quiesce.steps.clusterstate.RebootCensus;
+import io.quiesce.runbooks.ReadOnlyRunEndListener;
+import io.quiesce.runbooks.ReadOnlyStarts;
+import io.quiesce.steps.finalcheck.AbsentHosts;
+import io.quiesce.steps.finalcheck.RebootCensus;
 import java.util.List;
 import org.springframework.stereotype.Component;
 

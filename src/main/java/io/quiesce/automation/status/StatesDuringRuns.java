@@ -4,7 +4,7 @@ import io.quiesce.core.basics.Starter;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;

@@ -13,7 +13,7 @@ import io.quiesce.inventory.Stack;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.ReadOnlyStarts;
 import java.time.Clock;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 /**
- * The state of each cluster: starts a stack's status runbook after each run and on request, and stores its results. It
- * knows no stack and changes no host.
+ * The state and the readiness of each cluster. It starts status runs and plan-only runs after each run, on request and
+ * on the inventory's schedule, and stores their results. It knows no stack and changes no host.
  */
 @NullMarked
 package io.quiesce.automation.status;

@@ -1,6 +1,6 @@
 /**
- * The evidence of a run: commands with their output, samples, decisions, notes, bug reports and the path taken.
- * Append-only.
+ * The evidence of a run: commands with their output, samples, what people decided, notes, bug reports and the path
+ * taken. Append-only.
  *
  * <ul>
  *   <li>The engine commits a transcript line before it sends the command. So no host gets a command while the database

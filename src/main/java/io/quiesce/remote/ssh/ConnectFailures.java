@@ -3,8 +3,6 @@ package io.quiesce.remote.ssh;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.inventory.SshOptions.AlgorithmKind;
-import io.quiesce.remote.ssh.auth.HostKeyCheck;
-import io.quiesce.remote.ssh.auth.LoginRefusedException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;

@@ -2,12 +2,6 @@ package io.quiesce.remote.ssh;
 
 import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.inventory.SshOptions.AlgorithmKind;
-import io.quiesce.remote.ssh.auth.HostKeyCheck;
-import io.quiesce.remote.ssh.auth.HostKeyScan;
-import io.quiesce.remote.ssh.auth.KeyOffers;
-import io.quiesce.remote.ssh.auth.Keyring;
-import io.quiesce.remote.ssh.auth.KnownHostsFiles;
-import io.quiesce.remote.ssh.auth.LoginRefusedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;

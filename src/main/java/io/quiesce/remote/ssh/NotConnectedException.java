@@ -2,7 +2,6 @@ package io.quiesce.remote.ssh;
 
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
-import io.quiesce.remote.ssh.auth.HostKeyScan;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;

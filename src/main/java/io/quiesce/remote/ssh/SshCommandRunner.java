@@ -12,8 +12,6 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.remote.ssh.auth.HostKeyScan;
-import io.quiesce.remote.ssh.auth.KeyFault;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

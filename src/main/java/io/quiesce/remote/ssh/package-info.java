@@ -1,6 +1,8 @@
 /**
- * Runs commands on hosts over SSH: sessions, host keys, read-only commands attached to their connection, and detached
- * jobs.
+ * Runs commands on hosts over SSH: sessions, host keys and logins, read-only commands attached to their connection,
+ * and detached jobs.
+ *
+ * <p>No message or log line holds a private key or a passphrase.
  *
  * <p>It must not know Camunda, the
  * database or the web. Only {@code app.start} may know this package: other callers could send a command without a line in

@@ -1,9 +1,6 @@
 package io.quiesce.run.execution;
 
 import io.quiesce.run.execution.WorkRows.WorkRound;
-import io.quiesce.run.execution.engines.JobLocks;
-import io.quiesce.run.execution.engines.Presence;
-import io.quiesce.run.execution.engines.WorkSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

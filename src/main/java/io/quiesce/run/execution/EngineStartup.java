@@ -1,9 +1,6 @@
 package io.quiesce.run.execution;
 
 import io.quiesce.run.execution.ScheduledTasks.Chore;
-import io.quiesce.run.execution.engines.NameLost;
-import io.quiesce.run.execution.engines.Presence;
-import io.quiesce.run.execution.engines.WorkSettings;
 import java.time.Duration;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEventPublisher;

@@ -2,7 +2,6 @@ package io.quiesce.run.execution;
 
 import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.database.DatabaseTrouble;
-import io.quiesce.run.execution.engines.JobLocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.quiesce.run.execution;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.run.changes.ChangeProperties;
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.step.Failure;
 import java.util.Map;
 import java.util.Objects;

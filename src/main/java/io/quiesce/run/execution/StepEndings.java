@@ -6,7 +6,6 @@ import io.quiesce.core.database.TransientErrors;
 import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.execution.engines.WorkSettings;
 import io.quiesce.run.step.Outcome;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.quiesce.run.execution;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.database.SqlClient;
-import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.run.step.Failure;
 import java.time.Instant;
 import java.util.Optional;

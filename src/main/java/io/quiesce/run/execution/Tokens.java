@@ -3,7 +3,6 @@ package io.quiesce.run.execution;
 import io.quiesce.core.basics.SecretMask;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.database.TransientErrors;
-import io.quiesce.run.execution.engines.WorkSettings;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,6 +1,6 @@
 package io.quiesce.run.execution;
 
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,6 @@
 package io.quiesce.run.execution;
 
 import io.quiesce.core.database.EngineViews;
-import io.quiesce.run.execution.engines.JobLocks;
-import io.quiesce.run.execution.engines.WorkSettings;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Duration;

@@ -5,8 +5,6 @@ import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.database.RecordMapper;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlClient.BoundStatement;
-import io.quiesce.run.execution.engines.EngineRows;
-import io.quiesce.run.execution.engines.Presence;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

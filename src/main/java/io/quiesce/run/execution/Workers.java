@@ -4,7 +4,6 @@ import io.quiesce.core.basics.DaemonThreads;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.run.execution.ScheduledTasks.Chore;
-import io.quiesce.run.execution.engines.WorkSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 /**
- * Steps in flight. A service task that talks to hosts is a wait state of Camunda, and its work is a row in a table.
+ * Steps in flight, and the engines that share them. A service task that talks to hosts is a wait state of Camunda, and
+ * its work is a row in a table.
+ *
+ * <p>Each engine has a name and a heartbeat, and stores its times in UTC.
  *
  * <p>The row is written in Camunda's own transaction. A thread of this package does the work outside of any
  * transaction, and keeps the outcome in the row. Another transaction moves the token.

@@ -1,5 +1,6 @@
 /**
- * One run per cluster: which run may do maintenance on a cluster, and what exactly this run may do.
+ * One run per cluster: which run may do maintenance on a cluster, and what exactly this run may do. The approval rules
+ * and the holds of clusters are here too.
  *
  * <p>Steps take the cluster, the nodes and the plan from here, never from process variables. Everybody who may complete
  * a task can write those variables.

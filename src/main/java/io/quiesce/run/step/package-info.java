@@ -1,4 +1,8 @@
-/** What a step sees of the engine: its interface, its context, its outcome and its description. */
+/**
+ * What a step sees of the engine: its interface, its context, its outcome, and the open changes that it leaves or
+ * clears. The catalogue of the steps' descriptions is here too; the deployment rules and the element templates are
+ * built on it.
+ */
 @NullMarked
 package io.quiesce.run.step;
 

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.database.EngineViews;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.RunbookFiles;

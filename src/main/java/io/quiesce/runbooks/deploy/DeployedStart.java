@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;

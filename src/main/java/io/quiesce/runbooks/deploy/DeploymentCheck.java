@@ -14,7 +14,7 @@ import io.quiesce.runbooks.folder.ScriptStack;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.refusals.DeploymentRefusedException;
 import io.quiesce.runbooks.rules.DeploymentRules;
-import io.quiesce.runbooks.rules.checks.LimitRules;
+import io.quiesce.runbooks.rules.LimitRules;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
 import io.quiesce.runbooks.rules.model.Violation;

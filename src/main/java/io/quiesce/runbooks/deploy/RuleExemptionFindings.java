@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.runbooks.rules.checks.RuleExemption;
+import io.quiesce.runbooks.rules.RuleExemption;
 import io.quiesce.runbooks.rules.model.Submission;
 import java.util.List;
 import java.util.Map;

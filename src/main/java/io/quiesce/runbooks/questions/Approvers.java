@@ -3,7 +3,7 @@ package io.quiesce.runbooks.questions;
 import io.quiesce.core.basics.Administrators;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import java.util.List;
 import java.util.Optional;

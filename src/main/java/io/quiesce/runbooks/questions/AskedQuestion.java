@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;

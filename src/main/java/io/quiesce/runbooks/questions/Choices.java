@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.questions;
 
-import static io.quiesce.record.transcript.decisions.Question.APPROVE_PLAN;
-import static io.quiesce.record.transcript.decisions.Question.CONFIRM_FORCE;
-import static io.quiesce.record.transcript.decisions.Question.RESOLVE_FAILURE;
+import static io.quiesce.record.transcript.Question.APPROVE_PLAN;
+import static io.quiesce.record.transcript.Question.CONFIRM_FORCE;
+import static io.quiesce.record.transcript.Question.RESOLVE_FAILURE;
 import static io.quiesce.runbooks.questions.TaskVariableOverrides.FORCE;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,14 +13,14 @@ import io.quiesce.core.basics.ServiceAccounts;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.decisions.Answer;
-import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
-import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.record.transcript.decisions.ForceToConfirm;
-import io.quiesce.record.transcript.decisions.ForcefulDecision;
-import io.quiesce.record.transcript.decisions.Question;
-import io.quiesce.run.catalogue.StepCatalogue;
-import io.quiesce.run.catalogue.StepVariables;
+import io.quiesce.record.transcript.Answer;
+import io.quiesce.record.transcript.Answer.AnsweredTask;
+import io.quiesce.record.transcript.DecisionScope;
+import io.quiesce.record.transcript.ForceToConfirm;
+import io.quiesce.record.transcript.ForcefulDecision;
+import io.quiesce.record.transcript.Question;
+import io.quiesce.run.step.StepCatalogue;
+import io.quiesce.run.step.StepVariables;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.execution.Work;

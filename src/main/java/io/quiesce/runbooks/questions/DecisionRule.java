@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.questions;
 
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.DecisionScope;
+import io.quiesce.record.transcript.Question;
 import java.util.Optional;
 
 /** Adds checks to one user task, beyond its choices, and applies the effects of an accepted answer. */

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.PlanViews;

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import static java.util.Map.entry;
 
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import java.util.Map;
 
 /** Finds the section of the manual that explains a question. Pure. */

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.questions;
 
 import io.quiesce.core.basics.SamePerson;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.run.lock.ClusterLocks;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.core.basics.Json;
-import io.quiesce.run.catalogue.StepVariables;
+import io.quiesce.run.step.StepVariables;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.runbooks.forms.Form;
 import io.quiesce.runbooks.forms.TaskForm;

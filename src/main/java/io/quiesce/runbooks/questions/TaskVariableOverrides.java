@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.record.transcript.decisions.ForceToConfirm;
-import io.quiesce.record.transcript.decisions.ForcefulDecision;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.ForceToConfirm;
+import io.quiesce.record.transcript.ForcefulDecision;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import java.util.Collection;

@@ -1,4 +1,7 @@
-/** What a user task asks, who may answer it, and whether an answer is valid. It records the decision. */
+/**
+ * What a user task asks, who may answer it, and whether an answer is valid. It claims and completes tasks for our
+ * pages and for Tasklist alike, and records the decision.
+ */
 @NullMarked
 package io.quiesce.runbooks.questions;
 

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.release;
 
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.gate.RunbookTerms;
 import io.quiesce.run.step.StepRefusedException;

@@ -7,7 +7,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.ReleaseState.SignatureKind;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.release;
 
 import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.RunbookContent;
 import io.quiesce.runbooks.questions.Respondent;

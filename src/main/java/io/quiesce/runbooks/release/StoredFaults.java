@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.release;
 
-import io.quiesce.runbooks.rules.checks.FlowRules;
+import io.quiesce.runbooks.rules.FlowRules;
 import io.quiesce.runbooks.rules.model.DeploymentFault;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;

@@ -1,5 +1,6 @@
 /**
- * The rules that every deployment has to keep.
+ * The rules that every deployment has to keep. Most look at one element or file; {@code SafetyRules} looks at whole
+ * paths.
  *
  * <p>A rule is a pure function. It compares the files of a deployment with the catalogue of steps and with the
  * inventory, and returns each {@code Violation} with a remedy. {@code docs/reference/rules.md} has a row for each

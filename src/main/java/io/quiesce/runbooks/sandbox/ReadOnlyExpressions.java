@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.sandbox;
 
-import io.quiesce.runbooks.rules.checks.StoredTextKind;
+import io.quiesce.runbooks.rules.StoredTextKind;
 import org.camunda.bpm.engine.impl.el.Expression;
 import org.camunda.bpm.engine.impl.el.JuelExpressionManager;
 import org.camunda.bpm.impl.juel.jakarta.el.ELResolver;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.sandbox;
 
 import io.quiesce.run.execution.CallActivityInputs;
-import io.quiesce.runbooks.rules.checks.StoredTextKind;
+import io.quiesce.runbooks.rules.StoredTextKind;
 import io.quiesce.runbooks.rules.model.AllowedMarkup;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.sandbox;
 
-import io.quiesce.runbooks.rules.checks.StoredTextKind;
+import io.quiesce.runbooks.rules.StoredTextKind;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.UnaryOperator;

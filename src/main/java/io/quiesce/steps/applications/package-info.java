@@ -1,4 +1,7 @@
-/** The steps that stop and start the applications of the inventory. */
+/**
+ * The steps that stop and start the applications of the inventory. It also probes the open changes that all stacks
+ * share, and keeps other changes away from a patch that still runs.
+ */
 @NullMarked
 package io.quiesce.steps.applications;
 

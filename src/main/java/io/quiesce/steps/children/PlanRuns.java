@@ -13,7 +13,7 @@ import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.Turn;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.steps.lifecycle.ChildRunControl;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.support.RunValues;

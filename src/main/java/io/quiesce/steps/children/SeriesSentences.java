@@ -4,7 +4,7 @@ import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.record.transcript.decisions.RecordedDecision;
+import io.quiesce.record.transcript.RecordedDecision;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.series.Pace;
 import io.quiesce.run.series.Series;

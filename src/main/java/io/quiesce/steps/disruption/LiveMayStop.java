@@ -18,7 +18,7 @@ import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.DrawnAction;
-import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.MayStop;

@@ -3,7 +3,7 @@ package io.quiesce.steps.disruption;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;

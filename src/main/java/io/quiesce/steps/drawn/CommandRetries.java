@@ -7,7 +7,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;

@@ -1,4 +1,7 @@
-/** The steps that run an editor's commands: once, with checks before and after, or repeatedly in a wait. */
+/**
+ * The steps that run an editor's commands: once, repeatedly in a wait, or as a check. Before the approval, the result
+ * of a check becomes a finding of the plan. After it, the run continues only when the check passes.
+ */
 @NullMarked
 package io.quiesce.steps.drawn;
 

@@ -13,7 +13,7 @@ import io.quiesce.runbooks.ResultCheck;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.RunbookPurpose;
 import io.quiesce.runbooks.release.RunbookVersions;
-import io.quiesce.runbooks.rules.checks.RuleExemption;
+import io.quiesce.runbooks.rules.RuleExemption;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Rule;

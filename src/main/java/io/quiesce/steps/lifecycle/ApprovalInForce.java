@@ -11,7 +11,7 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.remote.hosts.RebootCommands;
 import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.gate.ApprovalTerm;

@@ -6,7 +6,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunValues;

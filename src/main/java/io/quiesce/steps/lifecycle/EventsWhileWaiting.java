@@ -3,7 +3,7 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;

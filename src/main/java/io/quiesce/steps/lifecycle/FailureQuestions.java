@@ -1,13 +1,13 @@
 package io.quiesce.steps.lifecycle;
 
-import static io.quiesce.record.transcript.decisions.Decision.RETRY;
+import static io.quiesce.record.transcript.Decision.RETRY;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.SupersededException;
-import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;

@@ -5,7 +5,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.lock.WaitingRun;
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.steps.support.LeaveOut;

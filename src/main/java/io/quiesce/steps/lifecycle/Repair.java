@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.run.changes.ChangeProperties;
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Originals;

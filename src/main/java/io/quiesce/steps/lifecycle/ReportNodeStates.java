@@ -11,7 +11,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;

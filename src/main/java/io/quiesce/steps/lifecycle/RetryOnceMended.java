@@ -4,7 +4,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Failure;

@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.questions.RunStarter;
 import io.quiesce.runbooks.release.DeployedTerms;

@@ -3,7 +3,7 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
 import io.quiesce.run.lock.ClusterLock;
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
-import static io.quiesce.runbooks.readonly.ReadOnlyStarts.PLAN_ONLY;
+import static io.quiesce.runbooks.ReadOnlyStarts.PLAN_ONLY;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;

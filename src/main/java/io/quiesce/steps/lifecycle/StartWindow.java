@@ -2,8 +2,8 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.approval.Hold;
-import io.quiesce.run.approval.Holds;
+import io.quiesce.run.lock.Hold;
+import io.quiesce.run.lock.Holds;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;

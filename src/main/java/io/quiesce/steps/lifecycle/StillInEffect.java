@@ -6,7 +6,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;

@@ -16,7 +16,7 @@ import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.applications.IndependentShutdown;
-import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.BatteryCode;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;

@@ -15,7 +15,7 @@ import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.applications.RunningApplications;
 import io.quiesce.steps.machines.HostProbe.InspectedHost;
 import io.quiesce.steps.machines.SeriesReadings.Readings;
-import io.quiesce.steps.openchanges.OpenChangeProbe;
+import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.ApplicationFindings;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.LeaveOut;

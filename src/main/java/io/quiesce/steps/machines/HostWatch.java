@@ -15,7 +15,7 @@ import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.remote.power.PowerState;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.gate.CommandGate;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.steps.support.PresenceProbe;

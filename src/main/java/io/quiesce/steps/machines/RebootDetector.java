@@ -7,7 +7,7 @@ import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.lock.NodeBoots;
 import io.quiesce.run.lock.NodeBoots.KnownBoot;
 import io.quiesce.run.lock.NodeMachine;

@@ -1,8 +1,8 @@
 package io.quiesce.steps.machines;
 
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.runbooks.questions.DecisionRule;
 import org.springframework.stereotype.Component;
 

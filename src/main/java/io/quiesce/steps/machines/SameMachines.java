@@ -24,7 +24,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
-import io.quiesce.steps.openchanges.SentShutdowns;
+import io.quiesce.steps.applications.SentShutdowns;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

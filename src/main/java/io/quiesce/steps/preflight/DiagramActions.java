@@ -17,7 +17,7 @@ import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.applications.StoppedApplications;
-import io.quiesce.steps.check.StatusChecks;
+import io.quiesce.steps.drawn.StatusChecks;
 import io.quiesce.steps.planning.DrawnActions;
 import io.quiesce.steps.planning.ShippedDifferences;
 import io.quiesce.steps.support.RunScope;

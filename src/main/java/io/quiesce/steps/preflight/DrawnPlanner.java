@@ -8,7 +8,7 @@ import io.quiesce.core.facts.PlannedPower;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.RebootSettings;
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.execution.SentSteps.SentPaths;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.DrawnPlan;

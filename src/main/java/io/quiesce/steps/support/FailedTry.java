@@ -1,6 +1,6 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.quiesce.web.auditlog;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditCategory;
-import io.quiesce.web.search.RunQuery;
+import io.quiesce.web.history.RunQuery;
 import io.quiesce.web.visitor.RunSentences;
 import java.time.Duration;
 import java.time.Instant;

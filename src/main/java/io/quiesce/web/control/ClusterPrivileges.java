@@ -2,8 +2,8 @@ package io.quiesce.web.control;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.ClusterRight;
-import io.quiesce.run.approval.ApprovalRules;
-import io.quiesce.run.approval.ClusterRules;
+import io.quiesce.run.lock.ApprovalRules;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.runbooks.questions.TaskQuestions;

@@ -3,7 +3,7 @@ package io.quiesce.web.control;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Names;
-import io.quiesce.run.approval.Holds;
+import io.quiesce.run.lock.Holds;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
 import java.time.Clock;

@@ -11,7 +11,7 @@ import io.quiesce.record.transcript.NeededRuns;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.runbooks.deploy.DeletedHistory;
-import io.quiesce.web.search.LastRuns;
+import io.quiesce.web.history.LastRuns;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.quiesce.web.control;
 
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 /**
- * What people do to a run besides answering it: abort, retry, release its cluster lock, start the next one. It also
- * deletes old runs.
+ * What people do besides answering a run: start one from its form, abort, retry, release a cluster lock or an edited
+ * runbook. It also deletes old runs.
  */
 @NullMarked
 package io.quiesce.web.control;

@@ -1,7 +1,7 @@
 package io.quiesce.web.evidence;
 
-import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Question;
 import java.util.Optional;
 
 /**

@@ -1,4 +1,7 @@
-/** Writes the record of a run as JSON, HTML and ZIP, and the list of runs as CSV. */
+/**
+ * Writes the record of a run as JSON, HTML and ZIP, its support bundle, and the list of runs as CSV. It asks no host
+ * and sends nothing.
+ */
 @NullMarked
 package io.quiesce.web.export;
 

@@ -1,8 +1,8 @@
 package io.quiesce.web.history;
 
-import io.quiesce.automation.notifications.message.NotificationQuestion;
-import io.quiesce.automation.notifications.message.RunWording;
-import io.quiesce.automation.notifications.message.RunWordings;
+import io.quiesce.automation.notifications.NotificationQuestion;
+import io.quiesce.automation.notifications.RunWording;
+import io.quiesce.automation.notifications.RunWordings;
 import io.quiesce.runbooks.questions.PlainQuestion;
 import io.quiesce.runbooks.questions.TaskQuestions;
 import io.quiesce.web.visitor.Visitor;

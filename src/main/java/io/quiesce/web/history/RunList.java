@@ -5,7 +5,7 @@ import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.OutstandingItems;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.row.RunRow;

@@ -14,7 +14,7 @@ import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.Tone;
-import io.quiesce.web.search.LastRuns;
+import io.quiesce.web.history.LastRuns;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.facts.Caution;
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import java.time.Instant;

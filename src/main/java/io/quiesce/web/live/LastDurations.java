@@ -9,7 +9,7 @@ import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.history.Tone;
-import io.quiesce.web.search.RunSearch;
+import io.quiesce.web.history.RunSearch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,6 @@ import io.quiesce.web.evidence.TimelineSpan;
 import io.quiesce.web.history.OpenTask;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunInstance;
-import io.quiesce.web.turns.SeriesView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

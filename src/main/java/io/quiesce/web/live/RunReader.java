@@ -12,7 +12,6 @@ import io.quiesce.web.history.ActivityQueries;
 import io.quiesce.web.history.ActivityQueries.Visited;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
-import io.quiesce.web.turns.SeriesViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -13,7 +13,6 @@ import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.StartableRunbooks;
 import io.quiesce.web.history.Tone;
-import io.quiesce.web.turns.SeriesView;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.web.control.RepeatedRun;
 import io.quiesce.web.control.StartButton;

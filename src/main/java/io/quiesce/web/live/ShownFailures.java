@@ -1,10 +1,8 @@
 package io.quiesce.web.live;
 
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.web.evidence.Evidence;
-import io.quiesce.web.turns.SeriesView;
-import io.quiesce.web.turns.TurnRow;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;

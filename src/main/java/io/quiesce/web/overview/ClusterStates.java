@@ -1,6 +1,6 @@
 package io.quiesce.web.overview;
 
-import io.quiesce.automation.schedule.Readinesses;
+import io.quiesce.automation.status.Readinesses;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Readiness;
@@ -15,7 +15,7 @@ import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.live.ClusterNodes;
 import io.quiesce.web.live.NodeSeen;
-import io.quiesce.web.search.LastRuns;
+import io.quiesce.web.history.LastRuns;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

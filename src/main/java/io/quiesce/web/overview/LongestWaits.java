@@ -1,6 +1,6 @@
 package io.quiesce.web.overview;
 
-import io.quiesce.automation.notifications.message.NotificationQuestion;
+import io.quiesce.automation.notifications.NotificationQuestion;
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.database.SqlTimes;
 import io.quiesce.web.history.ActivityQueries;

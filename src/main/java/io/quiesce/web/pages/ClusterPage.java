@@ -3,7 +3,7 @@ package io.quiesce.web.pages;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.approval.Holds;
+import io.quiesce.run.lock.Holds;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.overview.Overview;
 import io.quiesce.web.visitor.Privilege;

@@ -1,11 +1,11 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.automation.notifications.channels.MissingAddresses;
+import io.quiesce.automation.notifications.MissingAddresses;
 import io.quiesce.automation.powerfailure.Approvals;
 import io.quiesce.automation.powerfailure.Outlooks;
 import io.quiesce.automation.powerfailure.PowerFailures;
 import io.quiesce.record.transcript.RefusedAttempts;
-import io.quiesce.run.approval.Holds;
+import io.quiesce.run.lock.Holds;
 import io.quiesce.runbooks.deploy.FolderRefusals;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runbooks.release.StoredRunbooks;

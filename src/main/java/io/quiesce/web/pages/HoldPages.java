@@ -2,8 +2,8 @@ package io.quiesce.web.pages;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.approval.Hold;
-import io.quiesce.run.approval.Holds;
+import io.quiesce.run.lock.Hold;
+import io.quiesce.run.lock.Holds;
 import io.quiesce.web.control.ClusterPrivileges;
 import io.quiesce.web.control.HoldRequests;
 import io.quiesce.web.control.RunAbort;

@@ -1,6 +1,5 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.web.bar.NavigationBars;
 import io.quiesce.web.visitor.Visitor;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;

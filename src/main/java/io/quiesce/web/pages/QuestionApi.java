@@ -1,7 +1,7 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.web.answering.OpenQuestion;
-import io.quiesce.web.answering.RunQuestions;
+import io.quiesce.web.live.OpenQuestion;
+import io.quiesce.web.live.RunQuestions;
 import io.quiesce.web.visitor.Visitor;
 import java.util.List;
 import java.util.Map;

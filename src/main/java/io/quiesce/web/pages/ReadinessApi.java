@@ -1,6 +1,6 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.automation.schedule.Readinesses;
+import io.quiesce.automation.status.Readinesses;
 import io.quiesce.core.facts.Readiness;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;

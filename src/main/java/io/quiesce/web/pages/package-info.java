@@ -1,5 +1,6 @@
 /**
- * The controllers of the pages and of the API. They read and translate; the other packages of {@code web} decide.
+ * The controllers of the pages, with their navigation bar and the pages of runbooks. They read and translate; the
+ * other packages of {@code web} decide.
  */
 @NullMarked
 package io.quiesce.web.pages;

@@ -4,7 +4,7 @@ import io.quiesce.core.api.AnswerRequest;
 import io.quiesce.core.api.Question;
 import io.quiesce.core.api.Receipt;
 import io.quiesce.core.api.Routes;
-import io.quiesce.web.answering.RunQuestions;
+import io.quiesce.web.live.RunQuestions;
 import io.quiesce.web.visitor.Visitor;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.quiesce.web.rest;
 import io.quiesce.core.api.Release;
 import io.quiesce.core.api.Release.ReleaseRequest;
 import io.quiesce.core.api.Routes;
-import io.quiesce.web.releasing.ReleaseRequests;
+import io.quiesce.web.control.ReleaseRequests;
 import io.quiesce.web.visitor.Visitor;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;

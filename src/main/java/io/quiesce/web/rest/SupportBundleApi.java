@@ -5,7 +5,7 @@ import io.quiesce.core.api.SupportBundle;
 import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
-import io.quiesce.web.bundle.SupportBundles;
+import io.quiesce.web.export.SupportBundles;
 import io.quiesce.web.visitor.Visitor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;

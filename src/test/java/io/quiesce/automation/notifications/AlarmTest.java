@@ -1,15 +1,10 @@
 package io.quiesce.automation.notifications;
 
-import static io.quiesce.automation.notifications.message.SampleNotifications.THREE;
+import static io.quiesce.automation.notifications.SampleNotifications.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.automation.notifications.NotificationRows.QueuedNotification;
-import io.quiesce.automation.notifications.channels.HomeAddress;
-import io.quiesce.automation.notifications.channels.Receivers;
-import io.quiesce.automation.notifications.channels.ReceiversTest;
-import io.quiesce.automation.notifications.message.NotificationChannel;
-import io.quiesce.automation.notifications.message.NotificationStage;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import java.time.Clock;

@@ -3,12 +3,6 @@ package io.quiesce.automation.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.automation.notifications.NotificationRows.QueuedNotification;
-import io.quiesce.automation.notifications.message.Notification;
-import io.quiesce.automation.notifications.message.NotificationChannel;
-import io.quiesce.automation.notifications.message.NotificationKind;
-import io.quiesce.automation.notifications.message.NotificationRoute;
-import io.quiesce.automation.notifications.message.NotificationStage;
-import io.quiesce.automation.notifications.message.SampleNotifications;
 import io.quiesce.record.transcript.TestRows;
 import java.time.Instant;
 import java.util.List;

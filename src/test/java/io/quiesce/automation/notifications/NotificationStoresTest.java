@@ -2,10 +2,6 @@ package io.quiesce.automation.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.automation.notifications.message.NotificationChannel;
-import io.quiesce.automation.notifications.message.NotificationKind;
-import io.quiesce.automation.notifications.message.NotificationRoute;
-import io.quiesce.automation.notifications.message.SampleNotifications;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.support.StoreFixture;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quiesce.automation.notifications;
 
-import static io.quiesce.automation.notifications.message.SampleNotifications.THREE;
+import static io.quiesce.automation.notifications.SampleNotifications.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

@@ -2,15 +2,7 @@ package io.quiesce.record.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.record.transcript.decisions.Answer;
-import io.quiesce.record.transcript.decisions.Answer.AnsweredTask;
-import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.record.transcript.decisions.ForceToConfirm;
-import io.quiesce.record.transcript.decisions.ForcefulDecision;
-import io.quiesce.record.transcript.decisions.ListedObject;
-import io.quiesce.record.transcript.decisions.ObjectLists;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Answer.AnsweredTask;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;

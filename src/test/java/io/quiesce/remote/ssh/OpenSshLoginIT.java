@@ -15,8 +15,6 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.yaml.InventoryFolder;
-import io.quiesce.remote.ssh.auth.HostKeyScan;
-import io.quiesce.remote.ssh.auth.KeyFault;
 import io.quiesce.support.Part;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

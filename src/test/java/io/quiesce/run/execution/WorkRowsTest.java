@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.core.basics.Json;
-import io.quiesce.record.transcript.decisions.DecisionScope;
-import io.quiesce.run.execution.engines.Presence;
-import io.quiesce.run.execution.engines.PresenceInMemory;
+import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.run.step.Failure;
 import io.quiesce.support.StoreFixture;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Site;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.DryDeployment;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.RunbookFiles;

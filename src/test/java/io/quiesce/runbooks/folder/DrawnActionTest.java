@@ -2,7 +2,7 @@ package io.quiesce.runbooks.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import java.util.List;

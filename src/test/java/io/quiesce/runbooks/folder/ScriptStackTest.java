@@ -7,7 +7,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.yaml.InventoryFile;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.DryDeployment;
 import io.quiesce.runbooks.deploy.DeploymentCheck;
 import io.quiesce.runbooks.rules.RunbookRules;

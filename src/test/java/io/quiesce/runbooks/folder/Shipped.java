@@ -3,7 +3,7 @@ package io.quiesce.runbooks.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.yaml.InventoryFile;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.RunbookRules;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;

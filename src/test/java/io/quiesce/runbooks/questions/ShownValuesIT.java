@@ -3,7 +3,7 @@ package io.quiesce.runbooks.questions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
-import io.quiesce.record.transcript.decisions.ListedObject;
+import io.quiesce.record.transcript.ListedObject;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Part;
 import io.quiesce.support.Runs;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.runbooks.Sketch;
 import io.quiesce.runbooks.folder.Shipped;
-import io.quiesce.runbooks.rules.checks.RuleExemption;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import io.quiesce.support.Stacks;

@@ -8,7 +8,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;

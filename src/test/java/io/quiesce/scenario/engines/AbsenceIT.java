@@ -3,7 +3,7 @@ package io.quiesce.scenario.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.automation.notifications.channels.WebhookReceiver;
+import io.quiesce.automation.notifications.WebhookReceiver;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.OwnProcesses;

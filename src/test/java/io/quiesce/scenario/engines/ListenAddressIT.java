@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.automation.notifications.channels.WebhookReceiver;
+import io.quiesce.automation.notifications.WebhookReceiver;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.support.Part;

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.automation.notifications.channels.WebhookReceiver;
+import io.quiesce.automation.notifications.WebhookReceiver;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.scenario.Run;

@@ -12,7 +12,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.series.Turn;
-import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
+import io.quiesce.stacks.openvstorage.plan.VPoolCode;
 import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.series.Turn;
-import io.quiesce.stacks.openvstorage.shutdown.NodeStopCode;
+import io.quiesce.stacks.openvstorage.plan.NodeStopCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.ShippedFiles;

@@ -1,6 +1,6 @@
 package io.quiesce.steps.templates;
 
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.step.InputKind;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
-import io.quiesce.run.catalogue.StepDescription;
-import io.quiesce.run.catalogue.StepOrder;
+import io.quiesce.run.step.StepDescription;
+import io.quiesce.run.step.StepOrder;
 import io.quiesce.support.Generated;
 import java.util.ArrayList;
 import java.util.Collection;

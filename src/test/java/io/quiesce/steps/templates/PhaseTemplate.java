@@ -1,8 +1,8 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.run.catalogue.StepDescription;
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepDescription;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;

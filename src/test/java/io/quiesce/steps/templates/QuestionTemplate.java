@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.step.InputKind;
 import java.util.List;
 

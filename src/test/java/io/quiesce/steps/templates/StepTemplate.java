@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.plan.SharedSteps;
 
 /** The element template of a step: the bean and the transaction are fixed, each input is a field. */

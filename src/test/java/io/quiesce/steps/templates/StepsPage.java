@@ -5,8 +5,8 @@ import static io.quiesce.steps.templates.Markdown.codes;
 import static io.quiesce.steps.templates.Markdown.row;
 import static io.quiesce.steps.templates.Markdown.tableHead;
 
-import io.quiesce.run.catalogue.StepDescription;
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepDescription;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.InputHelp;
 import java.util.ArrayList;

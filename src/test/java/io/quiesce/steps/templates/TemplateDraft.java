@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.step.InputKind;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

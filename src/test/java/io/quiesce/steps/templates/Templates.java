@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
-import io.quiesce.run.catalogue.StepCatalogue;
-import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.step.StepCatalogue;
+import io.quiesce.run.step.StepDescription;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

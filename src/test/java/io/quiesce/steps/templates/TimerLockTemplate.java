@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.run.catalogue.StepDescription;
+import io.quiesce.run.step.StepDescription;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,7 +2,7 @@ package io.quiesce.story.approval;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.run.approval.Holds;
+import io.quiesce.run.lock.Holds;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;

@@ -3,9 +3,9 @@ package io.quiesce.story.ceph;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.OpenChange;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.steps.machines.HostCode;
-import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.steps.applications.OpenChangeCode;
 import io.quiesce.steps.support.ToleranceCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;

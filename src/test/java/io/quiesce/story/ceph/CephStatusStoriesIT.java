@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.OpenChange;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedCeph;

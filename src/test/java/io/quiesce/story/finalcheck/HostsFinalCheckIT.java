@@ -2,10 +2,10 @@ package io.quiesce.story.finalcheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.automation.notifications.message.RunWordings;
+import io.quiesce.automation.notifications.RunWordings;
 import io.quiesce.core.api.FinalCheck.Verdict;
 import io.quiesce.core.facts.OpenChange;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.story.SeriesStory;

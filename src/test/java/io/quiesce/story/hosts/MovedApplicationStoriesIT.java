@@ -3,7 +3,7 @@ package io.quiesce.story.hosts;
 import static io.quiesce.steps.support.StepFailureReason.MAY_RUN_ELSEWHERE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.steps.applications.OpenChangeCode;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StatusStory;

@@ -1,6 +1,6 @@
 package io.quiesce.story.hosts;
 
-import static io.quiesce.steps.openchanges.OpenChangeCode.REBOOT_SENT;
+import static io.quiesce.steps.applications.OpenChangeCode.REBOOT_SENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.story.SeriesStory;

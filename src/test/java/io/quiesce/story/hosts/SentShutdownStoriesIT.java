@@ -2,7 +2,7 @@ package io.quiesce.story.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.steps.applications.OpenChangeCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.scenario.openvstorage.EditedShutdown;
-import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
+import io.quiesce.stacks.openvstorage.plan.VPoolCode;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.story.Story;

@@ -8,9 +8,9 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.shutdown.NodeStopCode;
-import io.quiesce.stacks.openvstorage.shutdown.RebootCode;
-import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.stacks.openvstorage.plan.NodeStopCode;
+import io.quiesce.stacks.openvstorage.plan.RebootCode;
+import io.quiesce.steps.applications.OpenChangeCode;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;

@@ -2,8 +2,8 @@ package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.restart.RestartCode;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.plan.RestartCode;
+import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;

@@ -4,7 +4,7 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.run.lock.ChildRun;
-import io.quiesce.stacks.openvstorage.shutdown.RebootCode;
+import io.quiesce.stacks.openvstorage.plan.RebootCode;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;

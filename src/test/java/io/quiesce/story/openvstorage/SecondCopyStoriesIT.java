@@ -2,7 +2,7 @@ package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.restart.RestartCode;
+import io.quiesce.stacks.openvstorage.plan.RestartCode;
 import io.quiesce.stacks.openvstorage.vms.CopyCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.run.gate.GateRefusal;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.story.Story;

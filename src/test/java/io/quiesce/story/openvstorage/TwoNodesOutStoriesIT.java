@@ -3,7 +3,7 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.restart.RestartCode;
+import io.quiesce.stacks.openvstorage.plan.RestartCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Caution;
 import io.quiesce.core.facts.ClusterState;
-import io.quiesce.stacks.openvstorage.restart.RestartCode;
+import io.quiesce.stacks.openvstorage.plan.RestartCode;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;

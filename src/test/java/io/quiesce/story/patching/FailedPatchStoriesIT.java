@@ -1,6 +1,6 @@
 package io.quiesce.story.patching;
 
-import static io.quiesce.steps.openchanges.OpenChangeCode.PATCH_FAILED;
+import static io.quiesce.steps.applications.OpenChangeCode.PATCH_FAILED;
 import static io.quiesce.steps.support.StepFailureReason.PATCH_NOT_REPAIRED;
 import static org.assertj.core.api.Assertions.assertThat;
 

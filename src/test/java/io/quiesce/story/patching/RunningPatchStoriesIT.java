@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.Output;
-import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.steps.applications.OpenChangeCode;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedHosts;

@@ -17,7 +17,7 @@ import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
-import io.quiesce.runbooks.readonly.ReadOnlyEnds;
+import io.quiesce.runbooks.ReadOnlyEnds;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.steps.children.SeriesCode;
 import io.quiesce.steps.machines.HostCode;

@@ -2,7 +2,7 @@ package io.quiesce.story.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
 import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;

@@ -4,8 +4,8 @@ import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.ShownFindings;
-import io.quiesce.stacks.openvstorage.restart.RestartCode;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.plan.RestartCode;
+import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
 import io.quiesce.stacks.openvstorage.vms.CopyCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;

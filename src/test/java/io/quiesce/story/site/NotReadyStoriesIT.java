@@ -7,7 +7,7 @@ import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.children.SiteCode;
 import io.quiesce.steps.machines.HostCode;
-import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.steps.applications.OpenChangeCode;
 import io.quiesce.steps.support.BatteryCode;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.StepFailureReason;

@@ -4,7 +4,7 @@ import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.OpenChange;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.StoryWire;

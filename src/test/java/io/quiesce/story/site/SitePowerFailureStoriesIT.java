@@ -3,10 +3,10 @@ package io.quiesce.story.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.automation.schedule.Readinesses;
+import io.quiesce.automation.status.Readinesses;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.facts.Readiness;
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;

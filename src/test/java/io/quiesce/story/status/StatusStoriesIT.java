@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.automation.schedule.Scheduler;
+import io.quiesce.automation.status.Scheduler;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.automation.status.StatusRuns;
 import io.quiesce.core.command.NodePresence;
@@ -25,7 +25,7 @@ import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.Timing;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.lock.ReadOnlyRuns;
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;

@@ -3,7 +3,7 @@ package io.quiesce.story.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.OpenChange;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.stacks.vxvm.plan.JoinCode;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
 import io.quiesce.stacks.vxvm.plan.RemainingCode;

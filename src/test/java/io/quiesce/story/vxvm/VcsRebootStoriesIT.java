@@ -8,7 +8,7 @@ import io.quiesce.stacks.vxvm.plan.JoinCode;
 import io.quiesce.stacks.vxvm.plan.LeaveCode;
 import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
-import io.quiesce.steps.openchanges.OpenChangeCode;
+import io.quiesce.steps.applications.OpenChangeCode;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.remote.hosts.IdentityCode;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;

@@ -1,13 +1,13 @@
 package io.quiesce.web.evidence;
 
-import static io.quiesce.record.transcript.decisions.SampleDecisions.atFailure;
-import static io.quiesce.record.transcript.decisions.SampleDecisions.atWait;
-import static io.quiesce.record.transcript.decisions.SampleDecisions.confirmed;
-import static io.quiesce.record.transcript.decisions.SampleDecisions.plain;
-import static io.quiesce.record.transcript.decisions.SampleDecisions.unconfirmed;
+import static io.quiesce.record.transcript.SampleDecisions.atFailure;
+import static io.quiesce.record.transcript.SampleDecisions.atWait;
+import static io.quiesce.record.transcript.SampleDecisions.confirmed;
+import static io.quiesce.record.transcript.SampleDecisions.plain;
+import static io.quiesce.record.transcript.SampleDecisions.unconfirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.web.evidence.LeftOut.Treatment;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.run.execution.Diagrams;
-import io.quiesce.run.execution.engines.WorkSettings;
+import io.quiesce.run.execution.WorkSettings;
 import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;

@@ -7,7 +7,7 @@ import io.quiesce.core.api.AnswerRequest;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.QuestionPlan;
-import io.quiesce.web.answering.OpenQuestion;
+import io.quiesce.web.live.OpenQuestion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.quiesce.app.cli.database;
 
 import io.quiesce.app.cli.CliException;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.run.execution.time.EngineTime;
+import io.quiesce.run.execution.EngineTime;
 import java.time.ZoneId;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;

@@ -11,7 +11,7 @@ import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.remote.secrets.SecretProblem;
 import io.quiesce.remote.ssh.SshCommandRunner;
 import io.quiesce.remote.ssh.SshSettings;
-import io.quiesce.remote.ssh.auth.Keyring;
+import io.quiesce.remote.ssh.Keyring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.remote.ssh.SshCommandRunner;
 import io.quiesce.remote.ssh.SshSettings;
-import io.quiesce.remote.ssh.auth.HostKeyScan;
+import io.quiesce.remote.ssh.HostKeyScan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules.drawn;
 
-import io.quiesce.run.catalogue.StepDescription;
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepDescription;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.ScriptFiles;
@@ -13,7 +13,7 @@ import io.quiesce.runbooks.rules.model.DrawnAction.Stage;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.runbooks.rules.model.Reach;
-import io.quiesce.runbooks.rules.paths.PathEffects;
+import io.quiesce.runbooks.rules.PathEffects;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

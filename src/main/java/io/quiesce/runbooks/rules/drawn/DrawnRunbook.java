@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.rules.drawn;
 
-import io.quiesce.run.catalogue.StepCatalogue;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.run.plan.StepPosition;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;

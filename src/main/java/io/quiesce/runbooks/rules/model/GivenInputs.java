@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules.model;
 
-import io.quiesce.run.catalogue.StepDescription;
-import io.quiesce.run.catalogue.StepInput;
+import io.quiesce.run.step.StepDescription;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.run.execution.CallActivityInputs;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,4 +1,7 @@
-/** Probes one node: release, framework, services and mounts. It also starts a service. */
+/**
+ * Probes one node: release, framework, services and mounts, and its members of Arakoon and RabbitMQ. It decides
+ * whether Arakoon keeps its quorum without a node, and how a service or a broker may be started.
+ */
 @NullMarked
 package io.quiesce.stacks.openvstorage.node;
 

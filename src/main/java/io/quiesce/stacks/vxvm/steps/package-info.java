@@ -1,5 +1,6 @@
 /**
- * The service tasks of the runbooks for Veritas clusters, and the record of what a leave has stopped or moved.
+ * The service tasks of the runbooks for Veritas clusters, and the record of what a leave has stopped or moved. The
+ * step of the status runbook is here, and the others are in the packages below.
  *
  * <p>Outside this stack, only {@code app} uses it.
  *

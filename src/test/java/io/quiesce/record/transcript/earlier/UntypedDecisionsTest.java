@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.TranscriptsInMemory;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import java.time.Clock;
 import java.util.Set;
 import java.util.UUID;

@@ -21,7 +21,7 @@ import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.node.ServiceStatus.ServiceState;
-import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState.Answering;
+import io.quiesce.stacks.openvstorage.node.RabbitState.Answering;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

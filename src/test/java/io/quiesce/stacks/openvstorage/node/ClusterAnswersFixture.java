@@ -15,8 +15,6 @@ import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.QueueProblems;
 import io.quiesce.stacks.openvstorage.node.Fixtures.NodeBuilder;
 import io.quiesce.stacks.openvstorage.node.ServiceStatus.ServiceState;
-import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
-import io.quiesce.stacks.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbeOutcome;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import java.time.Duration;

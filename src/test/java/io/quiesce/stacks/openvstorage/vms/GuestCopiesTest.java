@@ -12,7 +12,7 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.VPool;
-import io.quiesce.stacks.openvstorage.restart.StoppedGuests;
+import io.quiesce.stacks.openvstorage.plan.StoppedGuests;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies.Copy;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies.Likeness;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies.Standing;

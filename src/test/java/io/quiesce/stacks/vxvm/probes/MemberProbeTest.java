@@ -17,7 +17,7 @@ import io.quiesce.stacks.vxvm.cluster.MappedNode;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
-import io.quiesce.stacks.vxvm.status.StorageResults;
+import io.quiesce.stacks.vxvm.plan.StorageResults;
 import io.quiesce.stacks.vxvm.vcs.Resource;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
 import io.quiesce.stacks.vxvm.vcs.Resources;

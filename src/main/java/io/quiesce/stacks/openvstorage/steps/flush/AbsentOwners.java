@@ -7,7 +7,7 @@ import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
+import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunParticipants;

@@ -2,9 +2,9 @@ package io.quiesce.stacks.openvstorage.steps.flush;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
+import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
+import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.plan.UnflushedWrites;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.steps.support.RunParticipants.Away;
 import java.util.ArrayList;

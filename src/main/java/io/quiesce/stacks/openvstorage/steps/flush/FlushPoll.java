@@ -1,8 +1,8 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.stacks.openvstorage.restart.FlushProof;
-import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
+import io.quiesce.stacks.openvstorage.plan.FlushProof;
+import io.quiesce.stacks.openvstorage.plan.UnflushedWrites;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
 import io.quiesce.record.transcript.Sample;
-import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.record.transcript.Decision;
+import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;

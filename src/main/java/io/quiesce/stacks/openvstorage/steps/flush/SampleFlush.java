@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.flush;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.NodeScope;
-import io.quiesce.record.transcript.decisions.ObjectLists;
+import io.quiesce.record.transcript.ObjectLists;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;

@@ -7,7 +7,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushRequest;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;

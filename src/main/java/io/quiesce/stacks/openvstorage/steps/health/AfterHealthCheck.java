@@ -1,7 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;

@@ -10,7 +10,7 @@ import io.quiesce.stacks.openvstorage.health.Diagnosis;
 import io.quiesce.stacks.openvstorage.health.NodeAnswers;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
+import io.quiesce.stacks.openvstorage.node.QueueSample;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;

@@ -6,7 +6,7 @@ import io.quiesce.stacks.openvstorage.health.NodeAnswers;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
-import io.quiesce.stacks.openvstorage.report.Logs;
+import io.quiesce.stacks.openvstorage.health.Logs;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

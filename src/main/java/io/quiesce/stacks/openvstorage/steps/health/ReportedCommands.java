@@ -4,7 +4,7 @@ import io.quiesce.record.transcript.SentCommands;
 import io.quiesce.record.transcript.SentCommands.Sent;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
-import io.quiesce.stacks.openvstorage.report.BugReportCommand;
+import io.quiesce.stacks.openvstorage.health.BugReportCommand;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;

@@ -5,7 +5,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;

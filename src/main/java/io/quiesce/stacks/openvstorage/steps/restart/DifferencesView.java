@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.stacks.openvstorage.restart.RestartComparison.Difference;
+import io.quiesce.stacks.openvstorage.plan.RestartComparison.Difference;
 import io.quiesce.steps.support.FormRows;
 import java.time.Instant;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.drain.ConfirmedForce;
 import io.quiesce.steps.support.Failures;

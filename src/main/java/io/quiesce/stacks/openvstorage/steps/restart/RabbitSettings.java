@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
-import io.quiesce.stacks.openvstorage.rabbitmq.BrokerTimeouts;
+import io.quiesce.stacks.openvstorage.node.BrokerTimeouts;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;

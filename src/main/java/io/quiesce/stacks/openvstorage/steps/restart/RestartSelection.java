@@ -5,7 +5,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
-import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffSelection;
 import java.util.List;
 

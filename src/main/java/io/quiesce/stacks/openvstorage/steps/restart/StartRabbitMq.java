@@ -8,7 +8,7 @@ import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.Repair;
 import io.quiesce.stacks.openvstorage.node.ServiceStarter;
-import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.health.RepairServices;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;

@@ -1,9 +1,9 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.shutdown.VPoolCode;
+import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
+import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.plan.VPoolCode;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsents;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;

@@ -1,6 +1,6 @@
 package io.quiesce.stacks.openvstorage.steps.shutdown;
 
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsent;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;

@@ -5,7 +5,7 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.run.step.VariableRole;
-import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;

@@ -1,8 +1,8 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.stacks.openvstorage.shutdown.PoolToFlush;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.plan.PoolToFlush;
+import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;

@@ -2,8 +2,8 @@ package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.node.Repair;
-import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
-import io.quiesce.stacks.openvstorage.rabbitmq.Queues;
+import io.quiesce.stacks.openvstorage.node.QueueSample;
+import io.quiesce.stacks.openvstorage.node.Queues;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

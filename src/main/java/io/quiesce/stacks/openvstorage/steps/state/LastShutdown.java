@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.stacks.openvstorage.restart.PastShutdown;
+import io.quiesce.stacks.openvstorage.plan.PastShutdown;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords.DatedShutdownRecord;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.state;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PreflightResult;
-import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import java.util.List;
 import java.util.stream.Stream;
 

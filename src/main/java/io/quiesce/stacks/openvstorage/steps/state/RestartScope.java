@@ -4,7 +4,7 @@ import io.quiesce.record.transcript.FlushedVolumes;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.rules.model.Originals;
-import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.Participants;
 import java.util.List;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param machines the virtual machines that ran before the first was asked to stop, with their autostart flags
  * @param roles the role that each running node reported; empty until just before the first power-off
  * @param services the units that ran on each node
- * @param known the problems that existed before the shutdown, see {@link io.quiesce.stacks.openvstorage.shutdown.PreflightReadings#problemKeys}
+ * @param known the problems that existed before the shutdown, see {@link io.quiesce.stacks.openvstorage.plan.PreflightReadings#problemKeys}
  * @param flushed whether flush snapshots still need deleting. Set before the first is made. Cleared once all are
  *     deleted, except those that people left out
  * @param leftOut the objects that the run goes on without: volumes as {@code vpool/id}, nodes and vPools by name. Stored

@@ -1,11 +1,11 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.record.transcript.decisions.DecisionScope;
+import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Step;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.stacks.vxvm.steps.recovery.SampleRecovery;
+import io.quiesce.stacks.vxvm.steps.rejoin.SampleRecovery;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;

@@ -23,7 +23,6 @@ import io.quiesce.stacks.vxvm.cluster.Witnesses;
 import io.quiesce.stacks.vxvm.plan.JoinProof;
 import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict;
 import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict.NotJoined;
-import io.quiesce.stacks.vxvm.steps.recovery.RecoveryRows;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;

@@ -7,7 +7,7 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;

@@ -1,4 +1,6 @@
-/** The steps that bring a node back into the cluster, with its mounts and service groups. */
+/**
+ * The steps that wait for a recovery, and bring a node back into the cluster with its mounts and service groups.
+ */
 @NullMarked
 package io.quiesce.stacks.vxvm.steps.rejoin;
 

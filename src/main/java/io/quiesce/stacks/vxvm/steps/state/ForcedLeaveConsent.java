@@ -1,6 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
-import io.quiesce.run.changes.OpenChanges;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;

@@ -7,7 +7,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.decisions.Decision;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.step.Outcome;

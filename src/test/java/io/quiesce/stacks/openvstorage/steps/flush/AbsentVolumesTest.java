@@ -9,7 +9,7 @@ import static io.quiesce.stacks.openvstorage.steps.flush.TwoNodes.sample;
 import static io.quiesce.stacks.openvstorage.steps.flush.TwoNodes.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.results.ResultRow;
 import io.quiesce.record.results.ResultTable;
-import io.quiesce.stacks.openvstorage.shutdown.UnflushedWrites;
+import io.quiesce.stacks.openvstorage.plan.UnflushedWrites;
 import io.quiesce.stacks.openvstorage.volumes.PoolFault;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;

@@ -6,7 +6,7 @@ import io.quiesce.record.transcript.SentCommands.Sent;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
 import io.quiesce.stacks.openvstorage.health.ProblemSubject;
-import io.quiesce.stacks.openvstorage.report.BugReportCommand;
+import io.quiesce.stacks.openvstorage.health.BugReportCommand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

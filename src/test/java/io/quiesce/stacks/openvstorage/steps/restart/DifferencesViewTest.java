@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.restart.RestartComparison.Difference;
+import io.quiesce.stacks.openvstorage.plan.RestartComparison.Difference;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

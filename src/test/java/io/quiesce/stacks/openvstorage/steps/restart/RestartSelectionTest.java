@@ -5,7 +5,7 @@ import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

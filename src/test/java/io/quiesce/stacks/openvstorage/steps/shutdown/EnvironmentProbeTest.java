@@ -10,7 +10,7 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.run.step.ServicesForSteps;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
-import io.quiesce.stacks.openvstorage.shutdown.PreflightReadings;
+import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
 import io.quiesce.support.SshLogins;
 import java.nio.file.Path;
 import java.time.Duration;

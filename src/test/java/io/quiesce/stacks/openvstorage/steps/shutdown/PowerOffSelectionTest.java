@@ -4,8 +4,8 @@ import static io.quiesce.run.step.FailureAssert.assertThatRefusal;
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.openvstorage.shutdown.NodeToPowerOff;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
+import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
 import io.quiesce.stacks.openvstorage.health.ProblemSubject;
 import io.quiesce.stacks.openvstorage.node.Repair;
 import io.quiesce.stacks.openvstorage.node.Repair.Verb;
-import io.quiesce.stacks.openvstorage.rabbitmq.QueueSample;
+import io.quiesce.stacks.openvstorage.node.QueueSample;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanChanges;
 import io.quiesce.run.plan.WholePlan;
-import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.VPool;
 import io.quiesce.remote.power.PowerState;
-import io.quiesce.stacks.openvstorage.restart.RestartPlan;
+import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Sighting;

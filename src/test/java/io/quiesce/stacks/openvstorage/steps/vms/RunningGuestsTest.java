@@ -9,7 +9,7 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
-import io.quiesce.stacks.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;

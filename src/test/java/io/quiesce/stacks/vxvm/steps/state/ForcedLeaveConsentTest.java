@@ -1,14 +1,14 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import static io.quiesce.record.transcript.decisions.SampleDecisions.atFailure;
-import static io.quiesce.record.transcript.decisions.SampleDecisions.atWait;
-import static io.quiesce.record.transcript.decisions.SampleDecisions.confirmed;
-import static io.quiesce.record.transcript.decisions.SampleDecisions.plain;
-import static io.quiesce.record.transcript.decisions.SampleDecisions.unconfirmed;
+import static io.quiesce.record.transcript.SampleDecisions.atFailure;
+import static io.quiesce.record.transcript.SampleDecisions.atWait;
+import static io.quiesce.record.transcript.SampleDecisions.confirmed;
+import static io.quiesce.record.transcript.SampleDecisions.plain;
+import static io.quiesce.record.transcript.SampleDecisions.unconfirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.record.transcript.decisions.Decision;
-import io.quiesce.record.transcript.decisions.Question;
+import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,6 +1,0 @@
-package io.quiesce.record.transcript.decisions;
-
-import java.time.Instant;
-
-/** A person's answer to a question, without the data that the form showed. */
-public record RecordedDecision(Instant at, String task, String person, String choice, String comment) {}

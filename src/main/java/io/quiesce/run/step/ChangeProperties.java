@@ -1,0 +1,106 @@
+package io.quiesce.run.step;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.model.bpmn.instance.BaseElement;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
+
+/**
+ * Reads the BPMN extension properties of a task: which open changes it {@code leaves} and {@code clears}, and which
+ * nodes it applies to. They are passed with the step's inputs, but come only from the deployed diagram.
+ */
+public final class ChangeProperties {
+
+    private static final String LEAVES = "leaves";
+    private static final String CLEARS = "clears";
+    private static final String REPAIRED_BY = "repairedBy";
+    private static final String ONLY_WHERE_OPEN = "onlyWhereOpen";
+    private static final String ONLY_WHERE_LEFT = "onlyWhereLeft";
+    private static final String LAST_BY_CHECK = "lastByCheck";
+    private static final String MARK = "property:";
+
+    private ChangeProperties() {}
+
+    /**
+     * Copies the properties into the inputs, replacing any process variable that imitates one.
+     *
+     * @param ofCall whether the step takes its command from the call of its phase, which then has the properties
+     */
+    public static void putInto(Map<String, String> inputs, DelegateExecution execution, boolean ofCall) {
+        Map<String, String> drawn = new HashMap<>();
+        DelegateExecution caller = ofCall ? execution.getProcessInstance().getSuperExecution() : null;
+        Stream.concat(Stream.of(execution), Stream.ofNullable(caller))
+                .map(DelegateExecution::getBpmnModelElementInstance)
+                .map(BaseElement::getExtensionElements)
+                .flatMap(Stream::ofNullable)
+                .flatMap(extensions -> extensions.getChildElementsByType(CamundaProperties.class).stream())
+                .flatMap(properties -> properties.getCamundaProperties().stream())
+                .forEach(property -> drawn.putIfAbsent(property.getCamundaName(), property.getCamundaValue()));
+        for (String name : List.of(LEAVES, CLEARS, REPAIRED_BY, ONLY_WHERE_OPEN, ONLY_WHERE_LEFT, LAST_BY_CHECK)) {
+            inputs.compute(MARK + name, (same, variable) -> drawn.get(name));
+        }
+    }
+
+    /** Converts the {@code clears} property of a task in another diagram into an input for the current step. */
+    public static Map<String, String> clearsAsInput(Map<String, String> properties) {
+        return Map.of(MARK + CLEARS, properties.getOrDefault(CLEARS, ""));
+    }
+
+    public static List<String> leaves(StepContext context) {
+        return phrases(context, LEAVES);
+    }
+
+    public static List<String> clears(StepContext context) {
+        return phrases(context, CLEARS);
+    }
+
+    /** @param properties those of a task in a diagram */
+    public static List<String> clears(Map<String, String> properties) {
+        return phrases(properties.getOrDefault(CLEARS, ""));
+    }
+
+    /**
+     * Returns the open changes that limit a wait: it polls only nodes that have had one of them during this run. If the
+     * list is empty, it polls all selected nodes.
+     */
+    public static List<String> onlyWhereLeft(StepContext context) {
+        return phrases(context, ONLY_WHERE_LEFT);
+    }
+
+    /** Returns the id of the runbook that undoes the task's open changes. */
+    public static Optional<String> repairedBy(StepContext context) {
+        return value(context, REPAIRED_BY);
+    }
+
+    /** Whether the command is sent only to nodes that have one of the open changes listed in {@code clears}. */
+    public static boolean isOnlyWhereOpen(StepContext context) {
+        return value(context, ONLY_WHERE_OPEN).equals(Optional.of("true"));
+    }
+
+    /** Returns the label of an earlier check. The nodes that this check reports get the command last. */
+    public static Optional<String> lastByCheck(StepContext context) {
+        return value(context, LAST_BY_CHECK);
+    }
+
+    private static Optional<String> value(StepContext context, String property) {
+        return Optional.ofNullable(context.inputs().get(MARK + property))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty());
+    }
+
+    private static List<String> phrases(StepContext context, String property) {
+        return phrases(context.inputs().getOrDefault(MARK + property, ""));
+    }
+
+    private static List<String> phrases(String text) {
+        return Arrays.stream(text.split(","))
+                .map(String::strip)
+                .filter(phrase -> !phrase.isEmpty())
+                .toList();
+    }
+}

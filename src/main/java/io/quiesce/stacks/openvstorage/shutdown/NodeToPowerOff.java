@@ -1,4 +1,0 @@
-package io.quiesce.stacks.openvstorage.shutdown;
-
-/** A node, and the machine id that it must report just before it is switched off. */
-public record NodeToPowerOff(String node, String machineId) {}

@@ -1,0 +1,82 @@
+package io.quiesce.stacks.vxvm.steps;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.inventory.Stack;
+import io.quiesce.run.finalcheck.Intent;
+import io.quiesce.run.finalcheck.Snapshot;
+import io.quiesce.run.step.RunPurpose;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.Vxvm;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.plan.ServicesOfMembers;
+import io.quiesce.stacks.vxvm.plan.StorageResults;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
+import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
+import io.quiesce.steps.finalcheck.StackSnapshots;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Adds members, service groups, cluster mounts and the state of the shared storage to the final check. */
+@Component
+final class VxvmSnapshots implements StackSnapshots {
+
+    private static final List<String> OUTAGES =
+            List.of(VcsCode.NOBODY_TAKES_OVER.id(), VcsCode.OFFLINE_AS_ASKED.id(), VcsCode.STOPPED_FOR_CHILDREN.id());
+
+    private final UndoneChanges undone;
+    private final NodeChanges changes;
+
+    VxvmSnapshots(UndoneChanges undone, NodeChanges changes) {
+        this.undone = undone;
+        this.changes = changes;
+    }
+
+    @Override
+    public Stack stack() {
+        return Vxvm.STACK;
+    }
+
+    @Override
+    public Snapshot take(StepContext context, List<String> answering) {
+        String cluster = context.cluster().name();
+        ClusterMembers probe = new ClusterMembers(context);
+        Map<String, Reading<Member>> readings = probe.probeStorage(cluster, answering);
+        undone.close(context, readings);
+        changes.followVisitors(context);
+        return new ServicesOfMembers(readings, probe.clusterMounts(cluster, answering))
+                .toSnapshot(new StorageResults(cluster, readings, CheckMembers.ASSESS_RECOVERY));
+    }
+
+    /**
+     * Tells the final check which service groups are offline on purpose. After a reboot there are none, because it
+     * restores all groups that it takes offline.
+     */
+    @Override
+    public Intent intent(StepContext context, RunPurpose purpose, List<Finding> findings, Snapshot after) {
+        Set<String> groups = new HashSet<>();
+        if (purpose == RunPurpose.TAKE_OUT) {
+            findings.stream()
+                    .filter(finding -> OUTAGES.stream().anyMatch(code -> code.equals(finding.code())))
+                    .forEach(finding -> groups.add(finding.subject()));
+        } else if (purpose == RunPurpose.BRING_BACK) {
+            // the leave of another node has taken these offline, and its rejoin puts them back
+            Cluster cluster = context.cluster();
+            String own = context.lock().settings().get(NodeSelector.NODE);
+            cluster.nodeNames().stream()
+                    .filter(node -> !node.equals(own))
+                    .flatMap(node -> changes.findPending(cluster.name(), node).stream())
+                    .flatMap(leave -> leave.record().groups().stream())
+                    .filter(move -> move.to().isEmpty())
+                    .forEach(move -> groups.add(move.group()));
+        }
+        return new Intent(Set.of(), groups, Set.of());
+    }
+}

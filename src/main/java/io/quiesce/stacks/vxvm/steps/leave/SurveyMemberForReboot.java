@@ -1,0 +1,44 @@
+package io.quiesce.stacks.vxvm.steps.leave;
+
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.RunPurpose;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for reboot of member",
+        keywords = {"survey", "plan"},
+        text = "Checks the node that is to reboot and every member without changing anything, and "
+                + "makes the plan for its leave, its reboot and its rejoin.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyMemberForReboot implements PreflightStep {
+
+    private final LeavePlanner planner;
+
+    SurveyMemberForReboot(LeavePlanner planner) {
+        this.planner = planner;
+    }
+
+    @Override
+    public Class<LeavePreflightResult> planType() {
+        return LeavePreflightResult.class;
+    }
+
+    @Override
+    public RunPurpose purpose(String runId) {
+        return RunPurpose.REBOOT;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        return planner.run(context, this, true);
+    }
+}

@@ -1,0 +1,78 @@
+package io.quiesce.stacks.vxvm.steps.rejoin;
+
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.RECOVERY_IN_PROGRESS;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Recovery;
+import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
+import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Stores each probe as a sample with the reasons for the wait. */
+@Described(
+        name = "Wait for recovery",
+        text = "Waits while a member resynchronises, reconfigures or fences, because no node can join until then.",
+        inputs =
+                @Described.Input(
+                        name = "drainLimit",
+                        label = "Limit",
+                        text = "For how long to wait before a person is asked. ${drainLimit}: as the run was "
+                                + "started.",
+                        kind = InputKind.DURATION,
+                        defaultValue = "${drainLimit}"))
+@Component
+final class WaitForRecovery implements Step {
+
+    private final NodeRounds rounds;
+    private final Drains drains;
+
+    WaitForRecovery(NodeRounds rounds, Drains drains) {
+        this.rounds = rounds;
+        this.drains = drains;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        RejoinPlan plan = RejoinPlan.approved(context);
+        NodeRound round = rounds.round(this, context, plan.target());
+        Map<String, Reading<Member>> readings = round.members().probeEach(plan.cluster(), plan.members());
+        if (Member.answeredAmong(readings).isEmpty()) {
+            Reading<Member> first = readings.values().iterator().next();
+            return round.forNode(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
+        }
+        List<DrainRow> rows = reasonsToWait(readings);
+        drains.saveSample(context, "join", "reasons", rows);
+        if (rows.isEmpty()) {
+            return Outcome.done();
+        }
+        return round.forNode(plan.members().get(0))
+                .againUntilTimeout(
+                        NodeRounds.drainLimit(context), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
+    }
+
+    private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> readings) {
+        List<DrainRow> rows = new ArrayList<>(RecoveryRows.volumeRows(Recovery.of(readings)));
+        Member.answeredAmong(readings).forEach((name, member) -> {
+            if (!member.membership().isQuiet()) {
+                rows.add(new DrainRow("a reconfiguration", name, "is running"));
+            }
+            if (member.fencing()) {
+                rows.add(new DrainRow("fencing", name, "is in progress"));
+            }
+        });
+        return rows;
+    }
+}

@@ -1,0 +1,162 @@
+package io.quiesce.steps.applications;
+
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.CommandResult.NotStarted;
+import io.quiesce.core.command.CommandResult.Reason;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.OpenChange;
+import io.quiesce.remote.hosts.Patch;
+import io.quiesce.remote.hosts.RebootCommands;
+import io.quiesce.remote.hosts.RunningJob;
+import io.quiesce.remote.hosts.RunningJob.JobState;
+import io.quiesce.remote.power.Power;
+import io.quiesce.run.step.OpenChanges;
+import io.quiesce.run.execution.HeldJobs;
+import io.quiesce.run.gate.MachineCheck;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps each patch as an open change from before it is sent until its end is seen. Meanwhile its node gets no other
+ * change, from whichever run or diagram. Any other change that this or an earlier run has left running keeps its node
+ * from being rebooted or shut down. Thread-safe.
+ */
+@Component
+final class PatchGuard implements MachineCheck {
+
+    /** The short ids of reboot and power-off requests. A running one alters no data, so it does not block another. */
+    private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
+
+    private final OpenChanges changes;
+    private final HeldJobs held;
+    private final PatchResults results;
+
+    PatchGuard(OpenChanges changes, HeldJobs held, PatchResults results) {
+        this.changes = changes;
+        this.held = held;
+        this.results = results;
+    }
+
+    @Override
+    public CommandRunner guarded(StepContext context, Step step) {
+        return context.runner().sendingThrough(new Guarded(context)::run);
+    }
+
+    private final class Guarded {
+
+        private final StepContext context;
+
+        Guarded(StepContext context) {
+            this.context = context;
+        }
+
+        CommandResult run(Target target, Command command) {
+            if (!command.kind().isChange() && !Power.isChange(command)) {
+                return context.runner().run(target, command);
+            }
+            String id = context.jobId(target, command);
+            List<OpenChange> open = changes.findOnNodes(target.cluster(), List.of(target.node()));
+            List<String> patches = open.stream()
+                    .filter(change -> change.is(OpenChange.PATCH))
+                    .map(OpenChange::name)
+                    .toList();
+            if (patches.contains(id)) {
+                return follow(target, command, id);
+            }
+            for (String patch : patches) {
+                Optional<CommandResult> refusal = refusal(target, command, patch);
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+            }
+            if (takesDown(command)) {
+                Optional<CommandResult> busy = earlierCommand(target, open);
+                if (busy.isPresent()) {
+                    return busy.get();
+                }
+                results.closeAccepted(context, target.node());
+            }
+            return id.endsWith("." + Patch.ID)
+                    ? begin(target, command, id)
+                    : context.runner().run(target, command);
+        }
+
+        private static boolean takesDown(Command command) {
+            return command.kind().isChange()
+                    && (GOING_DOWN.stream().anyMatch(id -> ("." + command.id()).endsWith("." + id))
+                            || RebootCommands.takesNodeDown(command));
+        }
+
+        private Optional<CommandResult> earlierCommand(Target target, List<OpenChange> open) {
+            Map<String, String> phrases = new TreeMap<>();
+            open.stream()
+                    .filter(change -> change.is(OpenChange.COMMAND))
+                    .forEach(change -> phrases.put(change.name(), change.phrase()));
+            held.findUnfinished(context.runId()).stream()
+                    .filter(own -> own.node().equals(target.node()) && !RebootCommands.takesNodeDown(own.line()))
+                    .forEach(own -> phrases.put(own.id(), "an earlier command of this run is still running"));
+            phrases.keySet().removeIf(id -> GOING_DOWN.stream().anyMatch(end -> id.endsWith("." + end)));
+            for (var command : phrases.entrySet()) {
+                if (!RunningJob.isRunning(target, command.getKey(), context.runner())
+                        .equals(new Reading.Read<>(false))) {
+                    return Optional.of(
+                            new NotStarted(Reason.BUSY, command.getValue() + ". Let it finish or end it, and retry"));
+                }
+                changes.close(context, target.node(), OpenChange.COMMAND, command.getKey());
+            }
+            return Optional.empty();
+        }
+
+        private Optional<CommandResult> refusal(Target target, Command command, String patch) {
+            Reading<JobState> job = RunningJob.state(target, patch, context.runner());
+            if (job instanceof Reading.NotRead<JobState> unknown) {
+                // allow BMC requests: nothing else can revive a silent node, and a forced power-off needs two people
+                return command.kind() == Command.Kind.POWER
+                        ? Optional.empty()
+                        : Optional.of(
+                                unknown.result() instanceof NotStarted
+                                        ? unknown.result()
+                                        : new NotStarted(Reason.BUSY, "a patch may still run there, " + unknown.why()));
+            }
+            if (job.orElseThrow().runs()) {
+                return Optional.of(new NotStarted(
+                        Reason.BUSY,
+                        "a patch is still running there, so nothing else is started. Retry when it has finished"));
+            }
+            results.ended(context, target.node(), patch, job.orElseThrow().exitCode());
+            return Optional.empty();
+        }
+
+        private CommandResult begin(Target target, Command command, String id) {
+            changes.open(context, OpenChange.of(target.node(), OpenChange.PATCH, id, "a patch is still running"));
+            CommandResult result = follow(target, command, id);
+            if (result instanceof NotStarted) {
+                changes.close(context, target.node(), OpenChange.PATCH, id);
+            }
+            return result;
+        }
+
+        private CommandResult follow(Target target, Command command, String id) {
+            CommandResult result = context.runner().run(target, command);
+            if (result instanceof CommandResult.Exited exited) {
+                results.ended(context, target.node(), id, OptionalInt.of(exited.code()));
+            } else if (HeldJobs.hasEnded(result)) {
+                // without an exit code, the package manager may have outlived the shell that started it
+                RunningJob.state(target, id, context.runner())
+                        .asOptional()
+                        .filter(job -> !job.runs())
+                        .ifPresent(job -> results.ended(context, target.node(), id, job.exitCode()));
+            }
+            return result;
+        }
+    }
+}

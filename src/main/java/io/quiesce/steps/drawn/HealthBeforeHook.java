@@ -1,0 +1,83 @@
+package io.quiesce.steps.drawn;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckDefinition;
+import io.quiesce.core.facts.RecordedCheck;
+import io.quiesce.inventory.RebootSettings;
+import io.quiesce.run.step.ChangeProperties;
+import io.quiesce.run.step.OpenChanges;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.DrawnAction;
+import io.quiesce.steps.support.StepFailureReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Runs the health check of an unfinished reboot before a later run sends {@code reboot.after} to complete it. The plan
+ * of that reboot says whether there is a health check, and which warnings were accepted. Thread-safe.
+ */
+@Component
+final class HealthBeforeHook implements HookGate {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final String SKIPPING = "The hook reboot.after is not run, so its nodes stay out of service.";
+
+    private final CheckRunner runner;
+    private final OpenChanges changes;
+    private final Plans plans;
+    private final DeployedDiagram diagrams;
+
+    HealthBeforeHook(CheckRunner runner, OpenChanges changes, Plans plans, DeployedDiagram diagrams) {
+        this.runner = runner;
+        this.changes = changes;
+        this.plans = plans;
+        this.diagrams = diagrams;
+    }
+
+    @Override
+    public Optional<Outcome> check(StepContext context, List<Target> targets) {
+        List<String> nodes = targets.stream().map(Target::node).toList();
+        List<RecordedCheck> approved = drawsItsOwn(context.runId()) ? List.of() : checksOfReboots(context, nodes);
+        if (approved.isEmpty()) {
+            return Optional.empty();
+        }
+        RecordedCheck latest = approved.get(0);
+        CheckDefinition order = new CheckDefinition(
+                String.join(",", nodes),
+                true,
+                RebootSettings.HEALTH_CHECK,
+                TIMEOUT,
+                latest.order().unknownWarns(),
+                latest.order().worst());
+        RecordedCheck now = runner.run(context, latest.id(), latest.name(), order);
+        Outcome outcome =
+                CheckGate.judge(now, approved, context.waited(), StepFailureReason.CHECK_BEFORE_FAILED, SKIPPING);
+        return outcome instanceof Outcome.Done ? Optional.empty() : Optional.of(outcome);
+    }
+
+    /** Whether the run's diagram has its own health check. It is not repeated, as two people may have skipped it. */
+    private boolean drawsItsOwn(String runId) {
+        return diagrams.readForRun(runId).actions().stream()
+                .anyMatch(action -> action.stage() == DrawnAction.Stage.LATER
+                        && action.spec().command().equals(RebootSettings.HEALTH_CHECK));
+    }
+
+    private List<RecordedCheck> checksOfReboots(StepContext context, List<String> nodes) {
+        return changes.entries(context.lock().cluster()).stream()
+                .filter(entry -> nodes.contains(entry.change().node())
+                        && ChangeProperties.clears(context)
+                                .contains(entry.change().phrase()))
+                .map(OpenChanges.Entry::runId)
+                .distinct()
+                .filter(runId -> !runId.equals(context.runId()))
+                .flatMap(runId -> plans.find(runId).stream())
+                .flatMap(plan -> plan.document().checks().stream())
+                .filter(check -> check.order().command().equals(RebootSettings.HEALTH_CHECK))
+                .toList();
+    }
+}

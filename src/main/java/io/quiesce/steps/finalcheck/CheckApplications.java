@@ -1,0 +1,87 @@
+package io.quiesce.steps.finalcheck;
+
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.CheckResult;
+import io.quiesce.core.facts.Remedy;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.applications.StoppedApplications;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check applications",
+        keywords = {"status", "state", "service"},
+        text = "For a status runbook. Asks the hosts whether the applications of the inventory run. "
+                + "One that runs nowhere makes the cluster degraded.",
+        parts = RestartRemedy.class,
+        inputs =
+                @Described.Input(
+                        name = "which",
+                        label = "Which",
+                        text = "stopped: those that a run has stopped and no run has started since. all: every one.",
+                        kind = InputKind.CHOICE,
+                        choices = {"stopped", "all"},
+                        defaultValue = "stopped"),
+        raisesStepFailed = false)
+@Component
+final class CheckApplications implements Step {
+
+    private final StoppedApplications stopped;
+    private final AbsentHosts absent;
+    private final CheckResults results;
+
+    CheckApplications(StoppedApplications stopped, AbsentHosts absent, CheckResults results) {
+        this.stopped = stopped;
+        this.absent = absent;
+        this.results = results;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Cluster cluster = context.cluster();
+        boolean all = "all".equals(context.inputs().get("which"));
+
+        Remedy restart = new Remedy(RestartRemedy.runbookId(context), null);
+        List<CheckResult> found = new ArrayList<>();
+        for (Application application : cluster.applications()) {
+            List<String> halted = stopped.nodesToStart(cluster.name(), application.name());
+            List<String> stoppedOn = cluster.nodeNames().stream()
+                    .filter(application::mayRunOn)
+                    .filter(halted::contains)
+                    .toList();
+            if (all || !stoppedOn.isEmpty()) {
+                found.add(ApplicationResult.evaluate(
+                        cluster.name(), application.name(), stoppedOn, ask(context, application), restart));
+            }
+        }
+        results.save(context.runId(), found);
+        return Outcome.done();
+    }
+
+    private Map<String, Reading<Boolean>> ask(StepContext context, Application application) {
+        List<String> hosts =
+                absent.answering(context).stream().filter(application::mayRunOn).toList();
+        Map<String, Reading<Boolean>> answers = new HashMap<>();
+        if (!hosts.isEmpty()) {
+            Applications applications = new Applications(context.runner());
+            context.fanOut()
+                    .runOnEach(
+                            Target.listOf(context.cluster().name(), hosts),
+                            host -> applications.isRunning(host, application))
+                    .forEach((host, answer) -> answers.put(host.node(), answer));
+        }
+        return answers;
+    }
+}

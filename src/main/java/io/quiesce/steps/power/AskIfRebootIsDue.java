@@ -1,0 +1,83 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.record.transcript.SentCommands;
+import io.quiesce.remote.hosts.Patch;
+import io.quiesce.run.step.OpenChanges;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.RebootOption;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** A node whose answer is unknown counts as due. {@link RebootHosts} asks it again, and then asks a person. */
+@Described(
+        name = "Ask whether a reboot is needed",
+        keywords = {"onlyIfNeeded"},
+        text = "Place it after the download of the patches, so that a node is not taken out of service for nothing.",
+        sets =
+                @Described.Sets(
+                        name = "rebootIsDue",
+                        text =
+                                "false if the run has onlyIfNeeded, and none of its nodes needs a reboot, has a patch to "
+                                        + "install or has a change still in effect"),
+        raisesStepFailed = false)
+@Component
+final class AskIfRebootIsDue implements Step {
+
+    private final NodeReboots reboots;
+    private final OpenChanges changes;
+    private final SentCommands commands;
+
+    AskIfRebootIsDue(NodeReboots reboots, OpenChanges changes, SentCommands commands) {
+        this.commands = commands;
+        this.reboots = reboots;
+        this.changes = changes;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Map<String, String> settings = context.lock().settings();
+        String named = settings.get(NodeSelector.NODE);
+        if (named == null || !RebootOption.ONLY_IF_NEEDED.isOn(settings)) {
+            return due(true);
+        }
+        List<String> nodes = NodeSelector.namesIn(named);
+        List<Target> targets = Target.listOf(context.cluster().name(), nodes);
+        boolean patches = RebootOption.PATCH.isOn(settings);
+        // a node with open changes counts as due, because the reboot path also returns it to service
+        if (!changes.findOnNodes(context.cluster().name(), nodes).isEmpty()
+                || (patches && !targets.stream().allMatch(target -> isUpToDate(context, target)))
+                || !RebootNeeded.notNeeded(context, targets).containsAll(nodes)) {
+            return due(true);
+        }
+        for (String node : nodes) {
+            NodeReboot planned = reboots.current(context.runId(), node, context.workId());
+            reboots.save(planned.notNeeded(planned.kernelBefore(), planned.bootBefore()));
+            context.note(node + (patches ? " has nothing to install, and needs no reboot." : " needs no reboot."));
+        }
+        // close the records, so that a diagram that continues to the reboot anyway checks again
+        reboots.close(context.runId(), nodes, context.workId());
+        return due(false);
+    }
+
+    /** Only the package lists that this run's download has fetched can show that. */
+    private boolean isUpToDate(StepContext context, Target target) {
+        return commands.hasDownloaded(context.runId(), target.node())
+                && Patch.preview(target, List.of(), context.runner())
+                        .asOptional()
+                        .flatMap(preview -> preview.dryRun().asOptional())
+                        .filter(Patch.DryRun::isEmpty)
+                        .isPresent();
+    }
+
+    private static Outcome due(boolean isDue) {
+        return Outcome.done(Map.of("rebootIsDue", isDue));
+    }
+}

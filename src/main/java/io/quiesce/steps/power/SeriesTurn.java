@@ -1,0 +1,107 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.step.StepContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Adapts a node's patch and reboot to a retry or an abort of the series that it belongs to. Thread-safe. */
+@Component
+final class SeriesTurn {
+
+    private static final Duration WAIT_AFTER_ABORT = Duration.ofMinutes(1);
+
+    private final ChildRuns children;
+    private final NodeReboots reboots;
+    private final Decisions decisions;
+
+    SeriesTurn(ChildRuns children, NodeReboots reboots, Decisions decisions) {
+        this.children = children;
+        this.reboots = reboots;
+        this.decisions = decisions;
+    }
+
+    /**
+     * Takes over the patch and the reboot of the turn's earlier runs, so that a retry repeats neither. The reboot is
+     * taken over as requested, so {@link RebootHosts} still checks the new boot. Safe to repeat.
+     */
+    void continueEarlierRuns(StepContext context, List<Target> targets) {
+        List<String> earlierRuns = earlierRuns(context.runId());
+        if (earlierRuns.isEmpty()) {
+            return;
+        }
+        Set<String> begun = begun(context.runId()).map(NodeReboot::node).collect(Collectors.toSet());
+        Map<String, NodeReboot> latest = new HashMap<>();
+        earlierRuns.stream().flatMap(this::begun).forEach(earlier -> latest.put(earlier.node(), earlier));
+        for (Target target : targets) {
+            NodeReboot earlier = latest.get(target.node());
+            if (earlier != null && !begun.contains(target.node())) {
+                takeOver(context, earlier);
+            }
+        }
+    }
+
+    /** Whether an earlier run of the turn has patched the node. */
+    boolean wasPatchedEarlier(String runId, String node) {
+        return reboots.findByRuns(earlierRuns(runId)).stream()
+                .anyMatch(earlier -> earlier.node().equals(node) && earlier.patched());
+    }
+
+    private void takeOver(StepContext context, NodeReboot earlier) {
+        NodeReboot own = reboots.current(context.runId(), earlier.node(), context.workId());
+        reboots.saveIfAbsent(own);
+        reboots.copyBaselines(earlier.runId(), context.runId(), earlier.node());
+        if (earlier.patched()) {
+            own = own.asPatched();
+            context.note("%s was patched by the run %s.".formatted(earlier.node(), earlier.runId()));
+        }
+        Instant requestedAt = earlier.requestedAt();
+        if (requestedAt != null && !own.bootBefore().equals(earlier.bootBefore())) {
+            own = own.requested(earlier.kernelBefore(), earlier.bootBefore(), earlier.awaitsInit(), requestedAt);
+        }
+        reboots.save(own);
+    }
+
+    private Stream<NodeReboot> begun(String runId) {
+        return reboots.findByRuns(List.of(runId)).stream()
+                .filter(reboot -> reboot.patched() || reboot.state() != NodeReboot.State.PLANNED);
+    }
+
+    /** Returns the earliest first. */
+    private List<String> earlierRuns(String runId) {
+        return children.find(runId).stream()
+                .flatMap(own -> children.findByParent(own.parentId()).stream()
+                        .filter(other -> !other.planOnly()
+                                && !other.id().equals(runId)
+                                && TurnProgress.nameOf(other).equals(TurnProgress.nameOf(own))))
+                .map(ChildRun::id)
+                .toList();
+    }
+
+    /**
+     * Returns how long to wait for a node before a person is asked. An aborted series waits for a run that is past its
+     * point of no return, so that run asks early. The question closes by itself once the node answers.
+     */
+    Duration timeout(StepContext context, Target target) {
+        Duration timeout = context.cluster().rebootOf(target.node()).timeout();
+        boolean isAborted = timeout.compareTo(WAIT_AFTER_ABORT) > 0
+                && context.waited().compareTo(WAIT_AFTER_ABORT) >= 0
+                && children.find(context.runId())
+                        .flatMap(own -> decisions.findLatest(own.parentId(), decision -> decision.is("abort")))
+                        .isPresent();
+        return isAborted ? WAIT_AFTER_ABORT : timeout;
+    }
+}

@@ -1,0 +1,90 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.NodeScope;
+import io.quiesce.run.execution.SentSteps;
+import io.quiesce.run.gate.PlanCheck;
+import io.quiesce.run.lock.NodeReboot;
+import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.DrawnAction;
+import io.quiesce.steps.drawn.DrawnCommand;
+import io.quiesce.steps.drawn.RepeatedWaits;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.DrawnDisruption;
+import io.quiesce.steps.support.RebootOption;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Stop again after the patch",
+        keywords = {"drain", "repeatAfterPatch"},
+        internal = true,
+        text = "A patch may start services again. If the run was started with patch, this step repeats the last "
+                + "earlier change that has the property repeatAfterPatch, on the chosen nodes that await their reboot. "
+                + "Then it repeats the waits that follow that change.",
+        parts = ChosenNodes.class,
+        changes = NodeScope.SELECTED_BY_TASK,
+        plan = true)
+@Component
+final class StopAgain implements Step {
+
+    private final RebootNodes nodes;
+    private final NodeReboots reboots;
+    private final DeployedDiagram diagrams;
+    private final SentSteps steps;
+    private final DrawnCommand command;
+    private final PlanCheck plans;
+    private final RepeatedWaits waits;
+
+    StopAgain(
+            RebootNodes nodes,
+            NodeReboots reboots,
+            DeployedDiagram diagrams,
+            SentSteps steps,
+            DrawnCommand command,
+            PlanCheck plans,
+            RepeatedWaits waits) {
+        this.nodes = nodes;
+        this.reboots = reboots;
+        this.diagrams = diagrams;
+        this.steps = steps;
+        this.command = command;
+        this.plans = plans;
+        this.waits = waits;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        plans.requireApproved(context.runId());
+        Optional<DrawnAction> stop = RebootOption.PATCH.isOn(context.lock().settings())
+                ? DrawnDisruption.repeatedBy(
+                        steps.pathOf(context.workId()),
+                        diagrams.readForRun(context.runId()).actions())
+                : Optional.empty();
+        List<Target> waiting = stop.isEmpty() ? List.of() : awaitingReboot(context);
+        if (waiting.isEmpty()) {
+            return Outcome.done();
+        }
+        Outcome sent = command.repeat(context, stop.orElseThrow(), waiting);
+        if (!(sent instanceof Outcome.Done)) {
+            return sent;
+        }
+        List<String> going = waiting.stream().map(Target::node).toList();
+        return waits.await(context, stop.orElseThrow(), going);
+    }
+
+    /** Returns the nodes whose reboot is not requested yet. On a retry, others may be rebooting or back already. */
+    private List<Target> awaitingReboot(StepContext context) {
+        return nodes.select(context).stream()
+                .filter(target -> reboots.current(context.runId(), target.node(), context.workId())
+                                .state()
+                        == NodeReboot.State.PLANNED)
+                .toList();
+    }
+}
