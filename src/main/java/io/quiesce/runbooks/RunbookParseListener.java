@@ -2,8 +2,8 @@ package io.quiesce.runbooks;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.Question;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.StepBehavior;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.finalcheck.FinalChecks;

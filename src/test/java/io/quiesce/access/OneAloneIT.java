@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.core.command.ScriptedCommandRunner;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.RecordedDecision;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.support.InEngine;

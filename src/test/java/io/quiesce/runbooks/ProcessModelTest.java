@@ -5,10 +5,10 @@ import static org.camunda.bpm.model.bpmn.impl.BpmnModelConstants.CAMUNDA_NS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.step.StepInput;
-import io.quiesce.run.step.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

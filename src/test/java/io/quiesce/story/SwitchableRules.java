@@ -1,8 +1,8 @@
 package io.quiesce.story;
 
 import io.quiesce.runbooks.rules.DeploymentRules;
-import io.quiesce.runbooks.rules.RunbookRules;
 import io.quiesce.runbooks.rules.FlowRules;
+import io.quiesce.runbooks.rules.RunbookRules;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
 import io.quiesce.runbooks.rules.model.Violation;

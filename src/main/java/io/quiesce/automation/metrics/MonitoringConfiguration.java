@@ -1,8 +1,8 @@
 package io.quiesce.automation.metrics;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.quiesce.automation.status.Readinesses;
 import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.automation.status.Readinesses;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.execution.Presence;
 import io.quiesce.run.lock.ReadOnlyRuns;

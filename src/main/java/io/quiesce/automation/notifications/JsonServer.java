@@ -1,6 +1,7 @@
 package io.quiesce.automation.notifications;
 
 import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +16,8 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -111,5 +114,31 @@ public record JsonServer(WebhookAddress address, Optional<WebhookProxy> proxy) {
             return "the server's certificate is not trusted, or TLS fails";
         }
         return "the connection was lost";
+    }
+
+    /** Parses the header {@code Retry-After}, which holds seconds or a date (RFC 9110, section 10.2.3). */
+    private static final class RetryAfter {
+
+        /** A mistaken server must not silence its channel for days. */
+        static final Duration MAX = Duration.ofHours(1);
+
+        /** Returns the requested pause, between zero and {@link #MAX}; zero if the value is malformed. */
+        static Duration parse(String value, Instant now) {
+            BigInteger max = BigInteger.valueOf(MAX.toSeconds());
+            return Duration.ofSeconds(
+                    seconds(value.strip(), now).max(BigInteger.ZERO).min(max).longValue());
+        }
+
+        private static BigInteger seconds(String value, Instant now) {
+            if (value.matches("[0-9]+")) {
+                return new BigInteger(value);
+            }
+            try {
+                Instant until = DateTimeFormatter.RFC_1123_DATE_TIME.parse(value, Instant::from);
+                return BigInteger.valueOf(until.getEpochSecond() - now.getEpochSecond());
+            } catch (DateTimeParseException malformed) {
+                return BigInteger.ZERO;
+            }
+        }
     }
 }

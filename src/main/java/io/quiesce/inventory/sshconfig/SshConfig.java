@@ -3,11 +3,14 @@ package io.quiesce.inventory.sshconfig;
 import io.quiesce.core.basics.Wildcards;
 import io.quiesce.inventory.sshconfig.ConfigFiles.ConfigSection;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** A parsed ssh_config. A keyword is refused only if it applies to a host that is looked up. */
@@ -106,5 +109,31 @@ public final class SshConfig {
         }
         unsupported.ifPresent(criterion -> refuse(line, criterion));
         return unsupported.isEmpty();
+    }
+
+    /**
+     * One criterion of a Match line.
+     *
+     * @param name in lower case
+     * @param patterns with commas; empty if there are none
+     */
+    private record MatchCriterion(String name, boolean isNegated, String patterns) {
+
+        private static final Set<String> WITHOUT_ARGUMENT = Set.of("all", "canonical", "final");
+
+        /** An equals sign may stand between a criterion and its patterns, with or without blanks. */
+        static List<MatchCriterion> of(ConfigLine line) {
+            List<MatchCriterion> criteria = new ArrayList<>();
+            for (Iterator<String> words = line.arguments().iterator(); words.hasNext(); ) {
+                String[] parts = words.next().split("=", 2);
+                String name = parts[0].toLowerCase(Locale.ROOT).replaceFirst("^!", "");
+                String patterns = parts.length > 1 ? parts[1] : "";
+                while (patterns.isEmpty() && !WITHOUT_ARGUMENT.contains(name) && words.hasNext()) {
+                    patterns = words.next().replaceFirst("^=", "");
+                }
+                criteria.add(new MatchCriterion(name, parts[0].startsWith("!"), patterns));
+            }
+            return criteria;
+        }
     }
 }

@@ -1,9 +1,13 @@
 package io.quiesce.remote.power;
 
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandLine;
+import io.quiesce.core.command.CommandResult;
 import io.quiesce.inventory.Bmc;
 import io.quiesce.inventory.Bmc.Ipmi;
 import io.quiesce.inventory.Bmc.Redfish;
 import io.quiesce.inventory.Bmc.WakeOnLan;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
@@ -11,6 +15,7 @@ import io.quiesce.remote.secrets.SecretFetcher;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -121,5 +126,27 @@ public final class PowerDrivers {
             file.map(TrustedCertificates::context).ifPresent(builder::sslContext);
             return builder.build();
         });
+    }
+
+    /**
+     * {@code ipmitool} on a management host.
+     *
+     * <p>The password is sent on standard input, because every user of the host can see arguments.
+     * {@code IPMITOOL_PASSWORD} is unset because it would override {@code IPMI_PASSWORD}.
+     */
+    private record RemoteIpmitool(ManagementHosts hosts, JumpHost host, SshAccess like) implements Ipmitool {
+
+        private static final String WITH_PASSWORD = "unset IPMITOOL_PASSWORD; IPMI_PASSWORD=$(cat) ";
+
+        @Override
+        public CommandResult run(String id, List<String> arguments, Secret password, Duration limit) {
+            String line = WITH_PASSWORD + CommandLine.build("ipmitool", arguments);
+            return hosts.run(host, like, Command.readOnly(id, line, limit).withInput(password.revealed()));
+        }
+
+        @Override
+        public String toString() {
+            return "the management host " + host.host();
+        }
     }
 }

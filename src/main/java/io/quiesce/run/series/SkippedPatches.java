@@ -1,8 +1,8 @@
 package io.quiesce.run.series;
 
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;

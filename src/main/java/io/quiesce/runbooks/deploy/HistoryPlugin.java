@@ -3,6 +3,7 @@ package io.quiesce.runbooks.deploy;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.run.row.RunRows;
+import io.quiesce.runbooks.deploy.ReleasedEdits.Origin;
 import io.quiesce.runbooks.files.FileText;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,8 @@ import org.camunda.bpm.engine.impl.interceptor.Session;
 import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.HistoricProcessInstanceManager;
+import org.camunda.bpm.engine.repository.DeploymentWithDefinitions;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -179,6 +182,38 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
                     super.deleteHistoricProcessInstanceByIds(instanceIds);
                 }
             };
+        }
+    }
+
+    /**
+     * A deployment that the engine has parsed, but not yet written.
+     *
+     * @param person null if Quiesce deploys from a folder
+     */
+    private record NewDeployment(
+            DeploymentWithDefinitions deployment,
+            RunbookContent content,
+            @Nullable String person) {
+
+        /** Returns those of its versions that now wait for a release, because they replace a released edit. */
+        List<Replacement> protect(ReleasedEdits released) {
+            return Objects.requireNonNullElse(deployment.getDeployedProcessDefinitions(), List.<ProcessDefinition>of())
+                    .stream()
+                    .flatMap(version -> released.protect(version, content, origin(version)).stream())
+                    .toList();
+        }
+
+        /** A folder's deployment is named after its runbook. */
+        private Origin origin(ProcessDefinition version) {
+            if (person != null) {
+                return Origin.EDITOR;
+            }
+            if (!version.getKey().equals(deployment.getName())) {
+                return Origin.CALLER;
+            }
+            return DeploymentSource.SHIPPED.sourceName().equals(deployment.getSource())
+                    ? Origin.UPGRADE
+                    : Origin.EDITOR;
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.questions;
 
 import io.quiesce.core.basics.SamePerson;
-import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ClusterRules;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.release;
 
-import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.gate.RunbookTerms;
+import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;

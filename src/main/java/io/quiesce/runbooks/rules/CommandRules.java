@@ -2,8 +2,8 @@ package io.quiesce.runbooks.rules;
 
 import io.quiesce.core.command.FilledLine;
 import io.quiesce.core.command.ShellLine;
-import io.quiesce.run.step.StepInput;
 import io.quiesce.run.execution.CallActivityInputs;
+import io.quiesce.run.step.StepInput;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.GivenInputs;

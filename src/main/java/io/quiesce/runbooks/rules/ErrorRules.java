@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.StepDescription;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Located;

@@ -1,12 +1,16 @@
 package io.quiesce.runbooks.sandbox;
 
+import io.quiesce.runbooks.rules.StoredTextKind;
 import javax.script.ScriptEngine;
 import javax.script.ScriptEngineManager;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.el.Expression;
+import org.camunda.bpm.engine.impl.el.JuelExpressionManager;
 import org.camunda.bpm.engine.impl.scripting.engine.DefaultScriptEngineResolver;
+import org.camunda.bpm.impl.juel.jakarta.el.ELResolver;
 import org.springframework.stereotype.Component;
 
 /** Replaces or disables each part of the engine through which a deployed file could run code. */
@@ -56,6 +60,23 @@ public final class SandboxPlugin extends AbstractProcessEnginePlugin {
         public ScriptEngine getScriptEngine(String language, boolean resolveFromCache) {
             throw new ProcessEngineException(
                     "Scripts are disabled, so the '%s' script cannot run.".formatted(language));
+        }
+    }
+
+    /**
+     * Creates the engine's expressions. They cannot reach Spring beans, and text results are truncated to fit a variable.
+     */
+    private static final class ReadOnlyExpressions extends JuelExpressionManager {
+
+        @Override
+        protected ELResolver createElResolver() {
+            return new ReadOnlyResolver();
+        }
+
+        @Override
+        public Expression createExpression(String text) {
+            return new ShortenedExpression(
+                    this, text, value -> ShortenedExpression.shorten(value, StoredTextKind.VALUE));
         }
     }
 }

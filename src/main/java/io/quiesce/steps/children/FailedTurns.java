@@ -1,10 +1,9 @@
 package io.quiesce.steps.children;
 
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.Decision;
-import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.row.RunRow;
@@ -15,6 +14,7 @@ import io.quiesce.run.series.SkippedPatches;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.steps.lifecycle.RetryOncePassed;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.quiesce.steps.disruption;
 
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandProgress;
 import io.quiesce.steps.support.FailedTry;

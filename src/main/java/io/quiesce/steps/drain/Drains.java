@@ -1,9 +1,9 @@
 package io.quiesce.steps.drain;
 
 import io.quiesce.core.basics.Json;
+import io.quiesce.record.transcript.ListedObject;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.ListedObject;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;

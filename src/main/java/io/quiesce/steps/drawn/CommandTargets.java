@@ -2,8 +2,8 @@ package io.quiesce.steps.drawn;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckResult;
-import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.LeaveOut;

@@ -2,8 +2,8 @@ package io.quiesce.steps.drawn;
 
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;

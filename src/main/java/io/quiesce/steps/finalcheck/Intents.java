@@ -2,15 +2,15 @@ package io.quiesce.steps.finalcheck;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.record.transcript.Decision;
-import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.finalcheck.FinalCheckRecord;
 import io.quiesce.run.finalcheck.Intent;
 import io.quiesce.run.finalcheck.Services.Instance;
 import io.quiesce.run.finalcheck.Snapshot;
 import io.quiesce.run.plan.Plans;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.RunPurpose;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.Participants;

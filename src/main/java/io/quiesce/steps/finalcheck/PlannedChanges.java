@@ -2,9 +2,9 @@ package io.quiesce.steps.finalcheck;
 
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.OutstandingItems;
-import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.execution.SentSteps.EndedStep;
 import io.quiesce.run.lock.NodeReboot;

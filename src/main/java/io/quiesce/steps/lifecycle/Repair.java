@@ -2,8 +2,8 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.DrawnDisruption;

@@ -2,8 +2,8 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.basics.Json;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;

@@ -2,12 +2,12 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lock.Hold;
-import io.quiesce.run.lock.Holds;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Hold;
+import io.quiesce.run.lock.Holds;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.step.StepContext;

@@ -1,7 +1,7 @@
 package io.quiesce.steps.power;
 
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;

@@ -1,8 +1,8 @@
 package io.quiesce.steps.power;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
 import java.util.ArrayList;

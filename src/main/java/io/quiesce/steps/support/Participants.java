@@ -1,8 +1,8 @@
 package io.quiesce.steps.support;
 
 import io.quiesce.core.facts.Finding;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;

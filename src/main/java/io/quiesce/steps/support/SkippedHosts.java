@@ -2,9 +2,9 @@ package io.quiesce.steps.support;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.DecisionScope;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.DecisionRule;

@@ -1,6 +1,8 @@
 package io.quiesce.web.control;
 
 import io.quiesce.core.api.Release;
+import io.quiesce.core.api.Release.DrawnCommand;
+import io.quiesce.core.api.Release.EditedFile;
 import io.quiesce.core.api.Release.ReleaseContent;
 import io.quiesce.core.api.Release.Releaser;
 import io.quiesce.core.api.Release.ReplacedEdit;
@@ -8,6 +10,7 @@ import io.quiesce.core.basics.SamePerson;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.deploy.Replacement;
+import io.quiesce.runbooks.deploy.RunbookContent;
 import io.quiesce.runbooks.folder.FileSet;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.questions.Respondent;
@@ -18,9 +21,14 @@ import io.quiesce.runbooks.release.Replacements;
 import io.quiesce.runbooks.release.RunbookChanges;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;
+import io.quiesce.runbooks.rules.drawn.DiagramDifference;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
+import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.web.visitor.Visitor;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -138,5 +146,36 @@ public final class ReleaseRequests {
                 state.missing(),
                 state.refusal(visitor.person(), visitor.groups(), same).orElse(""),
                 content);
+    }
+
+    /** Describes a runbook for the person who releases it. Pure. */
+    private static final class ReleaseContents {
+
+        static ReleaseContent describe(DrawnRunbook runbook, RunbookContent content, @Nullable ReplacedEdit replaced) {
+            return new ReleaseContent(
+                    runbook.outline().hasApproval(),
+                    runbook.differences().stream()
+                            .flatMap(DiagramDifference::sentences)
+                            .toList(),
+                    runbook.outline().actions().stream()
+                            .map(action -> new DrawnCommand(
+                                    action.name(), action.step().name(), inputs(action)))
+                            .toList(),
+                    content.edited().stream()
+                            .map(name -> new EditedFile(
+                                    name,
+                                    Objects.requireNonNull(content.files().get(name))
+                                            .text()
+                                            .replace("\r\n", "\n")))
+                            .toList(),
+                    replaced);
+        }
+
+        private static List<String> inputs(DrawnAction action) {
+            return new TreeMap<>(action.inputs())
+                    .entrySet().stream()
+                            .map(input -> input.getKey() + " = " + input.getValue())
+                            .toList();
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.quiesce.core.api.SupportBundle.BundledCommand;
 import io.quiesce.core.api.SupportBundle.BundledFinding;
 import io.quiesce.core.api.SupportBundle.BundledRun;
 import io.quiesce.core.api.SupportBundle.BundledStep;
+import io.quiesce.core.basics.Json;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.mask.MaskedNames;
 import io.quiesce.run.plan.Plans;
@@ -12,6 +13,7 @@ import io.quiesce.web.evidence.Evidence;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.springframework.stereotype.Component;
 
@@ -171,5 +174,46 @@ public final class SupportBundles {
 
     private static String version(Class<?> type) {
         return Objects.requireNonNullElse(type.getPackage().getImplementationVersion(), "unknown");
+    }
+
+    /** Keeps the entries that fit into a number of bytes of JSON, so offer the most important first. */
+    private static final class BoundedList<T> {
+
+        private final List<T> entries = new ArrayList<>();
+        private final int maxBytes;
+        private int bytes;
+        private long offered;
+
+        BoundedList(int maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+
+        /** Returns whether the entry was kept. */
+        boolean offer(T entry) {
+            offered++;
+            int withComma =
+                    Json.write(entry).chars().map(BoundedList::encodedBytes).sum() + 1;
+            if (withComma > maxBytes - bytes) {
+                return false;
+            }
+            bytes += withComma;
+            return entries.add(entry);
+        }
+
+        /** Returns the maximum encoded size of a character. A JSON writer may escape everything but ASCII. */
+        private static int encodedBytes(int character) {
+            return character < 0x7f ? 1 : 6;
+        }
+
+        long offered() {
+            return offered;
+        }
+
+        /** Returns the masked entries. Aliases can be longer than names, so the limit applies again. */
+        List<T> masked(UnaryOperator<T> mask) {
+            BoundedList<T> masked = new BoundedList<>(maxBytes);
+            entries.forEach(entry -> masked.offer(mask.apply(entry)));
+            return List.copyOf(masked.entries);
+        }
     }
 }

@@ -2,9 +2,9 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.facts.Caution;
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.step.OpenChanges;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

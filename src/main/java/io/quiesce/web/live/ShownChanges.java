@@ -2,8 +2,8 @@ package io.quiesce.web.live;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
-import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.web.control.RepeatedRun;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.control.StartButtons;

@@ -1,7 +1,7 @@
 package io.quiesce.web.live;
 
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.web.evidence.Evidence;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.quiesce.web.overview;
 
-import io.quiesce.automation.status.Readinesses;
 import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.automation.status.Readinesses;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Readiness;
 import io.quiesce.inventory.Cluster;
@@ -10,12 +10,12 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.web.control.RetainedLockReason;
 import io.quiesce.web.control.RetainedLocks;
+import io.quiesce.web.history.LastRuns;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.live.ClusterNodes;
 import io.quiesce.web.live.NodeSeen;
-import io.quiesce.web.history.LastRuns;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

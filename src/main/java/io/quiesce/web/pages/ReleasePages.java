@@ -1,7 +1,7 @@
 package io.quiesce.web.pages;
 
-import io.quiesce.web.control.RunAbort;
 import io.quiesce.web.control.ReleaseRequests;
+import io.quiesce.web.control.RunAbort;
 import io.quiesce.web.visitor.Visitor;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -3,12 +3,12 @@ package io.quiesce.record.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.basics.Json;
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.Answer;
 import io.quiesce.record.transcript.Answer.AnsweredTask;
 import io.quiesce.record.transcript.DecisionScope;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Question;
+import io.quiesce.record.transcript.TestRows;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

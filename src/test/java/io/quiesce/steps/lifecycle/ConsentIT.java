@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.ListedObject;
 import io.quiesce.record.transcript.Question;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ToldSteps;

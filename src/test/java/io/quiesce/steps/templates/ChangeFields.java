@@ -1,7 +1,7 @@
 package io.quiesce.steps.templates;
 
-import io.quiesce.run.step.StepInput;
 import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.StepInput;
 import java.util.List;
 
 /** The fields for the extension properties in which a task says what it does to its nodes. */

@@ -1,11 +1,11 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.run.step.StepDescription;
-import io.quiesce.run.step.StepInput;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.StepDescription;
+import io.quiesce.run.step.StepInput;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

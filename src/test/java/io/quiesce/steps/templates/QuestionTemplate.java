@@ -1,8 +1,8 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.run.step.StepInput;
 import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.StepInput;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.StepDescription;
 
 /** The element template of a step: the bean and the transaction are fixed, each input is a field. */
 record StepTemplate(StepDescription step, Category category) implements Template {

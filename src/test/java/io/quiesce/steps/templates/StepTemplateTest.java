@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.facts.NodeScope;
+import io.quiesce.run.step.InputCheck;
+import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.step.StepInput;
 import io.quiesce.run.step.StepOrder;
-import io.quiesce.run.step.InputCheck;
-import io.quiesce.run.step.InputKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,10 +5,10 @@ import static io.quiesce.steps.templates.Markdown.codes;
 import static io.quiesce.steps.templates.Markdown.row;
 import static io.quiesce.steps.templates.Markdown.tableHead;
 
-import io.quiesce.run.step.StepDescription;
-import io.quiesce.run.step.StepInput;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.InputHelp;
+import io.quiesce.run.step.StepDescription;
+import io.quiesce.run.step.StepInput;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

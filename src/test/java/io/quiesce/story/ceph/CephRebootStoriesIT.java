@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.applications.OpenChangeCode;
+import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.support.ToleranceCode;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;

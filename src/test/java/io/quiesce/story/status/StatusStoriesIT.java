@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.automation.status.Scheduler;
 import io.quiesce.automation.status.ClusterStatus;
+import io.quiesce.automation.status.Scheduler;
 import io.quiesce.automation.status.StatusRuns;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.database.SqlClient;

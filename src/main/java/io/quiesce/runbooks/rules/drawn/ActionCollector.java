@@ -1,10 +1,11 @@
 package io.quiesce.runbooks.rules.drawn;
 
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.step.StepInput;
-import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.rules.PathEffects;
 import io.quiesce.runbooks.rules.drawn.FlowGraph.Edge;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
@@ -13,7 +14,6 @@ import io.quiesce.runbooks.rules.model.DrawnAction.Stage;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.runbooks.rules.model.Reach;
-import io.quiesce.runbooks.rules.PathEffects;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

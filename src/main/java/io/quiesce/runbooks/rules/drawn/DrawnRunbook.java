@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules.drawn;
 
-import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.run.plan.StepPosition;
+import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.StackFiles;

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.model;
 
 import io.quiesce.core.command.Script;
-import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.plan.CommandSpec;
+import io.quiesce.run.step.StepDescription;
 import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.HashMap;
 import java.util.List;

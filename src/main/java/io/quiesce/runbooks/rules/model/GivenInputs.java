@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.model;
 
+import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.StepDescription;
 import io.quiesce.run.step.StepInput;
-import io.quiesce.run.execution.CallActivityInputs;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,9 +2,9 @@ package io.quiesce.runbooks.rules.model;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.run.step.StepInput;
-import io.quiesce.run.step.InputKind;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.FileText;
 import java.util.ArrayList;

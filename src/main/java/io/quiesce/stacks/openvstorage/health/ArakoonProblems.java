@@ -2,10 +2,10 @@ package io.quiesce.stacks.openvstorage.health;
 
 import static io.quiesce.stacks.openvstorage.health.Problem.fault;
 
+import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.ArakoonCensus;
 import io.quiesce.stacks.openvstorage.node.ArakoonCluster;
 import io.quiesce.stacks.openvstorage.node.ArakoonMember;
-import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.MemberState;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static io.quiesce.core.facts.Finding.informs;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import java.util.ArrayList;

@@ -5,12 +5,12 @@ import static io.quiesce.core.facts.Finding.needsConsent;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.node.FrameworkConfiguration;
 import io.quiesce.stacks.openvstorage.node.FrameworkProbe;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.node.RabbitState;
 import io.quiesce.stacks.openvstorage.volumes.Dtl;
 import io.quiesce.stacks.openvstorage.volumes.Volume;

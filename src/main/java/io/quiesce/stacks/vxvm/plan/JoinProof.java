@@ -148,4 +148,19 @@ public final class JoinProof {
         List<String> denying = Witness.names(all, witness -> witness.showsNoCvmOn(host));
         return denying.isEmpty() ? new Joined() : new JoinUnproven(JoinSentences.cvmDoesNotRun(denying));
     }
+
+    /** The sentences of {@link JoinProof}. */
+    private static final class JoinSentences {
+
+        static final String SAYS_MEMBER = "The node says that it is a member";
+
+        static String cvmFaulted(String reason, String group) {
+            return "%sVCS reports the group %s as faulted here until you clear the fault"
+                    .formatted(reason.isEmpty() ? "" : reason + "; ", group);
+        }
+
+        static String cvmDoesNotRun(List<String> witnesses) {
+            return SAYS_MEMBER + "; VCS on " + String.join(", ", witnesses) + " says that CVM does not run on it";
+        }
+    }
 }

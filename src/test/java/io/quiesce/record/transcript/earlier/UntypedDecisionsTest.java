@@ -2,10 +2,10 @@ package io.quiesce.record.transcript.earlier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.TestRows;
 import io.quiesce.record.transcript.TranscriptsInMemory;
-import io.quiesce.record.transcript.Decision;
 import java.time.Clock;
 import java.util.Set;
 import java.util.UUID;

@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.stacks.openvstorage.node.Quorum;
-import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.node.Fixtures.PreflightBuilder;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
+import io.quiesce.stacks.openvstorage.node.Quorum;
+import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import io.quiesce.stacks.openvstorage.volumes.EdgeClient;
 import io.quiesce.stacks.openvstorage.volumes.Volume;

@@ -11,13 +11,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.stacks.openvstorage.node.Quorum;
-import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.node.ArakoonPeer;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.node.Fixtures.PreflightBuilder;
 import io.quiesce.stacks.openvstorage.node.FrameworkConfiguration;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
+import io.quiesce.stacks.openvstorage.node.Quorum;
+import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.volumes.EdgeClient;

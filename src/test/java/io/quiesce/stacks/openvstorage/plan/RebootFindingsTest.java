@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.stacks.openvstorage.node.Quorum;
-import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.node.Fixtures.PreflightBuilder;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
+import io.quiesce.stacks.openvstorage.node.Quorum;
+import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.node.RabbitState;
 import io.quiesce.stacks.openvstorage.vms.DomainState;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
 import io.quiesce.core.facts.NodeScope;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;

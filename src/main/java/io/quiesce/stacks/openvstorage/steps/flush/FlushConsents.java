@@ -1,11 +1,11 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.Sample;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.ListedObject;
 import io.quiesce.record.transcript.ObjectLists;
+import io.quiesce.record.transcript.Sample;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.Step;
 import java.util.List;
 import java.util.Set;

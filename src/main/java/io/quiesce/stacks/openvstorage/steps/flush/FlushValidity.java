@@ -1,7 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
-import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Decision;
+import io.quiesce.record.transcript.Sample;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;

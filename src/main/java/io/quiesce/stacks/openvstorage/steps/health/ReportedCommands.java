@@ -2,9 +2,9 @@ package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.record.transcript.SentCommands;
 import io.quiesce.record.transcript.SentCommands.Sent;
+import io.quiesce.stacks.openvstorage.health.BugReportCommand;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
-import io.quiesce.stacks.openvstorage.health.BugReportCommand;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

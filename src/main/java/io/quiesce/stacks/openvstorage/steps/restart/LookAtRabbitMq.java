@@ -1,17 +1,17 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.record.transcript.ListedObject;
+import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
-import io.quiesce.stacks.openvstorage.node.Repair;
 import io.quiesce.stacks.openvstorage.node.Broker;
 import io.quiesce.stacks.openvstorage.node.BrokerStart;
 import io.quiesce.stacks.openvstorage.node.BrokerStart.BrokerAction;
+import io.quiesce.stacks.openvstorage.node.Repair;
 import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.health.LookAtServices;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;

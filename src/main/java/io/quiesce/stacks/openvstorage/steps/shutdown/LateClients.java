@@ -2,9 +2,9 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.lock.Battery;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Step;

@@ -4,10 +4,10 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.Decision;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.SharedSteps;

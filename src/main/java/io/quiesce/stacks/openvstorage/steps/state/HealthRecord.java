@@ -1,9 +1,9 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.stacks.openvstorage.health.Problem;
-import io.quiesce.stacks.openvstorage.node.Repair;
 import io.quiesce.stacks.openvstorage.node.QueueSample;
 import io.quiesce.stacks.openvstorage.node.Queues;
+import io.quiesce.stacks.openvstorage.node.Repair;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,6 +3,10 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.record.results.ResultColumn;
+import io.quiesce.record.results.ResultRow;
+import io.quiesce.record.results.ResultTable;
 import io.quiesce.record.results.StepResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -15,10 +19,15 @@ import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.stacks.vxvm.volumes.SharedVolume;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
@@ -78,5 +87,47 @@ final class ProveVolumesClosed implements Step {
         }
         return round.againUntilTimeout(
                 LINGERING, VOLUMES_OPEN, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed)));
+    }
+
+    /** Builds the result that says of each shared volume whether it was closed on the leaving node. Pure. */
+    private static final class ClosedVolumesTable {
+
+        static final String KIND = "closed-volumes";
+
+        private static final List<ResultColumn> COLUMNS = List.of(
+                ResultColumn.text("diskGroup", "Disk group"),
+                ResultColumn.text("volume", "Volume"),
+                ResultColumn.text("node", "Node"),
+                ResultColumn.time("seenAt", "Checked"),
+                ResultColumn.text("status", "Status"));
+
+        /**
+         * @param ofCvmGroup the volumes that count as closed although the CVM group has them mounted
+         * @param isForced whether two people agreed that the node leaves with its open volumes
+         */
+        static ResultTable from(
+                String node, VolumeUsage volumeUsage, Set<String> ofCvmGroup, boolean isForced, Instant now) {
+            List<ResultRow> rows = new ArrayList<>();
+            for (SharedVolume volume : volumeUsage.volumes()) {
+                boolean isClosed = !volume.open();
+                String unused =
+                        ofCvmGroup.contains(volume.key()) ? "Unused; VCS unmounts it as the node leaves" : "Closed";
+                String status = isClosed ? unused : "Open" + (isForced ? " (forced)" : "");
+                Map<String, String> cells = Map.of(
+                        "diskGroup", volume.group(),
+                        "volume", volume.name(),
+                        "node", node,
+                        "seenAt", now.truncatedTo(ChronoUnit.MILLIS).toString(),
+                        "status", status);
+                rows.add(new ResultRow(volume.key(), node, isClosed, volume.key() + ": " + status, cells));
+            }
+            String summary = "%d of %s closed%s on %s"
+                    .formatted(
+                            rows.stream().filter(ResultRow::ok).count(),
+                            Naming.counted(rows.size(), "volume"),
+                            ofCvmGroup.isEmpty() ? "" : " or unused",
+                            node);
+            return new ResultTable(KIND, "Shared volumes", summary, COLUMNS, rows);
+        }
     }
 }

@@ -5,12 +5,16 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Application;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.GabClients;
 import io.quiesce.stacks.vxvm.plan.LeaveActions;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.RemainingCode;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -101,5 +105,27 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
     public boolean isInScope(NodeScope scope, String node) {
         return scope == NodeScope.CLUSTER
                 || (scope == NodeScope.LEAVING_NODE && plan.node().equals(node));
+    }
+
+    /** Lists the actions of a reboot that follow the leave, in order. They are all derived from the plan of the leave. */
+    private static final class RebootActions {
+
+        static List<PlannedAction> beforeReboot(LeavePlan plan) {
+            String node = plan.node();
+            List<PlannedAction> actions = new ArrayList<>();
+            if (plan.actor() == Actor.VCS) {
+                actions.add(new PlannedAction(node, "stop VCS").withCommand(() -> GabClients.STOP_VCS));
+            }
+            actions.add(new PlannedAction(node, "stop CFS if it runs").withCommand(() -> GabClients.STOP_CFS));
+            actions.add(new PlannedAction(node, "verify that GAB ports f, h, u, v and w are closed")
+                    .withKind(StepKind.check));
+            return actions.stream()
+                    .map(action -> action.doneBy("closeGabPorts"))
+                    .toList();
+        }
+
+        static List<PlannedAction> afterReboot(LeavePlan plan, LeaveRecord earlier, List<Application> applications) {
+            return RejoinPlan.afterReboot(plan, earlier).actions(RejoinPlan.takenBy(plan, earlier), applications);
+        }
     }
 }

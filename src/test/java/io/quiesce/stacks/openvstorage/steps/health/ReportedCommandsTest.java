@@ -3,10 +3,10 @@ package io.quiesce.stacks.openvstorage.steps.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.record.transcript.SentCommands.Sent;
+import io.quiesce.stacks.openvstorage.health.BugReportCommand;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
 import io.quiesce.stacks.openvstorage.health.ProblemSubject;
-import io.quiesce.stacks.openvstorage.health.BugReportCommand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
-import io.quiesce.stacks.openvstorage.node.Repair;
-import io.quiesce.stacks.openvstorage.node.Repair.Verb;
 import io.quiesce.stacks.openvstorage.node.Broker;
 import io.quiesce.stacks.openvstorage.node.BrokerStart.BrokerAction;
 import io.quiesce.stacks.openvstorage.node.RabbitState;
 import io.quiesce.stacks.openvstorage.node.RabbitState.Answering;
 import io.quiesce.stacks.openvstorage.node.RabbitState.Down;
+import io.quiesce.stacks.openvstorage.node.Repair;
+import io.quiesce.stacks.openvstorage.node.Repair.Verb;
 import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import java.time.Instant;
 import java.util.List;

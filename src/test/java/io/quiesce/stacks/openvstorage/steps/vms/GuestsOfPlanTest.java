@@ -3,12 +3,12 @@ package io.quiesce.stacks.openvstorage.steps.vms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.ScriptedCommandRunner;
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.record.transcript.Answer;
 import io.quiesce.record.transcript.Answer.AnsweredTask;
 import io.quiesce.record.transcript.DecisionScope;
+import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Question;
+import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.step.ServicesForSteps;

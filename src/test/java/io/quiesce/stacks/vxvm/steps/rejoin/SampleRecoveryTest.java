@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.record.transcript.RunMemosInMemory;
 import io.quiesce.record.transcript.DecisionScope;
+import io.quiesce.record.transcript.RunMemosInMemory;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ServicesForSteps;
