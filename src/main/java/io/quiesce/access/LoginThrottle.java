@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * <p>Each waiting attempt holds one of the web server's threads. Their number is therefore limited, in total and
  * per address. Half of the places are kept for addresses that have none, so a few guessers cannot take them all.
  */
-public final class LoginThrottle {
+final class LoginThrottle {
 
     static final Duration MAX_PAUSE = Duration.ofSeconds(4);
 

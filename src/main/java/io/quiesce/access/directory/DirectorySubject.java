@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param confirmedAt null if the source has stopped confirming the person
  * @param isInDoubt whether it was joined to another subject by name alone
  */
-public record DirectorySubject(
+record DirectorySubject(
         String source,
         String id,
         String user,

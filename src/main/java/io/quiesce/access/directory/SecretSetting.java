@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** The three settings that can say where a secret is. Their names end in -file, -env and -command. */
-public final class SecretSetting {
+final class SecretSetting {
 
     private SecretSetting() {}
 
     /** @throws InvalidSsoSettingException unless exactly one of the three is not empty */
-    public static SecretSource toSource(String name, String file, String variable, String command) {
+    static SecretSource toSource(String name, String file, String variable, String command) {
         if (Stream.of(file, variable, command).filter(value -> !value.isEmpty()).count() != 1) {
             throw new InvalidSsoSettingException(
                     name + "-file", file, "exactly one of it, %s-env and %s-command".formatted(name, name));

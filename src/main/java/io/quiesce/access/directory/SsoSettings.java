@@ -20,7 +20,7 @@ import org.springframework.boot.convert.Delimiter;
  * @param groups for each of our groups, the directory's groups whose members belong to it
  */
 @ConfigurationProperties("quiesce.sso")
-public record SsoSettings(
+record SsoSettings(
         @DefaultValue("1m") Duration confirmEvery,
         @DefaultValue("15m") Duration lapseAfter,
         @DefaultValue Map<String, Members> groups) {

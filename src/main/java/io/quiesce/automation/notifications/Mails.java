@@ -21,14 +21,14 @@ import org.springframework.stereotype.Component;
 
 /** Sends notifications through {@code spring.mail}. Mails are plain text, so that no user or host can inject markup. */
 @Component
-public final class Mails {
+final class Mails {
 
     private static final int MAX_MESSAGE = 300;
 
     private final ObjectProvider<JavaMailSender> server;
     private final NotificationSettings settings;
 
-    public Mails(ObjectProvider<JavaMailSender> server, NotificationSettings settings) {
+    Mails(ObjectProvider<JavaMailSender> server, NotificationSettings settings) {
         this.server = server;
         this.settings = settings;
         server.ifAvailable(sender -> {
@@ -81,7 +81,7 @@ public final class Mails {
         return mail;
     }
 
-    public static String text(Notification notification) {
+    static String text(Notification notification) {
         String link = notification.link().isEmpty()
                 ? ""
                 : "\n\n%s:\n%s".formatted(NotificationText.linkLabel(notification), notification.link());

@@ -28,7 +28,7 @@ import java.util.List;
  * @param startedBy who started the run; empty if the notification leaves that out
  * @param reason why the person started the run; empty if the notification leaves that out
  */
-public record Notification(
+record Notification(
         NotificationKind kind,
         NotificationStage stage,
         String run,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** One mail or one webhook call, and the names of the groups that it reaches. */
-public record NotificationRoute(NotificationChannel channel, List<String> groups) {
+record NotificationRoute(NotificationChannel channel, List<String> groups) {
 
     public static NotificationRoute of(NotificationChannel channel, Collection<String> groups) {
         return new NotificationRoute(channel, List.copyOf(new TreeSet<>(groups)));

@@ -7,14 +7,14 @@ import org.springframework.stereotype.Component;
 
 /** Hands a notification to the mail server or to a webhook. */
 @Component
-public final class NotificationSender {
+final class NotificationSender {
 
     private final Receivers receivers;
     private final Mails mails;
     private final NotificationSettings settings;
     private final Clock clock;
 
-    public NotificationSender(Receivers receivers, Mails mails, NotificationSettings settings, Clock clock) {
+    NotificationSender(Receivers receivers, Mails mails, NotificationSettings settings, Clock clock) {
         this.receivers = receivers;
         this.mails = mails;
         this.settings = settings;

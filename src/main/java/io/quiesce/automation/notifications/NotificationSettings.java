@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param groups the addresses of each group, by group name
  */
 @ConfigurationProperties("quiesce.notices")
-public record NotificationSettings(
+record NotificationSettings(
         @DefaultValue("") String from,
         @DefaultValue("15m") Duration remindAfter,
         @DefaultValue("10s") Duration answerWithin,

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Builds the sentences of a notification. The caller must escape them as the receiver requires. */
-public final class NotificationText {
+final class NotificationText {
 
     private NotificationText() {}
 
     /** Returns one line that begins with the cluster and the node, if any. A phone shows only the start of a title. */
-    public static String title(Notification notification) {
+    static String title(Notification notification) {
         String node = notification.node().isEmpty() ? "" : "/" + notification.node();
         return notification.cluster().isEmpty()
                 ? sentence(notification)
@@ -20,7 +20,7 @@ public final class NotificationText {
     }
 
     /** Returns the question or the event as a sentence. Adds no full stop, because titles use the sentence too. */
-    public static String sentence(Notification notification) {
+    static String sentence(Notification notification) {
         String what = oneLine(notification.what());
         return switch (notification.kind()) {
             case QUESTION ->
@@ -42,7 +42,7 @@ public final class NotificationText {
     }
 
     /** Adds a full stop, unless the sentence already ends with one or with a question or exclamation mark. */
-    public static String withFullStop(String sentence) {
+    static String withFullStop(String sentence) {
         return sentence.matches("(?s).*[.!?]") ? sentence : sentence + ".";
     }
 
@@ -55,7 +55,7 @@ public final class NotificationText {
     }
 
     /** Returns the details of the notification by label, without the blank ones. */
-    public static Map<String, String> facts(Notification notification) {
+    static Map<String, String> facts(Notification notification) {
         Map<String, String> facts = new LinkedHashMap<>();
         if (notification.kind() != NotificationKind.TEST) {
             facts.put("Cluster", notification.cluster());
@@ -77,25 +77,25 @@ public final class NotificationText {
     }
 
     /** Returns the facts, one per line. */
-    public static String lines(Notification notification) {
+    static String lines(Notification notification) {
         return facts(notification).entrySet().stream()
                 .map(fact -> fact.getKey() + ": " + ContinuationLines.marked(fact.getValue()))
                 .collect(Collectors.joining("\n"));
     }
 
     /** Returns the label of the link. */
-    public static String linkLabel(Notification notification) {
+    static String linkLabel(Notification notification) {
         return notification.kind() == NotificationKind.QUESTION && notification.stage() != NotificationStage.OVER
                 ? "Answer here"
                 : "Open in Quiesce";
     }
 
     /** Replaces line breaks and other control characters with spaces. They would end a mail header. */
-    public static String oneLine(String text) {
+    static String oneLine(String text) {
         return text.replaceAll("[\\p{Cc}\\u2028\\u2029]+", " ").strip();
     }
 
-    public static String cut(String text, int longest) {
+    static String cut(String text, int longest) {
         return text.length() <= longest ? text : text.substring(0, longest - 1) + "…";
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param refused the addresses that the mail server refused permanently
  * @param deferred the addresses that it refused for now, as greylisting does
  */
-public record Receipt(List<String> accepted, List<String> refused, List<String> deferred) {
+record Receipt(List<String> accepted, List<String> refused, List<String> deferred) {
 
     static final Receipt OF_WEBHOOK = new Receipt(List.of(), List.of(), List.of());
 

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Looks up the mail addresses, webhooks and deputies of groups. Thread-safe. */
 @Component
-public final class Receivers {
+final class Receivers {
 
     private static final String PREFIX = "quiesce.notices.";
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param proxy empty if none is configured, in which case the JVM's own proxy settings apply
  */
-public record Webhook(WebhookAddress address, WebhookForm form, Optional<WebhookProxy> proxy) {
+record Webhook(WebhookAddress address, WebhookForm form, Optional<WebhookProxy> proxy) {
 
     /** @throws DeliveryFailedException if the server does not answer with success */
     void post(Notification notification, Instant now, Duration timeout) throws DeliveryFailedException {

@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * The table of engines that share the database. All times come from the database's clock, so engines with different
  * clocks agree on which engine is silent.
  */
-public final class EngineRows {
+final class EngineRows {
 
     private final SqlClient database;
 
@@ -57,7 +57,7 @@ public final class EngineRows {
     }
 
     /** Returns an SQL expression for a time in the past, valid in both H2 and PostgreSQL. */
-    public static String ago(Duration duration) {
+    static String ago(Duration duration) {
         return "(current_timestamp - interval '%d.%03d' second)"
                 .formatted(duration.toSeconds(), duration.toMillisPart());
     }

@@ -27,7 +27,7 @@ import org.camunda.spin.plugin.variable.value.JsonValue;
  * Collects the values that a task showed, for the record of its decision. Auditors read all of it. So of most
  * variables only the parts that the form is sure to print are recorded: the rest may be secret.
  */
-public final class ShownValues {
+final class ShownValues {
 
     /**
      * Variables that are recorded as evidence although no step declares them. The hash tells which plan a task without
@@ -45,7 +45,7 @@ public final class ShownValues {
     private ShownValues() {}
 
     /** Copies the evidence that fields of an answer are about to overwrite. The copies end with the transaction. */
-    public static void saveEvidence(VariableScope task, Set<String> answeredFields, StepVariables variables) {
+    static void saveEvidence(VariableScope task, Set<String> answeredFields, StepVariables variables) {
         Set<String> ofSteps = evidence(variables);
         ofSteps.addAll(variables.lists().keySet());
         for (String name : ofSteps) {

@@ -5,16 +5,16 @@ import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /** Asks the engine whether the authenticated person may work on a task. */
-public final class TaskRights {
+final class TaskRights {
 
     private TaskRights() {}
 
     /** Throws {@link AuthorizationException} if the person may not. */
-    public static void require(TaskEntity task, CommandContext context) {
+    static void require(TaskEntity task, CommandContext context) {
         context.getProcessEngineConfiguration().getCommandCheckers().forEach(rights -> rights.checkTaskWork(task));
     }
 
-    public static boolean mayWork(TaskEntity task, CommandContext context) {
+    static boolean mayWork(TaskEntity task, CommandContext context) {
         try {
             require(task, context);
             return true;

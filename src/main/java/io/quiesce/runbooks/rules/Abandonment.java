@@ -22,13 +22,13 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
  * Checks that a runbook stops when a person abandons a phase. The diagram must catch the phase's escalation, or test
  * the outcome at a gateway after the call. Otherwise the run goes on as if the phase had done its work.
  */
-public final class Abandonment {
+final class Abandonment {
 
     private static final String ABANDONED = "abandoned";
 
     private Abandonment() {}
 
-    public static Stream<Violation> ignored(Contents contents) {
+    static Stream<Violation> ignored(Contents contents) {
         return contents.all()
                 .filter(phase -> !phase.isStartable())
                 .flatMap(phase -> contents.callsOf(phase).stream())

@@ -16,13 +16,13 @@ import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /** Checks that no abort handler stands within the scope of another. Only the outer one would ever run. */
-public final class AbortRules {
+final class AbortRules {
 
     private static final String MESSAGE = "Abort";
 
     private AbortRules() {}
 
-    public static Stream<Violation> secondHandler(Diagram runbook) {
+    static Stream<Violation> secondHandler(Diagram runbook) {
         List<FlowNode> handlers =
                 runbook.all(FlowNode.class).filter(AbortRules::awaitsAbort).toList();
         return handlers.stream()

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 
 /** Checks that runbooks and the phases that they call are deployed together. */
-public final class CallRules {
+final class CallRules {
 
     private CallRules() {}
 
-    public static Stream<Violation> noRunbook(Contents contents) {
+    static Stream<Violation> noRunbook(Contents contents) {
         if (lacksExecutableRunbook(contents)) {
             return contents.read().notExecutable().entrySet().stream()
                     .map(process -> new Violation(
@@ -43,7 +43,7 @@ public final class CallRules {
                         .anyMatch(file -> contents.all().map(Diagram::file).noneMatch(file::equals));
     }
 
-    public static Stream<Violation> uncalledPhase(Contents contents) {
+    static Stream<Violation> uncalledPhase(Contents contents) {
         return contents.all()
                 .filter(diagram -> !contents.reached().contains(diagram.id()) && !lacksExecutableRunbook(contents))
                 .filter(diagram -> !mayBeCalled(contents, diagram))
@@ -62,7 +62,7 @@ public final class CallRules {
                 .anyMatch(caller -> contents.reachedFrom(caller).contains(diagram));
     }
 
-    public static Stream<Violation> missingProcess(Contents contents) {
+    static Stream<Violation> missingProcess(Contents contents) {
         return contents.calls()
                 .filter(call -> isMissing(contents, call.element()))
                 .map(call -> missingProcess(contents, call));
@@ -94,7 +94,7 @@ public final class CallRules {
                 "Add the file %s.bpmn to the deployment, or correct the id.".formatted(called));
     }
 
-    public static Stream<Violation> callBinding(Contents contents) {
+    static Stream<Violation> callBinding(Contents contents) {
         return contents.calls()
                 .filter(call -> !"deployment".equals(call.element().getCamundaCalledElementBinding()))
                 .map(call -> call.violation(

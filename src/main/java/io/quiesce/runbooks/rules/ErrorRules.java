@@ -21,11 +21,11 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 
 /** Whether each error that can be raised is caught, and each that is caught can be raised. */
-public final class ErrorRules {
+final class ErrorRules {
 
     private ErrorRules() {}
 
-    public static Stream<Violation> uncaughtError(Contents contents) {
+    static Stream<Violation> uncaughtError(Contents contents) {
         return contents.elements(FlowNode.class).stream()
                 .filter(node -> contents.reached().contains(node.diagram().id()))
                 .flatMap(node -> uncaughtAt(contents, node.diagram(), node.element()));
@@ -43,7 +43,7 @@ public final class ErrorRules {
     }
 
     /** Skips an incomplete deployment, because a missing or unreadable process may raise any error. */
-    public static Stream<Violation> unknownError(Contents contents) {
+    static Stream<Violation> unknownError(Contents contents) {
         if (!contents.isWhole()) {
             return Stream.empty();
         }

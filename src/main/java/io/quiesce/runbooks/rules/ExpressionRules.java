@@ -12,11 +12,11 @@ import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.w3c.dom.Element;
 
 /** Checks that the expressions of diagrams parse, and that they keep to {@code AllowedAccess}. */
-public final class ExpressionRules {
+final class ExpressionRules {
 
     private ExpressionRules() {}
 
-    public static Stream<Violation> brokenExpression(Contents contents) {
+    static Stream<Violation> brokenExpression(Contents contents) {
         List<Violation> violations = new ArrayList<>();
         for (Diagram diagram : contents.diagrams().values()) {
             diagram.all(FlowElement.class)

@@ -22,7 +22,7 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /** Checks that people get a form wherever they need one, and that it works in this engine's Tasklist. */
-public final class FormRules {
+final class FormRules {
 
     /** The field types of form-js 1.8.7, except the dynamic list. Once used, that list blocks completing the task. */
     private static final Set<String> FIELD_TYPES = Set.of(
@@ -64,7 +64,7 @@ public final class FormRules {
         return Stream.concat(diagram.all(UserTask.class), startsByPeople).map(node -> FormUse.of(diagram, node));
     }
 
-    public static Stream<Violation> missingForm(Contents contents) {
+    static Stream<Violation> missingForm(Contents contents) {
         return uses(contents)
                 .filter(use -> use.key() == null)
                 .filter(use -> use.ref() != null || needsForm(use))
@@ -82,7 +82,7 @@ public final class FormRules {
     }
 
     /** Reports start forms that submit a misspelled or reserved variable, or lack a required one. */
-    public static Stream<Violation> startFormMisfit(Contents contents) {
+    static Stream<Violation> startFormMisfit(Contents contents) {
         return uses(contents).filter(use -> use.node() instanceof StartEvent).flatMap(use -> misfits(contents, use));
     }
 
@@ -113,13 +113,13 @@ public final class FormRules {
         return problems.stream().map(problem -> FormSentences.startMisfit(use, problem));
     }
 
-    public static Stream<Violation> formReference(Contents contents) {
+    static Stream<Violation> formReference(Contents contents) {
         return uses(contents)
                 .filter(use -> use.key() != null || (use.ref() != null && !"deployment".equals(use.binding())))
                 .map(FormSentences::looseReference);
     }
 
-    public static Stream<Violation> choicesNotOffered(Contents contents) {
+    static Stream<Violation> choicesNotOffered(Contents contents) {
         return uses(contents)
                 .filter(use -> use.node() instanceof UserTask && needsForm(use))
                 .flatMap(use -> choiceMisfits(contents, use).stream());
@@ -179,7 +179,7 @@ public final class FormRules {
         return Optional.of(FormSentences.otherOptions(use, form, offered, choices));
     }
 
-    public static Stream<Violation> fieldNotShown(ParsedForm form) {
+    static Stream<Violation> fieldNotShown(ParsedForm form) {
         return form.fields().stream()
                 .filter(field -> !isShown(field))
                 .map(field -> FormSentences.fieldNotShown(form, field, FIELD_TYPES));
@@ -194,7 +194,7 @@ public final class FormRules {
         return field.path("type").asText();
     }
 
-    public static Stream<Violation> textWithoutLimit(ParsedForm form) {
+    static Stream<Violation> textWithoutLimit(ParsedForm form) {
         return form.fields().stream()
                 .filter(field -> TYPED.contains(type(field)))
                 .filter(field -> {

@@ -29,7 +29,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the texts of an element fit their database columns. Otherwise a run would stop there. */
-public record Lengths(String file, String elementId, List<Violation> violations) {
+record Lengths(String file, String elementId, List<Violation> violations) {
 
     private static final Pattern EXPRESSION = Pattern.compile("[$#]\\{[^}]*}");
 

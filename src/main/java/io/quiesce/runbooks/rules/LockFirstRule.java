@@ -15,12 +15,12 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /** Checks that a runbook takes its cluster lock first, in the transaction that starts the run, and only once. */
-public final class LockFirstRule {
+final class LockFirstRule {
 
     private LockFirstRule() {}
 
     /** A runbook that takes no lock at all breaks another rule. */
-    public static Stream<Violation> lockNotFirst(Diagram diagram) {
+    static Stream<Violation> lockNotFirst(Diagram diagram) {
         Set<FlowNode> start = startOf(diagram);
         return Stream.concat(
                 start.stream().flatMap(node -> tooEarly(diagram, node)),

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Refuses the ways to loop over hosts that cannot work. A step takes its node from the start of its run, and never from
  * a variable. Any other loop, and any other use of a variable {@code node}, stays allowed.
  */
-public final class LoopRules {
+final class LoopRules {
 
     private static final String REMEDY = "Draw a runbook for one node, and run it from a second runbook with the"
             + " template 'Run a runbook on each node'. See /manual/edit-runbooks.";
@@ -35,7 +35,7 @@ public final class LoopRules {
 
     private LoopRules() {}
 
-    public static Stream<Violation> loopOverHosts(Contents contents) {
+    static Stream<Violation> loopOverHosts(Contents contents) {
         return contents.elements(Activity.class).stream()
                 .flatMap(activity -> Diagram.loops(activity.element())
                         .flatMap(loop -> faultOfLoop(contents, activity, loop).stream())

@@ -15,7 +15,7 @@ import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
 
 /** Checks every element and attribute of a diagram file against {@link AllowedMarkup}. */
-public final class MarkupRules {
+final class MarkupRules {
 
     /** These tasks need code to run. A pool that is not executable may show them. */
     private static final Set<String> DRAWING_ONLY = Set.of("sendTask", "scriptTask", "businessRuleTask");
@@ -31,7 +31,7 @@ public final class MarkupRules {
         this.file = file;
     }
 
-    public static Stream<Violation> foreignCode(Contents contents) {
+    static Stream<Violation> foreignCode(Contents contents) {
         return contents.read().roots().entrySet().stream().flatMap(root -> {
             MarkupRules rules = new MarkupRules(root.getKey());
             rules.check(root.getValue(), "", false);

@@ -22,7 +22,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
  * Checks that callers understand each outcome of a phase. A caller that tests only for abandonment, or for nothing,
  * treats an unknown outcome as success. If one end sets a usual outcome, even callers that test nothing are checked.
  */
-public final class Outcomes {
+final class Outcomes {
 
     static final String OUTCOME = "outcome";
 
@@ -31,7 +31,7 @@ public final class Outcomes {
 
     private Outcomes() {}
 
-    public static Stream<Violation> unknownOutcome(Contents contents) {
+    static Stream<Violation> unknownOutcome(Contents contents) {
         return contents.all()
                 // the outcome of a runbook is simply the id of its end event
                 .filter(diagram -> !diagram.isStartable())
@@ -84,18 +84,18 @@ public final class Outcomes {
     }
 
     /** Returns the variable that an end event names in {@code sets}, or else {@code outcome}. */
-    public static String variable(EndEvent end) {
+    static String variable(EndEvent end) {
         return ExtensionProperty.find(end, "sets")
                 .map(sets -> sets.split("=", 2)[0].strip())
                 .orElse(OUTCOME);
     }
 
     /** The outcome that an end of a process sets, if it sets one. */
-    public static Optional<String> value(EndEvent end) {
+    static Optional<String> value(EndEvent end) {
         return variable(end).equals(OUTCOME) ? Optional.of(assignedValue(end).orElse(end.getId())) : Optional.empty();
     }
 
-    public static Optional<String> assignedValue(EndEvent end) {
+    static Optional<String> assignedValue(EndEvent end) {
         return ExtensionProperty.find(end, "sets")
                 .map(sets -> sets.substring(sets.indexOf('=') + 1).strip());
     }

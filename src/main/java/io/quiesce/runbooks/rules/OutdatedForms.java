@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /** Refuses what a diagram leaves unsaid, where a default could differ from what its editor meant. */
-public final class OutdatedForms {
+final class OutdatedForms {
 
     /** The choices of the built-in questions that may also be those of an editor's own. */
     private static final Set<String> AMBIGUOUS = Set.of("retry", "wait", DrawnQuestion.APPROVE);
 
     private OutdatedForms() {}
 
-    public static Stream<Violation> violations(Contents contents) {
+    static Stream<Violation> violations(Contents contents) {
         return Stream.concat(
                 contents.elements(UserTask.class).stream().flatMap(task -> undeclared(task).stream()),
                 GivenInputs.findAll(contents).filter(GivenInputs::isOfCall).flatMap(call -> unsaid(call).stream()));

@@ -26,14 +26,14 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 
 /** Checks the literal inputs of steps, whether from task parameters or from variables with a fixed value. */
-public final class ParameterRules {
+final class ParameterRules {
 
     private static final String DRAIN_LIMIT = "drainLimit";
     private static final Duration MAX_DRAIN = Duration.ofDays(7);
 
     private ParameterRules() {}
 
-    public static Stream<Violation> unknownParameter(StepTask use) {
+    static Stream<Violation> unknownParameter(StepTask use) {
         List<String> known = use.step().inputs().stream().map(StepInput::name).toList();
         return Diagram.inputs(use.task()).keySet().stream()
                 .filter(name -> !known.contains(name))
@@ -46,7 +46,7 @@ public final class ParameterRules {
     }
 
     /** A template writes a mapping even if its field is empty. The engine's own refusal would not name the field. */
-    public static Stream<Violation> emptyMapping(Contents contents) {
+    static Stream<Violation> emptyMapping(Contents contents) {
         return contents.calls()
                 .flatMap(call -> Diagram.extensions(call.element(), CamundaIn.class)
                         .filter(in -> in.getCamundaSourceExpression() == null
@@ -68,7 +68,7 @@ public final class ParameterRules {
                 .orElse(name);
     }
 
-    public static Stream<Violation> refusedValue(Contents contents) {
+    static Stream<Violation> refusedValue(Contents contents) {
         InputRule ofOne =
                 (diagram, input, value) -> input.refusal(value).or(() -> takenName(contents, input, value.strip()));
         CommandRules commands = new CommandRules(contents);
@@ -132,7 +132,7 @@ public final class ParameterRules {
     }
 
     /** The run's cluster is not known yet, so it is enough that one possible cluster has the selected nodes. */
-    public static Stream<Violation> unknownNodes(Contents contents) {
+    static Stream<Violation> unknownNodes(Contents contents) {
         return refusedInputs(contents, (diagram, input, value) -> selectsNothing(contents, diagram, input, value))
                 .map(given -> given.where()
                         .violation(Rule.UNKNOWN_NODES, given.why(), "Select nodes that the inventory has."));

@@ -18,11 +18,11 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the id and settings of a process, and that its user tasks keep their answers in local variables. */
-public final class ProcessRules {
+final class ProcessRules {
 
     private ProcessRules() {}
 
-    public static Stream<Violation> startablePhase(Contents contents) {
+    static Stream<Violation> startablePhase(Contents contents) {
         return contents.all()
                 .filter(Diagram::isStartable)
                 .filter(diagram -> !takesLock(diagram))
@@ -34,7 +34,7 @@ public final class ProcessRules {
                                 + " phase that others call."));
     }
 
-    public static Stream<Violation> unknownRunbook(Contents contents) {
+    static Stream<Violation> unknownRunbook(Contents contents) {
         return contents.all()
                 .filter(ProcessRules::isRunbook)
                 .filter(diagram ->
@@ -51,7 +51,7 @@ public final class ProcessRules {
                                         .collect(Collectors.joining(", ")))));
     }
 
-    public static boolean isRunbook(Diagram diagram) {
+    static boolean isRunbook(Diagram diagram) {
         return diagram.isStartable() && takesLock(diagram);
     }
 
@@ -59,12 +59,12 @@ public final class ProcessRules {
         return diagram.all(ServiceTask.class).anyMatch(ProcessRules::isLockStep);
     }
 
-    public static boolean isLockStep(FlowElement element) {
+    static boolean isLockStep(FlowElement element) {
         return element instanceof ServiceTask task
                 && Diagram.bean(task).filter(Contents.LOCK_STEP::equals).isPresent();
     }
 
-    public static Stream<Violation> historyTimeToLive(Contents contents) {
+    static Stream<Violation> historyTimeToLive(Contents contents) {
         return contents.all()
                 .filter(diagram -> isBlank(diagram.process().getCamundaHistoryTimeToLiveString()))
                 .map(diagram -> diagram.violation(
@@ -74,7 +74,7 @@ public final class ProcessRules {
                         "Set 'History cleanup: time to live' of the process, such as P180D."));
     }
 
-    public static Stream<Violation> unknownPurpose(Contents contents) {
+    static Stream<Violation> unknownPurpose(Contents contents) {
         return contents.all()
                 .filter(diagram -> RunbookPurpose.declaredBy(diagram.process()).isEmpty())
                 .flatMap(diagram -> ExtensionProperty.findNonBlank(diagram.process(), RunbookPurpose.PROPERTY)
@@ -87,14 +87,14 @@ public final class ProcessRules {
                         .stream());
     }
 
-    public static Stream<Violation> decisionNotLocal(Contents contents) {
+    static Stream<Violation> decisionNotLocal(Contents contents) {
         return contents.elements(UserTask.class).stream()
                 .filter(task ->
                         ExtensionProperty.find(task.element(), "choices").isPresent())
                 .flatMap(ProcessRules::missingLocals);
     }
 
-    public static Stream<Violation> questionMisfit(Contents contents) {
+    static Stream<Violation> questionMisfit(Contents contents) {
         return contents.elements(UserTask.class).stream()
                 .flatMap(task -> ExtensionProperty.findNonBlank(task.element(), Question.PROPERTY)
                         .flatMap(declared -> Question.refusal(

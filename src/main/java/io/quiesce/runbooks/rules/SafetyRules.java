@@ -37,7 +37,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
  * Checks that each step comes after its prerequisites, and is followed by its required follow-up steps. This must hold
  * on every path through the runbook and its phases.
  */
-public final class SafetyRules {
+final class SafetyRules {
 
     /** Rules that other classes check, and whose violation sends a run along unintended paths. */
     private static final Set<Rule> MISLEADING = EnumSet.of(
@@ -84,8 +84,7 @@ public final class SafetyRules {
      * @param others the violations of other rules, whose consequences are not reported again
      * @param counts false for a violation that an exception allows
      */
-    public static List<Violation> findViolations(
-            Contents contents, List<Violation> others, Predicate<Violation> counts) {
+    static List<Violation> findViolations(Contents contents, List<Violation> others, Predicate<Violation> counts) {
         List<Violation> broken = others.stream()
                 .filter(violation -> MISLEADING.contains(violation.rule()))
                 .toList();

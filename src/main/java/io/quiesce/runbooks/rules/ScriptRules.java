@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the scripts that commands name. */
-public final class ScriptRules {
+final class ScriptRules {
 
     private static final int CHARACTERS_PER_UNIT = 16;
 
@@ -41,7 +41,7 @@ public final class ScriptRules {
         this.scripts = new ScriptFiles(contents.submission().files());
     }
 
-    public static Stream<Violation> unusableScript(Contents contents) {
+    static Stream<Violation> unusableScript(Contents contents) {
         ScriptRules rules = new ScriptRules(contents);
         GivenInputs.findAll(contents)
                 .filter(given -> given.step().sendsCommand())
@@ -54,7 +54,7 @@ public final class ScriptRules {
         return rules.violations.stream();
     }
 
-    public static Stream<Violation> scriptTimeout(Contents contents) {
+    static Stream<Violation> scriptTimeout(Contents contents) {
         return contents.submission().files().entrySet().stream()
                 .filter(file -> FileKind.of(file.getKey(), file.getValue().text()) == FileKind.OTHER
                         && !file.getKey().endsWith(".yml"))

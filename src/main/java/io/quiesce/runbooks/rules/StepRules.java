@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 
 /** Checks that a diagram runs only known steps, each with the right setting of "Asynchronous before". */
-public final class StepRules {
+final class StepRules {
 
     private static final String TEMPLATE = "Apply the template of a step to it.";
 
     private StepRules() {}
 
-    public static Stream<Violation> unknownStep(Contents contents) {
+    static Stream<Violation> unknownStep(Contents contents) {
         return contents.elements(ServiceTask.class).stream()
                 .filter(task -> contents.step(task.element()).isEmpty())
                 .map(task -> task.violation(Rule.UNKNOWN_STEP, problem(task.element()), TEMPLATE));
@@ -29,7 +29,7 @@ public final class StepRules {
                                 .formatted(task.getCamundaDelegateExpression()));
     }
 
-    public static Stream<Violation> asyncBefore(Contents contents) {
+    static Stream<Violation> asyncBefore(Contents contents) {
         return contents.stepTasks()
                 .filter(use ->
                         use.task().isCamundaAsyncBefore() == use.step().bean().equals(Contents.LOCK_STEP))

@@ -21,7 +21,7 @@ import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the engine's calendars can parse the date, duration or cycle of each timer. */
-public final class Timers {
+final class Timers {
 
     private static final BusinessCalendar DATES = new DueDateBusinessCalendar();
     private static final BusinessCalendar DURATIONS = new DurationBusinessCalendar();
@@ -29,7 +29,7 @@ public final class Timers {
 
     private Timers() {}
 
-    public static Stream<Violation> brokenTimer(Contents contents) {
+    static Stream<Violation> brokenTimer(Contents contents) {
         FixedValues values = new FixedValues(contents);
         List<Violation> violations = new ArrayList<>();
         for (Located<Event> event : contents.elements(Event.class)) {

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 
 /** Checks that every variable that is read is also set somewhere. */
-public final class VariableRules {
+final class VariableRules {
 
     private VariableRules() {}
 
-    public static Stream<Violation> undefinedVariable(Contents contents) {
+    static Stream<Violation> undefinedVariable(Contents contents) {
         List<Violation> violations = unsetReads(contents, Rule.UNDEFINED_VARIABLE);
         for (Diagram called : contents.all().toList()) {
             Variables variables = new Variables(contents, called);
@@ -35,7 +35,7 @@ public final class VariableRules {
                 .toList();
     }
 
-    public static Stream<Violation> missingParameter(Contents contents) {
+    static Stream<Violation> missingParameter(Contents contents) {
         return unsetReads(contents, Rule.MISSING_PARAMETER).stream();
     }
 

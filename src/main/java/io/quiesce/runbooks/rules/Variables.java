@@ -36,7 +36,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
  * The variables of one process: where each is known and where it is read. A variable counts as known wherever something in
  * the process sets it, whether before or after: the order is not looked at.
  */
-public final class Variables {
+final class Variables {
 
     /** Variables that are set outside the diagram, by the engine or by Quiesce. */
     static final Set<String> ALWAYS = Set.of("execution", "task", "failure", "force");
@@ -103,7 +103,7 @@ public final class Variables {
     }
 
     /** Returns the variables in which an event keeps the error or the escalation that it catches. */
-    public static Stream<String> setByCatchEvent(FlowElement element) {
+    static Stream<String> setByCatchEvent(FlowElement element) {
         if (!(element instanceof CatchEvent event)) {
             return Stream.empty();
         }

@@ -39,7 +39,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
  * Checks that each wait ends by itself or asks a person. A wait for an event needs a timeout. A polling loop needs one
  * too, unless each round asks a person or continues only at the request of a step.
  */
-public final class WaitRules {
+final class WaitRules {
 
     private static final Pattern ONE_VARIABLE = Pattern.compile("[$#]\\{\\s*(\\w+)\\s*}?");
 
@@ -54,13 +54,13 @@ public final class WaitRules {
         this.roundRequests = roundRequests;
     }
 
-    public static Stream<Violation> endlessWait(Contents contents) {
+    static Stream<Violation> endlessWait(Contents contents) {
         WaitRules rules = new WaitRules(contents.steps().variables().withRole(VariableRole.REQUESTS_ROUND));
         return contents.all().flatMap(rules::endlessWait);
     }
 
     /** A loop that neither pauses nor asks would repeat its commands as fast as the hosts answer. */
-    public static Stream<Violation> endlessLoop(Contents contents) {
+    static Stream<Violation> endlessLoop(Contents contents) {
         WaitRules rules = new WaitRules(contents.steps().variables().withRole(VariableRole.REQUESTS_ROUND));
         return contents.all().flatMap(rules::endlessLoop);
     }

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
  * Thread-safe.
  */
 @Component
-public final class DrawnChanges {
+final class DrawnChanges {
 
     private static final String WHOLE_CLUSTER = "";
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What nodes must pass before the hook {@code reboot.after} puts them back into service. */
-public interface HookGate {
+interface HookGate {
 
     /** Returns empty if the hook may be sent. Otherwise returns another round for a while, and then a failure. */
     Optional<Outcome> check(StepContext context, List<Target> nodes);

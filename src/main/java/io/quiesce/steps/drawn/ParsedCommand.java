@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  * @param isChange whether the command changes something; such a command is detached and started only once
  * @param pace how many nodes run it at a time, and the checks before and after
  */
-public record ParsedCommand(
+record ParsedCommand(
         List<Target> targets,
         String line,
         Map<String, List<String>> values,

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param freshFor the age at approval from which the pre-flight checks are repeated; zero means always
  */
 @ConfigurationProperties("quiesce.plan")
-public record PlanSettings(@DefaultValue("15m") Duration freshFor) {
+record PlanSettings(@DefaultValue("15m") Duration freshFor) {
 
     public PlanSettings {
         if (freshFor.isNegative()) {

@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the recorded state of nodes in sentences. Contacts no host. Pure. */
-public final class NodeWords {
+final class NodeWords {
 
     private static final int MAX_NAMED = 6;
 
     private NodeWords() {}
 
     /** Such as {@code db-1 has rebooted.} Empty for a run that reboots nothing. */
-    public static String reboots(List<NodeReboot> reboots) {
+    static String reboots(List<NodeReboot> reboots) {
         return reboots.stream()
                 .collect(Collectors.groupingBy(
                         NodeReboot::state, TreeMap::new, Collectors.mapping(NodeReboot::node, Collectors.toList())))
@@ -45,7 +45,7 @@ public final class NodeWords {
     }
 
     /** Such as {@code db-1 is off. db-2 was on at the last check.} */
-    public static String presence(List<SeenNodes.LastSighting> nodes) {
+    static String presence(List<SeenNodes.LastSighting> nodes) {
         Function<NodePresence, List<String>> those = presence -> nodes.stream()
                 .filter(node -> node.presence() == presence)
                 .map(node -> node.target().node())

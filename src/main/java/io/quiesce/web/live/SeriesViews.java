@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads a series for its page. The number of queries does not depend on the number of nodes. Thread-safe. */
 @Component
-public final class SeriesViews {
+final class SeriesViews {
 
     private static final int LATEST_CHANGES = 5;
 

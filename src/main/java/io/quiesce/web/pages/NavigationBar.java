@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param pages our own pages
  * @param applications Camunda's web applications
  */
-public record NavigationBar(List<Link> pages, List<Link> applications) {
+record NavigationBar(List<Link> pages, List<Link> applications) {
 
     /**
      * @param current whether the link leads to the page that is shown

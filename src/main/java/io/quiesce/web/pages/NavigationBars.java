@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
  * too. Thread-safe.
  */
 @Component
-public final class NavigationBars {
+final class NavigationBars {
 
     private final AuthorizationService authorizations;
     private final TaskService tasks;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param edit its entry on the page of releases; null if it is shipped or no longer in use
  */
-public record VersionView(
+record VersionView(
         DeployedVersion version, List<DeployedFile> files, Standing standing, EditedRunbooks.@Nullable Edit edit) {
 
     public List<String> ownFiles() {

@@ -36,9 +36,9 @@ import org.springframework.stereotype.Component;
                 + "or being resynchronised. It also reports faulted service groups and open GAB ports.",
         raisesStepFailed = false)
 @Component
-public final class CheckMembers implements Step {
+final class CheckMembers implements Step {
 
-    public static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
+    static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
 
     private final AbsentHosts absent;
     private final NodeChanges changes;

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
         plan = true,
         owes = "deleteSnapshots")
 @Component
-public final class BeginFlush implements Step {
+final class BeginFlush implements Step {
 
     private final FlushRequests requests;
     private final ShutdownRecords records;

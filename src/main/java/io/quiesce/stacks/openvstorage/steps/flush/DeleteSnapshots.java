@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.CLUSTER,
         plan = true)
 @Component
-public final class DeleteSnapshots implements Step {
+final class DeleteSnapshots implements Step {
 
     private final FlushRequests requests;
     private final ShutdownRecords records;

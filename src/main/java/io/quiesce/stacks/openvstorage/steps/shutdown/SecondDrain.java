@@ -42,7 +42,7 @@ import org.springframework.stereotype.Component;
  * only after a <i>Retry</i>. {@link PowerOffGate} still checks the result.
  */
 @Component
-public final class SecondDrain {
+final class SecondDrain {
 
     private static final Set<String> STEPS =
             Set.of(Step.beanOf(PowerOffNodes.class), SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);

@@ -49,7 +49,7 @@ import org.springframework.stereotype.Component;
 
 /** Plans a leave. Reads the membership twice, so that {@link LeaveFindings} can tell whether the cluster is quiet. */
 @Component
-public final class LeavePlanner {
+final class LeavePlanner {
 
     private final NewPlans plans;
     private final HostCheck hosts;

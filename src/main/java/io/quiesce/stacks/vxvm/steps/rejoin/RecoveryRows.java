@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** Turns the volumes in recovery into drain rows. */
-public final class RecoveryRows {
+final class RecoveryRows {
 
     private RecoveryRows() {}
 
-    public static List<DrainRow> volumeRows(Recovery recovery) {
+    static List<DrainRow> volumeRows(Recovery recovery) {
         return recovery.volumes().stream()
                 .map(volume -> new DrainRow(
                         volume.key(),
