@@ -51,9 +51,9 @@ class ArchitectureTest {
             EngineFiles EngineRules EngineTime ExpressionCheck Expressions Feel FormReader CustomStartFields CallActivityInputs
             HistoryPlugin JobLocks KeepShutdownRecord TaskVariableOverrides ListWhatWasTaken LoginPage MissingAddresses
             PageTokenFilter PasswordRules PlainWordings PlanAtApproval QueriesWithoutCode ReachedEnd
-            ReadOnlyExpressions ReadOnlyResolver RefusalInterceptor Respondent RestrictedParse RunEnd
+            ReadOnlyResolver RefusalInterceptor Respondent RestrictedParse RunEnd
             RunbookParseListener RunbookPlugin SandboxPlugin SelectNodes ShortenedExpression StartForms
-            StatisticsFilter StepBehavior TakeLease TaskAnswer TaskComment TaskForm TaskHandover TaskQuestions
+            StatisticsFilter StepBehavior TakeLease TaskAnswer TaskForm TaskHandover TaskQuestions
             TaskRights TaskRun TextLimits Timers Variables Visitor WebappSessionFilter Work
             """;
 

@@ -122,7 +122,7 @@ class StepDescriptionsTest {
         assertThat(PRODUCT.stream().filter(type -> type.isAnnotatedWith(Described.class)))
                 .hasSize(CATALOGUE.names().size())
                 .allSatisfy(type -> {
-                    assertThat(type.getPackageName()).contains(".steps.");
+                    assertThat(type.getName()).contains(".steps.");
                     assertThat(type.getAnnotationOfType(Component.class).value())
                             .isEmpty();
                 });
