@@ -25,9 +25,10 @@ import org.springframework.core.env.MapPropertySource;
  * <p>H2 uses {@code async:} files. An ordinary file closes when a thread is interrupted while reading or writing it.
  * Cancelling a running step could then stop the whole engine.
  *
- * <p>H2 caches no statements, except for a database in memory. A cached statement reuses its last result until a commit
- * has reached the disk, although other statements already see that commit. A reader could then find a new task with the
- * old plan. {@code OPTIMIZE_REUSE_RESULTS=0} would also prevent that, but repeats each subquery for every row.
+ * <p>H2 caches no statements. A cached statement reuses its last result until a commit has reached the disk, although
+ * other statements already see that commit. A reader could then find a new task with the old plan.
+ * {@code OPTIMIZE_REUSE_RESULTS=0} would also prevent that, but repeats each subquery for every row. A large cache is
+ * slow too, because H2 goes through all cached statements whenever a transaction begins to write to a table.
  *
  * <p>The PostgreSQL driver times out after half a minute. By default it waits for ever when the network drops all
  * packets. The server is set to detect a dead engine quickly too. Otherwise an engine that lost power in a transaction
@@ -45,9 +46,6 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
 
     /** Matches an H2 URL that names a local file, up to the file's schemes. */
     private static final Pattern LOCAL_FILE = Pattern.compile("(?i)^jdbc:h2:(?!(mem|tcp|ssl):)(file:)?(durable:)?");
-
-    /** A run uses nearly 500 distinct statements. By default H2 keeps eight for each connection, and parses the rest anew. */
-    private static final int CACHED_STATEMENTS = 512;
 
     private static final Map<String, String> POSTGRESQL =
             Map.of("ApplicationName", "quiesce", "connectTimeout", "5", "tcpKeepAlive", "true");
@@ -104,9 +102,7 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         if (!lowerCase.startsWith("jdbc:h2:")) {
             return url;
         }
-        return lowerCase.startsWith("jdbc:h2:mem:")
-                ? withDefault(url, "QUERY_CACHE_SIZE", CACHED_STATEMENTS)
-                : withDefault(withDefault(withDurableFile(url), "WRITE_DELAY", 0), "QUERY_CACHE_SIZE", 0);
+        return withDefault(withDefault(withDurableFile(url), "WRITE_DELAY", 0), "QUERY_CACHE_SIZE", 0);
     }
 
     private static String withDurableFile(String h2Url) {

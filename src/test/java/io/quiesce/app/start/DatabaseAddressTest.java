@@ -160,8 +160,8 @@ class DatabaseAddressTest {
     }
 
     @Test
-    void aDatabaseInMemoryGetsOnlyTheStatementCache() {
-        assertThat(reliableUrl("jdbc:h2:mem:x")).isEqualTo("jdbc:h2:mem:x;QUERY_CACHE_SIZE=512");
+    void aDatabaseInMemoryCachesNoStatementsEither() {
+        assertThat(reliableUrl("jdbc:h2:mem:x")).isEqualTo("jdbc:h2:mem:x;WRITE_DELAY=0;QUERY_CACHE_SIZE=0");
     }
 
     @Test
