@@ -2,16 +2,16 @@ package io.quiesce.runbooks;
 
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.core.facts.Readiness;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.time.Duration;
 import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.exception.NullValueException;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Ends a read-only run that has its answer, wherever its tokens are. No diagram uses this step. */
@@ -19,17 +19,17 @@ import org.springframework.stereotype.Component;
 final class EndReadOnlyRun implements Step {
 
     private final ReadOnlyRuns runs;
-    private final ObjectProvider<RuntimeService> runtime;
+    private final Engine engine;
 
-    EndReadOnlyRun(ReadOnlyRuns runs, ObjectProvider<RuntimeService> runtime) {
+    EndReadOnlyRun(ReadOnlyRuns runs, Engine engine) {
         this.runs = runs;
-        this.runtime = runtime;
+        this.engine = engine;
     }
 
     @Override
-    public Outcome run(StepContext context) {
+    public Outcome run(Run run) {
         try {
-            runs.find(context.runId()).filter(run -> run.endedAt() == null).ifPresent(this::end);
+            runs.find(run.id()).filter(readOnly -> readOnly.endedAt() == null).ifPresent(this::end);
         } catch (ProcessEngineException e) {
             // the run has just moved on, or has ended in another way
             if (TransientErrors.isRace(e) || e instanceof NullValueException) {
@@ -40,14 +40,14 @@ final class EndReadOnlyRun implements Step {
         return Outcome.done();
     }
 
-    private void end(ReadOnlyRun run) {
-        RuntimeService engine = runtime.getObject();
-        Readiness.Answer answer = run.answer();
-        String reason = run.why();
-        if (run.kind() == ReadOnlyRun.Kind.PLAN_ONLY && answer != null) {
-            engine.setVariable(run.id(), "outcome", answer.outcome());
+    private void end(ReadOnlyRun readOnly) {
+        RuntimeService runtime = engine.runtime();
+        Readiness.Answer answer = readOnly.answer();
+        String reason = readOnly.why();
+        if (readOnly.kind() == ReadOnlyRun.Kind.PLAN_ONLY && answer != null) {
+            runtime.setVariable(readOnly.id(), "outcome", answer.outcome());
             reason = "Plan only: " + answer.label();
         }
-        engine.deleteProcessInstanceIfExists(run.id(), reason, true, false, true, false);
+        runtime.deleteProcessInstanceIfExists(readOnly.id(), reason, true, false, true, false);
     }
 }

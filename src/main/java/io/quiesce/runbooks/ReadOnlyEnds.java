@@ -6,6 +6,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.record.transcript.Question;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.Engine;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.gate.ReadOnlyStop;
 import io.quiesce.run.lock.ChildRun;
@@ -44,8 +45,8 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
     private final Transcript transcript;
     private final ReadOnlySettings settings;
     private final ObjectProvider<Work> work;
-    private final ObjectProvider<RuntimeService> runtime;
-    private final ObjectProvider<ReadOnlyRunEndListener> listeners;
+    private final Engine engine;
+    private final List<ReadOnlyRunEndListener> listeners;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
@@ -57,8 +58,8 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
             Transcript transcript,
             ReadOnlySettings settings,
             ObjectProvider<Work> work,
-            ObjectProvider<RuntimeService> runtime,
-            ObjectProvider<ReadOnlyRunEndListener> listeners,
+            Engine engine,
+            List<ReadOnlyRunEndListener> listeners,
             TransactionTemplate transaction,
             Clock clock) {
         this.runs = runs;
@@ -68,7 +69,7 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
         this.transcript = transcript;
         this.settings = settings;
         this.work = work;
-        this.runtime = runtime;
+        this.engine = engine;
         this.listeners = listeners;
         this.transaction = transaction;
         this.clock = clock;
@@ -179,10 +180,10 @@ public final class ReadOnlyEnds implements ReadOnlyStop {
 
     /** The engine copies the incident of a phase to the run, without its message. */
     private Optional<String> incident(ReadOnlyRun run) {
-        RuntimeService engine = runtime.getObject();
-        return engine.createIncidentQuery().processInstanceId(run.id()).list().stream()
+        RuntimeService runtime = engine.runtime();
+        return runtime.createIncidentQuery().processInstanceId(run.id()).list().stream()
                 .findFirst()
-                .map(copy -> engine.createIncidentQuery()
+                .map(copy -> runtime.createIncidentQuery()
                         .incidentId(Objects.requireNonNullElse(copy.getRootCauseIncidentId(), copy.getId()))
                         .singleResult())
                 .map(cause -> "The step %s is stuck: %s".formatted(cause.getActivityId(), cause.getIncidentMessage()));

@@ -1,15 +1,13 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.core.basics.Starter;
+import io.quiesce.run.Engine;
 import io.quiesce.runbooks.deploy.CustomStartFields;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.RunbookVersions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.RepositoryService;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -26,18 +24,12 @@ public final class ReadOnlyStarts {
 
     private final RunbookVersions versions;
     private final CustomStartFields further;
-    private final ObjectProvider<IdentityService> identity;
-    private final ObjectProvider<RepositoryService> repository;
+    private final Engine engine;
 
-    ReadOnlyStarts(
-            RunbookVersions versions,
-            CustomStartFields further,
-            ObjectProvider<IdentityService> identity,
-            ObjectProvider<RepositoryService> repository) {
+    ReadOnlyStarts(RunbookVersions versions, CustomStartFields further, Engine engine) {
         this.versions = versions;
         this.further = further;
-        this.identity = identity;
-        this.repository = repository;
+        this.engine = engine;
     }
 
     /**
@@ -57,7 +49,7 @@ public final class ReadOnlyStarts {
         Map<String, Object> all = new HashMap<>(variables);
         all.put(PLAN_ONLY, true);
         return new Respondent(editor, List.of("operator", Starter.EDITOR_PLAN))
-                .impersonate(identity.getObject(), () -> versions.start(runbook, all));
+                .impersonate(engine.identity(), () -> versions.start(runbook, all));
     }
 
     /** Like {@link #planOnly}, for a status runbook. */
@@ -71,8 +63,7 @@ public final class ReadOnlyStarts {
     }
 
     public boolean isDeployed(String runbook) {
-        return repository
-                        .getObject()
+        return engine.repository()
                         .createProcessDefinitionQuery()
                         .processDefinitionKey(runbook)
                         .withoutTenantId()
@@ -83,6 +74,6 @@ public final class ReadOnlyStarts {
     /** Starts any run. The engine records the person as its starter, and checks the rights of an operator. */
     public String start(String runbook, Map<String, Object> variables, String person) {
         return new Respondent(person, OPERATOR)
-                .impersonate(identity.getObject(), () -> versions.start(runbook, variables));
+                .impersonate(engine.identity(), () -> versions.start(runbook, variables));
     }
 }

@@ -30,7 +30,6 @@ import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.camunda.bpm.engine.repository.DeploymentHandlerFactory;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -42,22 +41,22 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
     private final DeploymentCheck check;
     private final StartForms startForms;
     private final StepCatalogue steps;
-    private final ObjectProvider<TaskVariableOverrides> force;
-    private final ObjectProvider<RefusedAttempts> attempts;
-    private final ObjectProvider<Transcript> transcript;
-    private final ObjectProvider<JdbcClient> jdbc;
-    private final ObjectProvider<VersionHistory> history;
+    private final TaskVariableOverrides force;
+    private final RefusedAttempts attempts;
+    private final Transcript transcript;
+    private final JdbcClient jdbc;
+    private final VersionHistory history;
 
     RunbookPlugin(
             RunbookParseListener listener,
             DeploymentCheck check,
             StartForms startForms,
             StepCatalogue steps,
-            ObjectProvider<TaskVariableOverrides> force,
-            ObjectProvider<RefusedAttempts> attempts,
-            ObjectProvider<Transcript> transcript,
-            ObjectProvider<JdbcClient> jdbc,
-            ObjectProvider<VersionHistory> history) {
+            TaskVariableOverrides force,
+            RefusedAttempts attempts,
+            Transcript transcript,
+            JdbcClient jdbc,
+            VersionHistory history) {
         this.listener = listener;
         this.check = check;
         this.startForms = startForms;
@@ -74,30 +73,29 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         engine.setCustomPostBPMNParseListeners(joined(engine.getCustomPostBPMNParseListeners(), List.of(listener)));
         engine.setCustomPreDeployers(
                 joined(engine.getCustomPreDeployers(), List.of(this::checkDeployment, new EngineFiles(), startForms)));
-        engine.setTaskService(new AnsweredTasks(force::getObject, transcript::getObject, steps.variables()));
-        engine.setFormService(new AnsweredForms(force::getObject, transcript::getObject, steps.variables()));
+        engine.setTaskService(new AnsweredTasks(force, transcript, steps.variables()));
+        engine.setFormService(new AnsweredForms(force, transcript, steps.variables()));
 
         engine.setCustomJobHandlers(joined(engine.getCustomJobHandlers(), List.of(new TimerStart(engine))));
         // the first interceptor sees the refusals of all others
         engine.setCustomPreCommandInterceptorsTxRequired(joined(
-                List.of(new RefusalInterceptor(engine, attempts::getObject)),
-                engine.getCustomPreCommandInterceptorsTxRequired()));
+                List.of(new RefusalInterceptor(engine, attempts)), engine.getCustomPreCommandInterceptorsTxRequired()));
         // unlike pre-command interceptors, these run within the engine's transaction
         engine.setCustomPostCommandInterceptorsTxRequired(
-                joined(engine.getCustomPostCommandInterceptorsTxRequired(), List.of(new TextLimits(jdbc::getObject))));
+                joined(engine.getCustomPostCommandInterceptorsTxRequired(), List.of(new TextLimits(jdbc))));
     }
 
     @Override
     public void postInit(ProcessEngineConfigurationImpl engine) {
         DeploymentHandlerFactory standard = engine.getDeploymentHandlerFactory();
         engine.setDeploymentHandlerFactory(running -> isUpload()
-                ? new UploadDuplicates(standard.buildDeploymentHandler(running), history.getObject(), startForms)
+                ? new UploadDuplicates(standard.buildDeploymentHandler(running), history, startForms)
                 : standard.buildDeploymentHandler(running));
     }
 
     private void checkDeployment(DeploymentEntity deployment) {
         if (deployment.isNew() && isUpload()) {
-            check.deployUpload(deployment, history.getObject()::findOwnFiles);
+            check.deployUpload(deployment, history::findOwnFiles);
         } else {
             check.deploy(deployment);
         }
@@ -137,7 +135,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
                         ? Objects.requireNonNullElse(runbook.getName(), runbook.getKey())
                         : refusal.attempt().request();
                 String why = request + ": " + refusal.getMessage();
-                attempts.getObject().save(Optional.empty(), refusal.attempt().cluster(), Starter.TIMER, why, why);
+                attempts.save(Optional.empty(), refusal.attempt().cluster(), Starter.TIMER, why, why);
             }
         }
     }

@@ -2,7 +2,7 @@
  * The service tasks and the drain that all stacks share.
  *
  * <p>Each service task is one small class: it reads its inputs, calls one operation and translates the outcome. Its
- * {@link io.quiesce.run.step.StepContext} has what most steps need, so it injects only what is its own. The class, the
+ * {@link io.quiesce.run.step.Run} has what most steps need, so it injects only what is its own. The class, the
  * bean and the label in the diagram have the same words. The package knows no stack: each stack provides a
  * {@code StackSupport}.
  *
@@ -21,7 +21,7 @@
  * <ul>
  *   <li>{@link io.quiesce.run.step.Described} on the class defines it. {@code StepDescriptionsTest} compares that with
  *       the code. The test sees names and no conditions: a variable that a step sets in only one branch counts as set.
- *       It finds a name only as a literal, in {@code context.input("x")} or in {@code Outcome.done(Map.of("x", …))}.
+ *       It finds a name only as a literal, in {@code run.input("x")} or in {@code Outcome.done(Map.of("x", …))}.
  *   <li>The element templates and the reference pages are generated from the descriptions. They are checked in, because
  *       Camunda Modeler needs them beside the diagrams. A build only compares them: a build that wrote them would hide
  *       the difference.

@@ -99,7 +99,7 @@ class OneAloneIT {
             }
 
             await().atMost(Runs.PATIENCE).until(() -> isAtRest(run));
-            assertThat(transcript.lastDecisions(run, 10))
+            assertThat(transcript.forRun(run).lastDecisions(10))
                     .as(door.method() + " " + door.path())
                     .extracting(RecordedDecision::choice)
                     .containsExactly("destroy");

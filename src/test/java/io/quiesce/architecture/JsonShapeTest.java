@@ -16,7 +16,8 @@ import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
-import io.quiesce.steps.support.DrawnRecord;
+import io.quiesce.steps.support.CommandProgress;
+import io.quiesce.steps.support.FailedTry;
 import io.quiesce.web.export.RunExport;
 import io.quiesce.web.live.LiveRun;
 import java.lang.reflect.RecordComponent;
@@ -30,7 +31,8 @@ import org.junit.jupiter.api.Test;
 class JsonShapeTest {
 
     private static final List<Class<?>> STORED_OR_SERVED = List.of(
-            DrawnRecord.class,
+            CommandProgress.class,
+            FailedTry.class,
             FinalCheckRecord.class,
             HealthRecord.class,
             LeaveRecord.class,

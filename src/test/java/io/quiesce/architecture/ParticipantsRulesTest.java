@@ -12,12 +12,12 @@ class ParticipantsRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     # these ask about service groups, and about accepted findings after a patch or a boot
-    Decisions.skipped      | NodeRounds UnexpectedChanges NodeReturn
-    RunValues.lost         | Participants
-    BatteryCode.STAYS_ON   | Participants BatteryPlans
+    RunDecisions.skipped   | NodeRounds UnexpectedChanges NodeReturn
+    NodeMemos.LOST         | StoredAbsences LeftOutHosts
+    BatteryCode.STAYS_ON   | StoredAbsences BatteryPlans
     LeftOutRows.findByRun  | LeftOutHosts
     # RunScope resolves selectors. The others check a start form, or read the clusters that a site leaves out
-    LeaveOut.of            | Participants RunScope StartCheck SiteStart SiteClusters SiteTurns ShutdownRuns
+    LeaveOut.of            | StoredAbsences RunScope StartCheck SiteStart SiteClusters SiteTurns ShutdownRuns
     ShutdownRecord.leftOut | PowerOffPreconditions
     """)
     void onlyTheseClassesReadAStore(String store, String readers) {

@@ -49,7 +49,7 @@ public abstract class ScenarioIT {
     @BeforeEach
     public void beginWithAllNew() {
         hosts = new LabHosts(port, cluster());
-        jdbc.sql("delete from final_check_record").update();
+        jdbc.sql("delete from memo where name = 'final check'").update();
         Desk admin = new Desk(port, "admin");
         JsonNode left = admin.get("/engine-rest/process-instance?rootProcessInstances=true")
                 .body();

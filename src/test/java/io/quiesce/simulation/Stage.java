@@ -10,8 +10,8 @@ import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.run.execution.RunnerChain;
 import io.quiesce.run.reload.InventoryPoll;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.story.StoryWire;
 import io.quiesce.story.Timeline;
@@ -41,7 +41,7 @@ final class Stage {
     static final class StepWatch implements RunnerChain {
 
         private final RunnerChain chain;
-        private volatile Consumer<StepContext> listener = context -> {};
+        private volatile Consumer<Run> listener = context -> {};
 
         StepWatch(@Qualifier("runnerChain") RunnerChain chain) {
             this.chain = chain;
@@ -53,7 +53,7 @@ final class Stage {
         }
 
         @Override
-        public Outcome runGated(StepContext recorded, Step step, Function<StepContext, Outcome> round) {
+        public Outcome runGated(Run recorded, Step step, Function<Run, Outcome> round) {
             listener.accept(recorded);
             return chain.runGated(recorded, step, round);
         }

@@ -2,7 +2,7 @@ package io.quiesce.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.scripted.ScriptedCluster;
 import java.time.Duration;
@@ -116,10 +116,10 @@ final class Trial {
 
     // Moments
 
-    void stepBegins(StepContext context) {
+    void stepBegins(Run context) {
         stage.clock.tick();
         wire.catchUp();
-        String run = context.runId();
+        String run = context.id();
         if (!run.equals(step.run())) {
             judgeEnds();
         }

@@ -11,15 +11,16 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.FailureAssert;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunSources;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepCatalogue;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepDescription;
-import io.quiesce.run.step.StepServices;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
@@ -68,7 +69,7 @@ class ChangesHoldTheLineIT {
     Plans plans;
 
     @Autowired
-    StepServices services;
+    RunSources services;
 
     @Autowired
     Runs runs;
@@ -147,9 +148,9 @@ class ChangesHoldTheLineIT {
         }
     }
 
-    private StepContext context(String bean) {
+    private Run context(String bean) {
         Map<String, String> inputs = Map.of("group", "masters", "position", "0");
-        return new StepContext(run, "work", bean, "olga", inputs, 0, Instant.now(), new Host(), services);
+        return new Run(new Origin(run, "work", bean, "olga"), inputs, 0, Instant.now(), new Host(), services);
     }
 
     /** Lets every command succeed, and records the changes. */

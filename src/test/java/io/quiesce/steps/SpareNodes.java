@@ -4,7 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.MayStop;
 import java.util.Collection;
 import java.util.List;
@@ -14,27 +14,27 @@ import java.util.Optional;
 public final class SpareNodes implements MayStop {
 
     @Override
-    public Optional<Outcome> ask(StepContext context, String step, Collection<Target> going) {
+    public Optional<Outcome> ask(Run context, String step, Collection<Target> going) {
         return Optional.empty();
     }
 
     @Override
-    public Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going) {
+    public Optional<Outcome> awaitDrain(Run context, String step, Collection<Target> going) {
         return Optional.empty();
     }
 
     @Override
-    public boolean isKeptInService(StepContext context, Target target) {
+    public boolean isKeptInService(Run context, Target target) {
         return false;
     }
 
     @Override
-    public List<Finding> preflight(StepContext context, List<Finding> found, Collection<String> ofStack) {
+    public List<Finding> preflight(Run context, List<Finding> found, Collection<String> ofStack) {
         return List.of();
     }
 
     @Override
-    public boolean hasPassed(StepContext context, List<String> going, StoredPlan approved) {
+    public boolean hasPassed(Run context, List<String> going, StoredPlan approved) {
         return true;
     }
 }

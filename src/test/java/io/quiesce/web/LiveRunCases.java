@@ -149,10 +149,12 @@ interface LiveRunCases extends TidyUpRuns {
     default void showsTheLatestDrainAndTheNamesOfTheEarlierOnes() {
         String run = start("because");
         Instant begin = Instant.parse("2026-03-01T10:00:00Z");
-        transcript().recordSample(run, "virtual-machines", new Sample(begin, 2, 6, "virtual machines", "[]", ""));
-        transcript().recordSample(run, "flush", new Sample(begin.plusSeconds(60), 12, 12, "volumes", "[]", ""));
+        transcript()
+                .forRun(run)
+                .recordSample("virtual-machines", new Sample(begin, 2, 6, "virtual machines", "[]", ""));
+        transcript().forRun(run).recordSample("flush", new Sample(begin.plusSeconds(60), 12, 12, "volumes", "[]", ""));
         String rows = "[{\"what\":\"vol-1\",\"node\":\"ovs-m1\"}]";
-        transcript().recordSample(run, "flush", new Sample(begin.plusSeconds(90), 1, 12, "volumes", rows, ""));
+        transcript().forRun(run).recordSample("flush", new Sample(begin.plusSeconds(90), 1, 12, "volumes", rows, ""));
 
         JsonNode drain = live("olga", run).at("/drain");
         JsonNode earlier = json("olga", "/runs/" + run + "/live?drain=virtual-machines");

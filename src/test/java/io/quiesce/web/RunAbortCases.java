@@ -127,7 +127,7 @@ interface RunAbortCases extends TidyUpRuns {
         String run = start("because");
         JsonNode before = live("olga", run);
         List.of("Task_Ask", "Task_Broom").forEach(task -> complete(run, task));
-        transcript().recordPointOfNoReturn(run, "ovs-m1");
+        transcript().forRun(run).recordPointOfNoReturn("ovs-m1");
 
         JsonNode past = live("olga", run);
         String refusal = parsed(abort("olga", run, "{\"reason\":\"too late\"}"))

@@ -245,7 +245,7 @@ interface RunDownloadCases extends TidyUpRuns {
         recordOutput(run, "show", "</script><script>alert(1)</script>" + "x".repeat(9000));
         transcript().recordDecision(run, "t", "Task_Ask", "arno", "skip", HOSTILE, "{\"failure\":\"<b>\"}");
         for (int left = 3; left >= 0; left--) {
-            transcript().recordSample(run, "flush", new Sample(Instant.now(), left, 3, "volumes", "[]", ""));
+            transcript().forRun(run).recordSample("flush", new Sample(Instant.now(), left, 3, "volumes", "[]", ""));
         }
         complete(run, "Task_Ask");
         return run;

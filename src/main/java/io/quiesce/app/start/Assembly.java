@@ -20,7 +20,7 @@ import io.quiesce.run.lock.RunInventories;
 import io.quiesce.run.reload.InventoryInForce;
 import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.RunEndListener;
-import io.quiesce.steps.support.StackSupport;
+import io.quiesce.steps.support.JavaStack;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -96,11 +96,10 @@ class Assembly {
     }
 
     @Bean
-    WatchedInventory inventoryFile(
-            @Value("${quiesce.inventory:inventory.yml}") String file, List<StackSupport> stacks) {
+    WatchedInventory inventoryFile(@Value("${quiesce.inventory:inventory.yml}") String file, List<JavaStack> stacks) {
         // Spring would take a Path for a web resource, which cannot begin with ..
         return new WatchedInventory(
-                Path.of(file), stacks.stream().map(StackSupport::stack).toList());
+                Path.of(file), stacks.stream().map(JavaStack::stack).toList());
     }
 
     @Bean

@@ -19,8 +19,8 @@ import io.quiesce.run.execution.Presence;
 import io.quiesce.run.execution.RunnerChain;
 import io.quiesce.run.gate.CommandGate;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -49,7 +49,7 @@ class Runners {
             CommandGate gate, Silences silences, Transcript transcript, CommandRunner wire, ProbeSettings probes) {
         return new RunnerChain() {
             @Override
-            public Outcome runGated(StepContext recorded, Step step, Function<StepContext, Outcome> round) {
+            public Outcome runGated(Run recorded, Step step, Function<Run, Outcome> round) {
                 CommandRunner runner = silences.wrapRunner(recorded).withProbeTimeouts(probes.timeouts());
                 return gate.run(recorded.with(runner), step, round);
             }

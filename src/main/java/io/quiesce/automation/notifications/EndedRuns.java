@@ -10,7 +10,6 @@ import org.camunda.bpm.engine.impl.history.event.HistoricProcessInstanceEventEnt
 import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
 import org.camunda.bpm.engine.impl.history.event.HistoryEventTypes;
 import org.camunda.bpm.engine.impl.history.handler.HistoryEventHandler;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -22,10 +21,10 @@ import org.springframework.stereotype.Component;
 final class EndedRuns extends AbstractProcessEnginePlugin {
 
     private final NotificationSettings settings;
-    private final ObjectProvider<NotificationThreadRows> threads;
+    private final NotificationThreadRows threads;
     private final Clock clock;
 
-    EndedRuns(NotificationSettings settings, ObjectProvider<NotificationThreadRows> threads, Clock clock) {
+    EndedRuns(NotificationSettings settings, NotificationThreadRows threads, Clock clock) {
         this.settings = settings;
         this.threads = threads;
         this.clock = clock;
@@ -48,7 +47,7 @@ final class EndedRuns extends AbstractProcessEnginePlugin {
             if (event instanceof HistoricProcessInstanceEventEntity instance
                     && HistoryEventTypes.PROCESS_INSTANCE_END.getEventName().equals(event.getEventType())
                     && instance.getProcessInstanceId().equals(instance.getRootProcessInstanceId())) {
-                threads.getObject().recordEnd(instance.getProcessInstanceId(), Instant.now(clock));
+                threads.recordEnd(instance.getProcessInstanceId(), Instant.now(clock));
             }
         }
 

@@ -10,8 +10,8 @@ import io.quiesce.inventory.yaml.StackFile;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.steps.children.SiteCode;
+import io.quiesce.steps.support.JavaStack;
 import io.quiesce.steps.support.LeaveOutCode;
-import io.quiesce.steps.support.StackSupport;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,7 +27,7 @@ final class FindingAcceptance {
     private final RunbookVersions versions;
     private final Set<String> dataWarnings;
 
-    FindingAcceptance(Inventory inventory, RunbookVersions versions, List<StackSupport> stacks) {
+    FindingAcceptance(Inventory inventory, RunbookVersions versions, List<JavaStack> stacks) {
         this.inventory = inventory;
         this.versions = versions;
         this.dataWarnings = Stream.concat(

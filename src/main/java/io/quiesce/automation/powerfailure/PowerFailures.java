@@ -4,7 +4,6 @@ import io.quiesce.automation.powerfailure.PowerReportOutcome.ReportState;
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.run.execution.Downtimes;
 import io.quiesce.runbooks.release.RunbookVersions;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,7 +28,6 @@ public final class PowerFailures {
     private final DelegatedDecisions delegatedDecisions;
     private final PowerAlarms alarms;
     private final TransactionTemplate transaction;
-    private final Clock clock;
     private final Downtimes downtimes;
 
     PowerFailures(
@@ -39,7 +37,6 @@ public final class PowerFailures {
             DelegatedDecisions delegatedDecisions,
             PowerAlarms alarms,
             TransactionTemplate transaction,
-            Clock clock,
             Downtimes downtimes) {
         this.shutdowns = shutdowns;
         this.loop = loop;
@@ -47,7 +44,6 @@ public final class PowerFailures {
         this.delegatedDecisions = delegatedDecisions;
         this.alarms = alarms;
         this.transaction = transaction;
-        this.clock = clock;
         this.downtimes = downtimes;
     }
 

@@ -154,9 +154,9 @@ final class Preemption {
                 lock.filter(held -> held.settings().containsKey(NodeSelector.NODE))
                         .isPresent(),
                 // an approved shutdown yields only after its hosts have booted, which has ended all its changes
-                transcript.hasSentChange(run)
+                transcript.forRun(run).hasSentChange()
                         && lock.filter(shutdowns::isUnderWay).isEmpty(),
-                !transcript.findNodesWithOpenJobs(run).isEmpty(),
+                !transcript.forRun(run).findNodesWithOpenJobs().isEmpty(),
                 !tasks.isEmpty(),
                 tasks.size() == 1 && tasks.get(0).isFailure() && refused.asksAboutBattery(run),
                 DrawnDisruption.reboots(diagrams.readForRun(run).actions()));

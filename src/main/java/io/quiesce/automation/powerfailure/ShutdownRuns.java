@@ -198,7 +198,10 @@ final class ShutdownRuns {
     }
 
     boolean isAborted(String run) {
-        return decisions.findLatest(run, decision -> decision.is("abort")).isPresent();
+        return decisions
+                .forRun(run)
+                .findLatest(decision -> decision.is("abort"))
+                .isPresent();
     }
 
     /** Whether a shutdown that started now would power the backend nodes off too. */

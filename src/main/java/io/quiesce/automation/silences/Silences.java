@@ -9,7 +9,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.machines.ShutdownNodes;
@@ -65,42 +65,42 @@ public final class Silences {
      * Wraps the context's runner so that it silences the run's nodes before its first change. Use the result for one
      * round of a step.
      */
-    public CommandRunner wrapRunner(StepContext context) {
+    public CommandRunner wrapRunner(Run run) {
         // the clean-up of a deleted run has no diagram, and takes nothing out of service
-        if (!keeper.isOn() || !locks.runExists(context.runId())) {
-            return context.runner();
+        if (!keeper.isOn() || !locks.runExists(run.id())) {
+            return run.runner();
         }
         AtomicBoolean isDone = new AtomicBoolean();
-        return context.runner().sendingThrough((target, command) -> {
+        return run.runner().sendingThrough((target, command) -> {
             if (command.kind().isChange() && !command.id().equals(Command.DOWNLOAD)) {
                 // the threads of the other nodes wait meanwhile
                 synchronized (isDone) {
                     if (!isDone.getAndSet(true)) {
-                        silence(context);
+                        silence(run);
                     }
                 }
             }
-            return context.runner().run(target, command);
+            return run.runner().run(target, command);
         });
     }
 
-    private void silence(StepContext context) {
-        Optional<Cluster> cluster = context.findCluster();
+    private void silence(Run run) {
+        Optional<Cluster> cluster = run.findCluster();
         List<String> added = new ArrayList<>();
         for (Node node :
-                cluster.map(its -> nodesOf(new RunScope(context.lock(), its))).orElse(List.of())) {
-            if (rows.assign(context.lock().cluster(), node.name(), context.runId(), context.now())) {
+                cluster.map(its -> nodesOf(new RunScope(run.lock(), its))).orElse(List.of())) {
+            if (rows.assign(run.clusterName(), node.name(), run.id(), run.now())) {
                 added.add(node.name());
             }
         }
         if (added.isEmpty()) {
             return;
         }
-        context.note(Finding.abridged("Quiesce asks Alertmanager to silence %s.".formatted(Naming.all(added))));
+        run.note(Finding.abridged("Quiesce asks Alertmanager to silence %s.".formatted(Naming.all(added))));
         try {
             keeper.startReconciling().get(CONFIRM_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException late) {
-            context.note("Alertmanager has not confirmed the silences yet. The run continues.");
+            run.note("Alertmanager has not confirmed the silences yet. The run continues.");
         } catch (InterruptedException aborted) {
             Thread.currentThread().interrupt();
         }

@@ -4,9 +4,10 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLockListener;
+import io.quiesce.run.lock.Memory;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.runbooks.ReadOnlyRunEndListener;
 import io.quiesce.runbooks.ReadOnlyStarts;
@@ -24,30 +25,25 @@ final class StateRecorder implements ClusterLockListener, ReadOnlyRunEndListener
 
     private final StatusQueue queue;
     private final ClusterStatus status;
-    private final CheckResults results;
     private final ReadOnlyStarts starts;
     private final Inventory inventory;
     private final StatusSettings settings;
-    private final RebootCensus reboots;
-    private final AbsentHosts absent;
+    private final Memos memos;
 
     StateRecorder(
             StatusQueue queue,
             ClusterStatus status,
-            CheckResults results,
             ReadOnlyStarts starts,
             Inventory inventory,
             StatusSettings settings,
-            RebootCensus reboots,
-            AbsentHosts absent) {
-        this.absent = absent;
+            Memos memos) {
+
         this.queue = queue;
         this.status = status;
-        this.results = results;
         this.starts = starts;
         this.inventory = inventory;
         this.settings = settings;
-        this.reboots = reboots;
+        this.memos = memos;
     }
 
     @Override
@@ -63,8 +59,8 @@ final class StateRecorder implements ClusterLockListener, ReadOnlyRunEndListener
             return;
         }
         String cluster = run.lock().cluster();
-        List<CheckResult> checks =
-                StatusResults.withUnknownIfIncomplete(cluster, results.findResults(run.id()), run.why());
+        List<CheckResult> checks = StatusResults.withUnknownIfIncomplete(
+                cluster, memos.forRun(run.id()).checks().results(), run.why());
         if (run.lock().runbook().equals(Stack.GENERIC_STATUS)) {
             String own = inventory
                     .cluster(cluster)
@@ -74,7 +70,8 @@ final class StateRecorder implements ClusterLockListener, ReadOnlyRunEndListener
         }
         checks = StatusResults.withRemediesThat(remedy -> starts.isDeployed(remedy.runbook()), checks);
         ClusterState found = new ClusterState(cluster, run.id(), run.lock().takenAt(), checks);
-        ClusterState state = absent.foundShutDown(run.id()) ? found.asShutDown() : found;
-        status.save(reboots.findByRun(run.id()).map(state::with).orElse(state));
+        Memory memory = memos.forRun(run.id());
+        ClusterState state = AbsentHosts.foundShutDown(memory) ? found.asShutDown() : found;
+        status.save(RebootCensus.find(memory).map(state::with).orElse(state));
     }
 }

@@ -42,13 +42,16 @@ public final class Json {
         return unchecked(subject + " cannot be read", () -> MAPPER.readValue(text, type));
     }
 
+    public static <T> T read(String subject, String text, TypeReference<T> type) {
+        return unchecked(subject + " cannot be read", () -> MAPPER.readValue(text, type));
+    }
+
     public static <T> T read(String subject, JsonNode tree, Class<T> type) {
         return unchecked(subject + " cannot be read", () -> MAPPER.treeToValue(tree, type));
     }
 
     public static Map<String, String> readMap(String subject, String text) {
-        return unchecked(
-                subject + " cannot be read", () -> MAPPER.readValue(text, new TypeReference<Map<String, String>>() {}));
+        return read(subject, text, new TypeReference<Map<String, String>>() {});
     }
 
     public static JsonNode readTree(String subject, String text) {

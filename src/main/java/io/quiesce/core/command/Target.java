@@ -24,6 +24,10 @@ public record Target(String cluster, String node) implements Comparable<Target> 
         return nodes.stream().map(node -> new Target(cluster, node)).toList();
     }
 
+    public static List<String> names(Collection<Target> targets) {
+        return targets.stream().map(Target::node).toList();
+    }
+
     @Override
     public int compareTo(Target other) {
         int byCluster = cluster.compareTo(other.cluster);

@@ -20,11 +20,9 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -56,7 +54,7 @@ public final class Transcript {
     static final String NOTHING_LEFT = "0";
 
     /** Matches changes whose end is unknown. An earlier exit of the same id does not count: the job was restarted. */
-    private static final String END_UNKNOWN = """
+    static final String END_UNKNOWN = """
             (c.outcome is null or c.outcome in ('timed out', 'connection lost', 'still running'))
             and not exists (
                 select 1 from command e
@@ -113,6 +111,10 @@ public final class Transcript {
         this.scripts = new ScriptTexts(jdbc, ownTransaction);
         this.audit = audit;
         this.changes = changes;
+    }
+
+    public RunTranscript forRun(String runId) {
+        return new RunTranscript(this, jdbc, database, ownTransaction, clock, runId);
     }
 
     /**
@@ -216,28 +218,6 @@ public final class Transcript {
                 command.script().map(call -> call.script().sentence()).orElse(null),
                 command.byUser(),
                 cut(SecretMask.KNOWN.hide(command.name()), MAX_NAME));
-    }
-
-    /** Whether a change other than a download, including a BMC request, may have reached a node. */
-    public boolean hasSentChange(String runId) {
-        String sql = """
-                select no from command c where root_id = ? and %s and kind <> 'stop' and not %s
-                  and (outcome is null or outcome <> 'not started') limit 1""".formatted(CHANGES, DOWNLOADS);
-        return database.sql(sql, runId).optional(Long.class).isPresent();
-    }
-
-    /** A command line that a step has sent, and the id of its task. */
-    public record ChangeLine(String task, String line) {}
-
-    /**
-     * Returns the distinct command lines of a run's changes that may have reached a node. Covers only {@code Kind.ACT}:
-     * not long changes, downloads, changes that take the node down, or BMC requests.
-     */
-    public Set<ChangeLine> findChangeLines(String runId) {
-        String sql = """
-                select distinct step as task, line from command c
-                where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started') and not %s""".formatted(DOWNLOADS);
-        return database.sql(sql, runId).set(ChangeLine.class);
     }
 
     /** A job whose directory may still exist on a node. */
@@ -355,37 +335,6 @@ public final class Transcript {
         database.update(sql, at, outcome, code, cut(detail), number);
     }
 
-    /** Adds a measurement to a drain of a run. */
-    public void recordSample(String runId, String drain, Sample sample) {
-        String sql = """
-                insert into sample (root_id, drain, taken_at, remaining, total, unit, rest, sentence)
-                values (?, ?, ?, ?, ?, ?, ?, ?)""";
-        ownTransaction.executeWithoutResult(status -> write(() -> database.update(
-                sql,
-                runId,
-                drain,
-                sample.at(),
-                sample.left(),
-                sample.total(),
-                sample.unit(),
-                sample.rest(),
-                sample.sentence())));
-    }
-
-    /** Replaces a list in the process instance of this work item; see {@link ObjectLists}. */
-    public void recordList(String workId, String name, List<ListedObject> objects) {
-        ownTransaction.executeWithoutResult(
-                status -> write(() -> new ObjectLists(jdbc).replace(workId, name, objects, Instant.now(clock))));
-    }
-
-    /** The measurements of a drain, oldest first; empty before the first one. */
-    public List<Sample> samples(String runId, String drain) {
-        String sql = """
-                select taken_at as at, remaining as "left", total, unit, rest, sentence from sample
-                where root_id = ? and drain = ? order by no""";
-        return database.sql(sql, runId, drain).list(Sample.class);
-    }
-
     /** Records a decision that covers no objects, such as an abort, in the caller's transaction. */
     public void recordDecision(
             String runId, String taskId, String task, String person, String choice, String comment, String shown) {
@@ -414,41 +363,10 @@ public final class Transcript {
                         about);
     }
 
-    /** The last answers of a run for a report, the latest first. Steps read {@link Decisions} instead. */
-    public List<RecordedDecision> lastDecisions(String runId, int limit) {
-        String sql = """
-                select decided_at as at, task, person, choice, comment_text as comment from decision
-                where root_id = ? order by no desc limit %s""".formatted(limit);
-        return database.sql(sql, runId).list(RecordedDecision.class);
-    }
-
     /** Writes down that a sequence flow was taken, in the caller's transaction. */
     public void recordFlow(String runId, String instanceId, String runbook, String flow) {
         String sql = "insert into path (root_id, instance_id, runbook, flow, taken_at) values (?, ?, ?, ?, ?)";
         database.update(sql, runId, instanceId, runbook, flow, now());
-    }
-
-    /** An irreversible request that a run has sent to a node. */
-    public record PointOfNoReturn(String node, Instant since) {}
-
-    /** Records that the run is about to send an irreversible request to a node. */
-    public void recordPointOfNoReturn(String runId, String node) {
-        write(() -> {
-            clearPointOfNoReturn(runId);
-            database.update(
-                    "insert into point_of_no_return (root_id, node, since) values (?, ?, ?)", runId, node, now());
-        });
-    }
-
-    /** Clears the point of no return, because the node did not accept the request. */
-    public void clearPointOfNoReturn(String runId) {
-        write(() -> database.update("delete from point_of_no_return where root_id = ?", runId));
-    }
-
-    /** Returns empty if the run has sent no irreversible request. */
-    public Optional<PointOfNoReturn> pointOfNoReturn(String runId) {
-        String sql = "select node, since from point_of_no_return where root_id = ?";
-        return database.sql(sql, runId).optional(PointOfNoReturn.class);
     }
 
     /**
@@ -475,74 +393,6 @@ public final class Transcript {
         }
     }
 
-    /** Returns the nodes that have accepted a power-off request of this work item. */
-    public Set<String> acceptedPowerOffs(String workId) {
-        String sql = "select node from command where work_id = ? and kind = 'last_act' and exit_code = 0";
-        return database.sql(sql, workId).set(String.class);
-    }
-
-    /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
-    public Map<String, Instant> powerOffRequests(String runId) {
-        String sql = """
-                select node, max(sent_at) as latest from command
-                where root_id = ? and kind = 'last_act'
-                  and (outcome is null or outcome <> 'not started')
-                  and (exit_code is null or exit_code = 0) group by node""";
-        return new TreeMap<>(database.sql(sql, runId).toMap(String.class, Instant.class));
-    }
-
-    /**
-     * Returns when a step sent its latest change. A repeated change counts from the first time it was sent.
-     *
-     * @param since changes sent before this time are ignored
-     */
-    public Optional<Instant> lastRequest(String runId, String step, Instant since) {
-        String sql = """
-                select max(first) from (
-                    select min(case when c.sent_at >= :since then c.sent_at else r.attached_at end) as first from command c
-                    left join reattachment r on r.command_no = c.no and r.attached_at >= :since
-                    where c.root_id = :root and c.step = :step and c.kind = 'act'
-                      and (c.outcome is null or c.outcome <> 'not started') group by c.command_id) as acts""";
-        return database.sql(sql)
-                .param("root", runId)
-                .param("step", step)
-                .param("since", since)
-                .optional(Instant.class);
-    }
-
-    /** The nodes whose last command of this step was a change that succeeded. */
-    public Set<String> findLastChanged(String runId, String step) {
-        String sql = """
-                select node from command where kind = 'act' and exit_code = 0
-                  and no in (select max(no) from command where root_id = ? and step = ? group by node)""";
-        return database.sql(sql, runId, step).set(String.class);
-    }
-
-    /** The nodes to which a run has sent anything, each once. */
-    public List<Target> targets(String runId) {
-        String sql = "select distinct cluster, node from command where root_id = ? order by cluster, node";
-        return database.sql(sql, runId).list(Target.class);
-    }
-
-    /**
-     * Returns the nodes where a job of this run may still be running. The job's end is unknown, and no later stop
-     * reported zero processes. Covers only {@code Kind.ACT}, so a running long change does not count.
-     */
-    public Set<Target> findNodesWithOpenJobs(String runId) {
-        return Set.copyOf(database.sql("""
-                        select distinct cluster, node from command c
-                        where root_id = :root and kind = 'act' and %s
-                          and not exists (
-                            select 1 from command s join command_output o on o.command_no = s.no
-                            where s.root_id = c.root_id and s.cluster = c.cluster and s.node = c.node and s.no > c.no
-                              and s.stop_prefix in (c.command_id, :allOfRun)
-                              and s.outcome = 'exited' and s.exit_code = 0 and o.stream = 'out' and o.text = :none)""".formatted(END_UNKNOWN))
-                .param("root", runId)
-                .param("allOfRun", Origin.runPrefix(runId))
-                .param("none", NOTHING_LEFT + "\n")
-                .list(Target.class));
-    }
-
     private Instant now() {
         return Instant.now(clock);
     }
@@ -559,13 +409,5 @@ public final class Transcript {
     /** PostgreSQL keeps no zero byte in a text. */
     static String storable(String text) {
         return text.replace('\0', '\uFFFD');
-    }
-
-    /** Whether the run has sent this very change before, under the same full id. */
-    public boolean hasSent(String runId, Target target, Command change) {
-        String sql = "select count(*) from command where command_id = ? and root_id = ? and node = ? and line = ?";
-        return database.sql(sql, change.id(), runId, target.node(), change.line())
-                        .single(Long.class)
-                > 0;
     }
 }

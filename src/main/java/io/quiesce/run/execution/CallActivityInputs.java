@@ -1,6 +1,6 @@
 package io.quiesce.run.execution;
 
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,13 +48,13 @@ public final class CallActivityInputs {
     }
 
     /** Returns the name of the call of the step's phase; empty if there is none. */
-    public static String labelOf(StepContext context) {
-        return context.inputs().getOrDefault(LABEL, "");
+    public static String labelOf(Run run) {
+        return run.inputs().getOrDefault(LABEL, "");
     }
 
     /** Returns an id for this call of the step's phase, or the step's id if it is not in a called process. */
-    public static String phaseOf(StepContext context) {
-        return context.inputs().getOrDefault(CALL, context.step());
+    public static String phaseOf(Run run) {
+        return run.inputs().getOrDefault(CALL, run.step());
     }
 
     /** Returns the named inputs, the call's label and the called instance's id; empty if the process has no caller. */

@@ -13,7 +13,7 @@ import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlClient.BoundStatement;
 import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,15 +45,15 @@ public final class HeldJobs {
     }
 
     /** Starts or polls a change of this work item. Call {@link #awaitEarlier} first. */
-    public CommandResult run(StepContext context, Target target, String job, Command change) {
-        CommandResult result = context.runner().run(target, change);
+    public CommandResult run(Run run, Target target, String job, Command change) {
+        CommandResult result = run.runner().run(target, change);
         String sql = """
                 update command set job = :job, held = :held
                 where (job is null or held <> :held) and (outcome is null or outcome <> 'not started')
                   and root_id = :root and command_id = :id and kind = 'act'""";
-        transcript.write(() -> statement(sql, context, target, job)
+        transcript.write(() -> statement(sql, run, target, job)
                 .param("held", !hasEnded(result))
-                .param("id", context.jobId(target, change))
+                .param("id", run.jobId(target, change))
                 .update());
         return result;
     }
@@ -62,11 +62,11 @@ public final class HeldJobs {
      * Returns a runner that holds each change, for a step that may send one again while an earlier copy runs. A change
      * that hangs is then named at the end of the run, and keeps its node from going down.
      */
-    public CommandRunner runner(StepContext context) {
-        return context.runner()
+    public CommandRunner runner(Run run) {
+        return run.runner()
                 .sendingThrough((target, command) -> command.kind().isChange()
-                        ? run(context, target, command.id(), command)
-                        : context.runner().run(target, command));
+                        ? run(run, target, command.id(), command)
+                        : run.runner().run(target, command));
     }
 
     /**
@@ -77,26 +77,26 @@ public final class HeldJobs {
      * @param change what this try would send; the copy is awaited in the same way
      * @return the copy's result, which is never {@link NotStarted}; empty if there is no such copy
      */
-    public Optional<CommandResult> awaitEarlier(StepContext context, Target target, String job, Command change) {
-        return earlierCopy(context, target, job, change.deadline())
+    public Optional<CommandResult> awaitEarlier(Run run, Target target, String job, Command change) {
+        return earlierCopy(run, target, job, change.deadline())
                 .map(copy -> copy.withJob(change.job()))
-                .flatMap(copy -> follow(context, target, job, copy))
+                .flatMap(copy -> follow(run, target, job, copy))
                 .map(result -> result instanceof NotStarted silent
                         ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
                         : result);
     }
 
-    private Optional<CommandResult> follow(StepContext context, Target target, String job, Command copy) {
-        CommandResult arrival = context.runner().run(target, copy.arrivalProbe());
+    private Optional<CommandResult> follow(Run run, Target target, String job, Command copy) {
+        CommandResult arrival = run.runner().run(target, copy.arrivalProbe());
         if (arrival instanceof Exited answer && answer.ok()) {
-            return Optional.of(run(context, target, job, copy.inHostLocale()));
+            return Optional.of(run(run, target, job, copy.inHostLocale()));
         }
         if (arrival instanceof Exited answer
                 && answer.code() == 1
                 && answer.err().text().isBlank()) {
             transcript.write(() -> database.update(
                     "update command set held = false where root_id = ? and node = ? and command_id = ?",
-                    context.runId(),
+                    run.id(),
                     target.node(),
                     copy.id()));
             return Optional.empty();
@@ -104,20 +104,20 @@ public final class HeldJobs {
         return Optional.of(new ConnectionLost(Reading.endingText(arrival), Output.EMPTY, Output.EMPTY));
     }
 
-    void release(StepContext context, Target target, String job) {
+    void release(Run run, Target target, String job) {
         String ofJob = " where root_id = :root and node = :node and job = :job";
         transcript.write(() -> {
-            statement("select command_id from command" + ofJob, context, target, job)
+            statement("select command_id from command" + ofJob, run, target, job)
                     .set(String.class)
                     .forEach(entries::closeAfterReboot);
-            statement("update command set held = false" + ofJob, context, target, job)
+            statement("update command set held = false" + ofJob, run, target, job)
                     .update();
         });
     }
 
     /** Whether the copy that {@link #awaitEarlier} follows has this line. The values in a job's line can change. */
-    public boolean earlierHasLine(StepContext context, Target target, String job, String line) {
-        return earlierCopy(context, target, job, Duration.ofSeconds(1))
+    public boolean earlierHasLine(Run run, Target target, String job, String line) {
+        return earlierCopy(run, target, job, Duration.ofSeconds(1))
                 .filter(copy -> copy.line().equals(line))
                 .isPresent();
     }
@@ -138,7 +138,7 @@ public final class HeldJobs {
         return result instanceof Exited || (result instanceof ConnectionLost lost && lost.hasEnded());
     }
 
-    private Optional<Command> earlierCopy(StepContext context, Target target, String job, Duration deadline) {
+    private Optional<Command> earlierCopy(Run run, Target target, String job, Duration deadline) {
         String sql = """
                 select c.command_id, c.line, coalesce(c.name, 'Wait for an earlier change') as name from command c
                 where c.root_id = :root and c.node = :node and c.job = :job and c.kept = true
@@ -148,15 +148,15 @@ public final class HeldJobs {
                     or exists (select 1 from command o left join reattachment r on r.command_no = o.no
                         where o.command_id = c.command_id and (o.work_id = :work or r.work_id = :work)))
                 order by c.no desc limit 1""";
-        return statement(sql, context, target, job)
+        return statement(sql, run, target, job)
                 .optional((row, index) -> Command.change(row.getString("command_id"), row.getString("line"), deadline)
                         .describedAs(row.getString("name")));
     }
 
-    private BoundStatement statement(String sql, StepContext context, Target target, String job) {
+    private BoundStatement statement(String sql, Run run, Target target, String job) {
         return database.sql(sql)
-                .param("root", context.runId())
-                .param("work", context.workId())
+                .param("root", run.id())
+                .param("work", run.workId())
                 .param("node", target.node())
                 .param("job", DigestUtils.sha256Hex(job));
     }

@@ -3,8 +3,8 @@ package io.quiesce.run.execution;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -17,5 +17,5 @@ public interface RunnerChain {
     TranscribingRunner recorded(Origin origin, BooleanSupplier ownsStep);
 
     /** Runs the round with the runner that a step gets: the context's recording runner, wrapped in the command gate. */
-    Outcome runGated(StepContext recorded, Step step, Function<StepContext, Outcome> round);
+    Outcome runGated(Run recorded, Step step, Function<Run, Outcome> round);
 }

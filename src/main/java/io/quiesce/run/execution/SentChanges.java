@@ -11,7 +11,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.core.database.SqlTimes;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,17 +74,17 @@ public final class SentChanges {
      * Polls the copy that this try has sent, or else the one whose end an earlier try did not see. Empty if neither
      * exists. Starts the change if this try's launch never reached the node; {@link #pollLatestDelivered} does not.
      */
-    public Optional<SentChange> pollLatest(StepContext context, Target target, Command change) {
-        List<Recorded> recorded = recorded(context, target, change);
+    public Optional<SentChange> pollLatest(Run run, Target target, Command change) {
+        List<Recorded> recorded = recorded(run, target, change);
         List<Recorded> own = recorded.stream().filter(Recorded::isOwn).toList();
         if (!own.isEmpty()) {
             CommandResult result = own.stream().anyMatch(Recorded::succeeded)
                     ? new Exited(0, Output.EMPTY, Output.EMPTY)
-                    : send(context, target, change);
+                    : send(run, target, change);
             return Optional.of(new SentChange(result, true, since(own.get(0).sentAt())));
         }
         Instant firstPoll = recorded.stream().map(Recorded::sentAt).findFirst().orElse(Instant.now(clock));
-        return held.awaitEarlier(context, target, change.id(), change)
+        return held.awaitEarlier(run, target, change.id(), change)
                 .map(result -> new SentChange(result, false, since(firstPoll)));
     }
 
@@ -92,37 +92,37 @@ public final class SentChanges {
      * Like {@link #pollLatest}, but never starts the change. If this try's launch was lost on its way, the result is empty,
      * so that the step repeats its checks before it sends again.
      */
-    public Optional<SentChange> pollLatestDelivered(StepContext context, Target target, Command change) {
-        List<Recorded> own = own(context, target, change);
+    public Optional<SentChange> pollLatestDelivered(Run run, Target target, Command change) {
+        List<Recorded> own = own(run, target, change);
         if (own.isEmpty() || own.getLast().wasAnswered()) {
-            return pollLatest(context, target, change);
+            return pollLatest(run, target, change);
         }
         Command arrival = change.withId(own.get(0).commandId()).arrivalProbe();
-        CommandResult result = context.runner().run(target, arrival);
+        CommandResult result = run.runner().run(target, arrival);
         if (result instanceof Exited answer && answer.code() <= 1) {
-            return answer.ok() ? pollLatest(context, target, change) : Optional.empty();
+            return answer.ok() ? pollLatest(run, target, change) : Optional.empty();
         }
         CommandResult unknown = new ConnectionLost(Reading.endingText(result), Output.EMPTY, Output.EMPTY);
         return Optional.of(new SentChange(unknown, true, since(own.get(0).sentAt())));
     }
 
     /** Whether this try has sent the change. Asks no node. */
-    public boolean wasSent(StepContext context, Target target, Command change) {
-        return !own(context, target, change).isEmpty();
+    public boolean wasSent(Run run, Target target, Command change) {
+        return !own(run, target, change).isEmpty();
     }
 
     /** Returns the time since this try first sent the change; zero if it has not. */
-    public Duration waited(StepContext context, Target target, Command change) {
-        return own(context, target, change).stream()
+    public Duration waited(Run run, Target target, Command change) {
+        return own(run, target, change).stream()
                 .findFirst()
                 .map(first -> since(first.sentAt()))
                 .orElse(Duration.ZERO);
     }
 
     /** Returns the last exit of this try's copy as the record has it, with its error output. Asks no node. */
-    public Optional<Exited> recordedExit(StepContext context, Target target, Command change) {
+    public Optional<Exited> recordedExit(Run run, Target target, Command change) {
         String sql = "select text from command_output where command_no = ? and stream = 'err'";
-        return own(context, target, change).stream()
+        return own(run, target, change).stream()
                 .filter(line -> line.exitCode() != null)
                 .reduce((earlier, later) -> later)
                 .map(line -> new Exited(
@@ -133,42 +133,40 @@ public final class SentChanges {
                                 .orElse(""))));
     }
 
-    private List<Recorded> own(StepContext context, Target target, Command change) {
-        return recorded(context, target, change).stream()
-                .filter(Recorded::isOwn)
-                .toList();
+    private List<Recorded> own(Run run, Target target, Command change) {
+        return recorded(run, target, change).stream().filter(Recorded::isOwn).toList();
     }
 
     /** Starts the change, once for this try. Call it only if {@link #pollLatest} shows no earlier copy that may still run. */
-    public CommandResult send(StepContext context, Target target, Command change) {
-        return held.run(context, target, change.id(), change);
+    public CommandResult send(Run run, Target target, Command change) {
+        return held.run(run, target, change.id(), change);
     }
 
     /** Like {@link #send}, with the time since this try's first launch. */
-    public SentChange start(StepContext context, Target target, Command change) {
-        return new SentChange(send(context, target, change), true, waited(context, target, change));
+    public SentChange start(Run run, Target target, Command change) {
+        return new SentChange(send(run, target, change), true, waited(run, target, change));
     }
 
     /** Returns a runner that sends a change only if no earlier copy of it may still run, and polls that otherwise. */
-    public CommandRunner runner(StepContext context) {
-        return context.runner()
+    public CommandRunner runner(Run run) {
+        return run.runner()
                 .sendingThrough((target, command) -> command.kind().isChange()
-                        ? pollLatest(context, target, command)
+                        ? pollLatest(run, target, command)
                                 .filter(sent -> sent.isOwn() || sent.mayStillRun())
                                 .map(SentChange::result)
-                                .orElseGet(() -> send(context, target, command))
-                        : context.runner().run(target, command));
+                                .orElseGet(() -> send(run, target, command))
+                        : run.runner().run(target, command));
     }
 
     /** Records that a reboot has ended the change although its answer was lost, so that its job directory is removed as usual. */
-    public void release(StepContext context, Target target, Command change) {
-        held.release(context, target, change.id());
+    public void release(Run run, Target target, Command change) {
+        held.release(run, target, change.id());
     }
 
-    private List<Recorded> recorded(StepContext context, Target target, Command change) {
+    private List<Recorded> recorded(Run run, Target target, Command change) {
         return database.sql(SENT_BY_WORK)
-                .param("root", context.runId())
-                .param("work", context.workId())
+                .param("root", run.id())
+                .param("work", run.workId())
                 .param("node", target.node())
                 .param("id", "%." + change.id())
                 .list((row, index) -> new Recorded(

@@ -7,9 +7,9 @@ import io.quiesce.run.step.BeforeStep;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightListener;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.RunSources;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepRefusedException;
-import io.quiesce.run.step.StepServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class StepRunner {
     private final BeanFactory beans;
     private final HostLeftovers leftovers;
     private final StepEndings endings;
-    private final StepServices services;
+    private final RunSources sources;
 
     StepRunner(
             WorkRows rows,
@@ -42,7 +42,7 @@ final class StepRunner {
             BeanFactory beans,
             HostLeftovers leftovers,
             StepEndings endings,
-            StepServices services) {
+            RunSources sources) {
         this.rows = rows;
         this.transcript = transcript;
         this.chain = chain;
@@ -50,7 +50,7 @@ final class StepRunner {
         this.beans = beans;
         this.leftovers = leftovers;
         this.endings = endings;
-        this.services = services;
+        this.sources = sources;
     }
 
     /**
@@ -84,10 +84,10 @@ final class StepRunner {
             if (item.movesToken() && !step.handlesOrphanedJobs()) {
                 leftovers.stopOrphanedJobs(item, runner);
             }
-            return chain.runGated(item.context(runner, services), step, context -> {
-                Outcome outcome = step.run(context);
+            return chain.runGated(item.run(runner, sources), step, run -> {
+                Outcome outcome = step.run(run);
                 if (step instanceof PreflightStep preflight && outcome instanceof Outcome.Done) {
-                    beans.getBean(PreflightListener.class).afterPreflight(context, preflight);
+                    beans.getBean(PreflightListener.class).afterPreflight(run, preflight);
                 }
                 return outcome;
             });

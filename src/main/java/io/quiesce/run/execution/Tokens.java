@@ -3,6 +3,7 @@ package io.quiesce.run.execution;
 import io.quiesce.core.basics.SecretMask;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.core.database.TransientErrors;
+import io.quiesce.run.Engine;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,7 +13,6 @@ import org.camunda.bpm.engine.runtime.ActivityInstance;
 import org.camunda.bpm.engine.runtime.IncidentQuery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -32,17 +32,13 @@ final class Tokens {
     private static final int TRIES = 20;
 
     private final WorkRows rows;
-    private final ObjectProvider<RuntimeService> runtime;
+    private final Engine engine;
     private final TransactionTemplate transaction;
     private final WorkSettings settings;
 
-    Tokens(
-            WorkRows rows,
-            ObjectProvider<RuntimeService> runtime,
-            TransactionTemplate transaction,
-            WorkSettings settings) {
+    Tokens(WorkRows rows, Engine engine, TransactionTemplate transaction, WorkSettings settings) {
         this.rows = rows;
-        this.runtime = runtime;
+        this.engine = engine;
         this.transaction = transaction;
         this.settings = settings;
     }
@@ -99,7 +95,7 @@ final class Tokens {
         if (outcome == null) {
             throw new IllegalStateException("work " + item.id() + " ended without an outcome");
         }
-        runtime.getObject().signal(execution.get(), null, StoredOutcome.read(outcome), null);
+        engine.runtime().signal(execution.get(), null, StoredOutcome.read(outcome), null);
     }
 
     /** Marks the work as stuck, with an incident. Returns false if it has left that state or another engine runs it. */
@@ -111,8 +107,7 @@ final class Tokens {
             stuck.set(rows.markStuck(item.id(), from, text));
             if (stuck.get() && waiting != null) {
                 execution(item.instanceId(), waiting)
-                        .ifPresent(
-                                execution -> runtime.getObject().createIncident(INCIDENT, execution, item.id(), text));
+                        .ifPresent(execution -> engine.runtime().createIncident(INCIDENT, execution, item.id(), text));
             }
         });
         return stuck.get();
@@ -124,16 +119,16 @@ final class Tokens {
             if (!rows.unstick(id)) {
                 return false;
             }
-            RuntimeService engine = runtime.getObject();
+            RuntimeService runtime = engine.runtime();
             IncidentQuery ofWork =
-                    engine.createIncidentQuery().incidentType(INCIDENT).configuration(id);
-            ofWork.list().forEach(incident -> engine.resolveIncident(incident.getId()));
+                    runtime.createIncidentQuery().incidentType(INCIDENT).configuration(id);
+            ofWork.list().forEach(incident -> runtime.resolveIncident(incident.getId()));
             return true;
         }));
     }
 
     private Optional<String> execution(String instanceId, String activityInstanceId) {
-        ActivityInstance tree = runtime.getObject().getActivityInstance(instanceId);
+        ActivityInstance tree = engine.runtime().getActivityInstance(instanceId);
         return tree == null ? Optional.empty() : find(tree, activityInstanceId);
     }
 

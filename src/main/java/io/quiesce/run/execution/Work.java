@@ -1,5 +1,6 @@
 package io.quiesce.run.execution;
 
+import io.quiesce.run.Engine;
 import io.quiesce.run.step.StepCatalogue;
 import java.time.Clock;
 import java.time.Duration;
@@ -7,14 +8,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.impl.cfg.TransactionState;
 import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.HistoricProcessInstanceEntity;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -37,7 +36,7 @@ public final class Work {
     private final Tokens tokens;
     private final ScheduledTasks scheduledTasks;
     private final StepCatalogue catalogue;
-    private final ObjectProvider<IdentityService> identity;
+    private final Engine engine;
     private final Clock clock;
 
     Work(
@@ -46,14 +45,14 @@ public final class Work {
             Tokens tokens,
             ScheduledTasks scheduledTasks,
             StepCatalogue catalogue,
-            ObjectProvider<IdentityService> identity,
+            Engine engine,
             Clock clock) {
         this.rows = rows;
         this.workers = workers;
         this.tokens = tokens;
         this.scheduledTasks = scheduledTasks;
         this.catalogue = catalogue;
-        this.identity = identity;
+        this.engine = engine;
         this.clock = clock;
     }
 
@@ -152,8 +151,8 @@ public final class Work {
      * permission. Camunda's own checks are off meanwhile, because no user has rights to signals and incidents.
      */
     public boolean retry(String workId) {
-        Authentication person = identity.getObject().getCurrentAuthentication();
-        identity.getObject().clearAuthentication();
+        Authentication person = engine.identity().getCurrentAuthentication();
+        engine.identity().clearAuthentication();
         try {
             if (!tokens.unstick(workId)) {
                 return false;
@@ -163,7 +162,7 @@ public final class Work {
             return true;
         } finally {
             if (person != null) {
-                identity.getObject().setAuthentication(person.getUserId(), person.getGroupIds(), person.getTenantIds());
+                engine.identity().setAuthentication(person.getUserId(), person.getGroupIds(), person.getTenantIds());
             }
         }
     }

@@ -2,8 +2,8 @@ package io.quiesce.run.execution;
 
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.record.transcript.Origin;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepServices;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunSources;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
@@ -49,7 +49,7 @@ record WorkItem(
         return new Origin(runId, id, step, person);
     }
 
-    StepContext context(CommandRunner runner, StepServices services) {
-        return new StepContext(runId, id, step, person, inputs, round, createdAt, runner, services);
+    Run run(CommandRunner runner, RunSources sources) {
+        return new Run(origin(), inputs, round, createdAt, runner, sources);
     }
 }

@@ -1,12 +1,12 @@
 package io.quiesce.run.finalcheck;
 
-import io.quiesce.core.basics.Json;
-import io.quiesce.record.transcript.MemoKind;
-import io.quiesce.record.transcript.RunMemos;
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Memo;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.ReadOnlyRuns;
-import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
+import io.quiesce.run.step.PlanTypes;
 import io.quiesce.run.step.RunPurpose;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +25,16 @@ public final class FinalChecks {
     /** How far back a run looks for the one that it undoes. */
     private static final int MAX_EARLIER_RUNS = 200;
 
-    private final RunMemos memos;
+    private static final Memo<Optional<FinalCheckRecord>> MEMO =
+            new Memo<>("final check", new TypeReference<>() {}, Optional.empty());
+
+    private final Memos memos;
     private final ClusterLocks locks;
     private final ReadOnlyRuns readOnly;
     private final Plans plans;
     private final PlanTypes types;
 
-    FinalChecks(RunMemos memos, ClusterLocks locks, ReadOnlyRuns readOnly, Plans plans, PlanTypes types) {
+    FinalChecks(Memos memos, ClusterLocks locks, ReadOnlyRuns readOnly, Plans plans, PlanTypes types) {
         this.memos = memos;
         this.locks = locks;
         this.readOnly = readOnly;
@@ -53,8 +56,8 @@ public final class FinalChecks {
 
     /** Returns a record without a snapshot if the run has stored nothing. */
     public FinalCheckRecord find(String runId) {
-        return memos.find(MemoKind.FINAL_CHECK, runId)
-                .map(FinalChecks::read)
+        return memos.forRun(runId)
+                .get(MEMO)
                 .orElseGet(() -> new FinalCheckRecord(runId, RunPurpose.OTHER, List.of(), null, List.of(), null));
     }
 
@@ -63,28 +66,20 @@ public final class FinalChecks {
         if (run.hasNoOrigin()) {
             return Optional.empty();
         }
-        List<RunMemos.DatedMemo> latest = memos.findLatest(MemoKind.FINAL_CHECK, cluster, MAX_EARLIER_RUNS);
+        List<FinalCheckRecord> latest = memos.findLatest(MEMO, cluster, MAX_EARLIER_RUNS).stream()
+                .flatMap(dated -> dated.value().stream())
+                .filter(earlier -> earlier.purpose() != RunPurpose.SERIES
+                        && !earlier.runId().equals(run.runId()))
+                .toList();
         Set<String> approved = plans.findApprovers(
-                        latest.stream().map(RunMemos.DatedMemo::runId).toList())
+                        latest.stream().map(FinalCheckRecord::runId).toList())
                 .keySet();
         return run.undoneAmong(latest.stream()
-                .filter(memo -> approved.contains(memo.runId()) && !memo.runId().equals(run.runId()))
-                .map(memo -> read(memo.body()))
-                .filter(earlier -> earlier.purpose() != RunPurpose.SERIES)
+                .filter(earlier -> approved.contains(earlier.runId()))
                 .toList());
     }
 
     public void save(FinalCheckRecord record) {
-        String body = Json.write(record);
-        memos.change(
-                MemoKind.FINAL_CHECK,
-                record.runId(),
-                locks.requireByRun(record.runId()).cluster(),
-                body,
-                earlier -> body);
-    }
-
-    private static FinalCheckRecord read(String body) {
-        return Json.read("the final check of a run", body, FinalCheckRecord.class);
+        memos.forRun(record.runId()).change(MEMO, _ -> Optional.of(record));
     }
 }

@@ -9,8 +9,8 @@ import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,17 +82,17 @@ public final class CommandGate {
     }
 
     /** Runs one round of a step, with the gate around the runner of its context. */
-    public Outcome run(StepContext context, Step step, Function<StepContext, Outcome> round) {
-        StepContext gated = context.with(guard(context, step));
+    public Outcome run(Run run, Step step, Function<Run, Outcome> round) {
+        Run gated = run.with(guard(run, step));
         return CLEAN_UP.contains(Step.beanOf(step.getClass()))
                 ? round.apply(gated)
                 : term.runWithin(gated, step, round);
     }
 
     /** The result throws {@link StepRefusedException} instead of sending a command that fails the checks 2 to 5. */
-    public CommandRunner guard(StepContext context, Step step) {
-        CommandRunner machineChecks = patchGuard.guarded(context.with(sameMachines.guarded(context, step)), step);
-        Round round = new Round(context, Step.beanOf(step.getClass()));
+    public CommandRunner guard(Run run, Step step) {
+        CommandRunner machineChecks = patchGuard.guarded(run.with(sameMachines.guarded(run, step)), step);
+        Round round = new Round(run, Step.beanOf(step.getClass()));
         return machineChecks.sendingThrough((target, command) -> {
             round.check(target, command);
             return machineChecks.run(target, command);
@@ -122,12 +122,12 @@ public final class CommandGate {
      */
     private final class Round {
 
-        private final StepContext context;
+        private final Run run;
         private final String bean;
         private final Map<Use, PlanCheck.Pass> passes = new HashMap<>();
 
-        Round(StepContext context, String bean) {
-            this.context = context;
+        Round(Run run, String bean) {
+            this.run = run;
             this.bean = bean;
         }
 
@@ -148,20 +148,20 @@ public final class CommandGate {
                 requireApproval();
             }
             requireRelease(cluster, isChange);
-            return isChange ? planCheck.passForChanges(context, bean) : planCheck.passForReadOnly(context, bean);
+            return isChange ? planCheck.passForChanges(run, bean) : planCheck.passForReadOnly(run, bean);
         }
 
         private void refuseIfReadOnlyRun() {
-            readOnlyRuns.find(context.runId()).ifPresent(run -> {
+            readOnlyRuns.find(run.id()).ifPresent(readOnly -> {
                 String why = "The step %s would change a host, but this run is read-only. The change was not sent."
-                        .formatted(context.step());
-                readOnlyStop.stop(run, why);
+                        .formatted(run.step());
+                readOnlyStop.stop(readOnly, why);
                 throw GateRefusal.READ_ONLY_RUN.because(why);
             });
         }
 
         private void requireApproval() {
-            String runId = context.runId();
+            String runId = run.id();
             if (waitingRuns.find(runId).isPresent()) {
                 throw GateRefusal.PLAN_NOT_APPROVED.because(
                         "This step would change a host, but the run is approved for a later time. The change was not sent. Move the step after Recheck plan if old.");
@@ -172,7 +172,8 @@ public final class CommandGate {
             // a diagram may ask for approval without making a plan; that one answer then admits all later changes
             if (runbooks.hasPlan(runId)
                     || decisions
-                            .findLatest(runId, decision -> decision.is("approve"))
+                            .forRun(runId)
+                            .findLatest(decision -> decision.is("approve"))
                             .isEmpty()) {
                 throw GateRefusal.PLAN_NOT_APPROVED.because(
                         "This step would change a host, but the runbook has an approval and nobody has given it yet."
@@ -181,7 +182,7 @@ public final class CommandGate {
         }
 
         private void requireRelease(String cluster, boolean isChange) {
-            runbooks.secondPersonRefusal(context.runId(), cluster, isChange).ifPresent(refusal -> {
+            runbooks.secondPersonRefusal(run.id(), cluster, isChange).ifPresent(refusal -> {
                 throw refusal;
             });
         }

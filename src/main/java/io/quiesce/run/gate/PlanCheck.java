@@ -5,21 +5,20 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.DrawnRow;
-import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.plan.StoredPlan;
-import io.quiesce.run.step.ApprovedPlans;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.PlanTypes;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunSources;
 import io.quiesce.run.step.StepRefusedException;
 import java.util.List;
 import java.util.Optional;
-import org.camunda.bpm.engine.RuntimeService;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -39,27 +38,22 @@ import org.springframework.stereotype.Component;
  * </ul>
  */
 @Component
-public final class PlanCheck implements ApprovedPlans {
+public final class PlanCheck implements RunSources.Approvals {
 
     private final ClusterLocks locks;
     private final Plans plans;
     private final PlanTypes types;
-    private final ObjectProvider<RuntimeService> runtime;
+    private final Engine engine;
 
     private final Transcript transcript;
     private final JdbcClient jdbc;
 
     public PlanCheck(
-            ClusterLocks locks,
-            Plans plans,
-            PlanTypes types,
-            ObjectProvider<RuntimeService> runtime,
-            Transcript transcript,
-            JdbcClient jdbc) {
+            ClusterLocks locks, Plans plans, PlanTypes types, Engine engine, Transcript transcript, JdbcClient jdbc) {
         this.locks = locks;
         this.plans = plans;
         this.types = types;
-        this.runtime = runtime;
+        this.engine = engine;
 
         this.transcript = transcript;
         this.jdbc = jdbc;
@@ -75,7 +69,7 @@ public final class PlanCheck implements ApprovedPlans {
         void require(Target target, Command command);
     }
 
-    /** @throws StepRefusedException if nobody has approved the run's plan, or if it is not the one that was approved */
+    @Override
     public PreflightResult requireApproved(String runId) {
         return requireApproved(plans.find(runId).orElseThrow(PlanCheck::noPlan));
     }
@@ -85,76 +79,71 @@ public final class PlanCheck implements ApprovedPlans {
         return requireApproved(plans.find(runId).orElseThrow(PlanCheck::notApproved), type);
     }
 
-    /**
-     * Lets a drawn step fail early, before it writes to the run's records. The gate still checks each command.
-     *
-     * @throws StepRefusedException if the plan is not approved, or does not have the step with its present inputs
-     */
-    public void requirePlanned(StepContext context, String bean) {
-        Pass unused = passForChanges(context, bean);
+    @Override
+    public void requirePlanned(Run run, String bean) {
+        Pass unused = passForChanges(run, bean);
     }
 
-    Pass passForReadOnly(StepContext context, String bean) {
+    Pass passForReadOnly(Run run, String bean) {
         if (SharedSteps.isDrawnStep(bean)) {
-            plans.find(context.runId())
+            plans.find(run.id())
                     .filter(plan -> plan.approvedBy() != null)
-                    .ifPresent(plan -> passOfDrawnStep(plan, context, bean));
+                    .ifPresent(plan -> passOfDrawnStep(plan, run, bean));
         }
         return Pass.ANYTHING;
     }
 
-    Pass passForChanges(StepContext context, String bean) {
-        return plans.find(context.runId())
+    Pass passForChanges(Run run, String bean) {
+        return plans.find(run.id())
                 .map(plan -> SharedSteps.isDrawnStep(bean)
-                        ? passOfDrawnStep(plan, context, bean)
-                        : passOfJavaStep(plan, context, bean))
+                        ? passOfDrawnStep(plan, run, bean)
+                        : passOfJavaStep(plan, run, bean))
                 .orElse(Pass.ANYTHING);
     }
 
-    private Pass passOfDrawnStep(StoredPlan plan, StepContext context, String bean) {
+    private Pass passOfDrawnStep(StoredPlan plan, Run run, String bean) {
         requireApproved(plan);
 
-        CommandSpec inputs = CommandSpec.of(bean, context.inputs());
-        List<DrawnRow> rows = RowMatch.rowsOfStep(plan.document().rows(), context.step(), inputs);
+        CommandSpec inputs = CommandSpec.of(bean, run.inputs());
+        List<DrawnRow> rows = RowMatch.rowsOfStep(plan.document().rows(), run.step(), inputs);
         if (rows.isEmpty()) {
             throw notInPlan("%s, on %s"
                     .formatted(
-                            inputs.command().isEmpty() ? "the step " + context.step() : inputs.command(),
-                            inputs.nodes()));
+                            inputs.command().isEmpty() ? "the step " + run.step() : inputs.command(), inputs.nodes()));
         }
         return (target, command) -> {
-            requireClusterOfRun(context, target);
+            requireClusterOfRun(run, target);
             if (rows.stream().noneMatch(row -> RowMatch.permits(row, target.node(), command))
-                    && !wasSentBefore(context, target, command)) {
+                    && !wasSentBefore(run, target, command)) {
                 throw notInPlan("%s, on %s".formatted(command.byUser() ? command.line() : command.id(), target.node()));
             }
         };
     }
 
     /** A runbook may make a plan without having it approved. Its Java steps then do their own permission checks. */
-    private Pass passOfJavaStep(StoredPlan plan, StepContext context, String bean) {
+    private Pass passOfJavaStep(StoredPlan plan, Run run, String bean) {
         if (plan.approvedBy() == null) {
             return Pass.ANYTHING;
         }
         requireApproved(plan);
         List<String> nodes = plan.document().nodesOfJavaStep(bean);
         return (target, command) -> {
-            requireClusterOfRun(context, target);
+            requireClusterOfRun(run, target);
             if (!nodes.contains(target.node())) {
-                throw notInPlan("a change by the step %s, on %s".formatted(context.step(), target.node()));
+                throw notInPlan("a change by the step %s, on %s".formatted(run.step(), target.node()));
             }
         };
     }
 
-    private void requireClusterOfRun(StepContext context, Target target) {
-        if (!target.cluster().equals(locks.requireByRun(context.runId()).cluster())) {
+    private void requireClusterOfRun(Run run, Target target) {
+        if (!target.cluster().equals(locks.requireByRun(run.id()).cluster())) {
             throw notInPlan("a change in the cluster " + target.cluster());
         }
     }
 
     /** A retry sends an earlier change again under the same id, to get its result. A node starts each id only once. */
-    private boolean wasSentBefore(StepContext context, Target target, Command command) {
-        return transcript.hasSent(context.runId(), target, command);
+    private boolean wasSentBefore(Run run, Target target, Command command) {
+        return transcript.forRun(run.id()).hasSent(target, command);
     }
 
     private PreflightResult requireApproved(StoredPlan plan) {
@@ -186,7 +175,7 @@ public final class PlanCheck implements ApprovedPlans {
 
     /** Searches called phases too: if one contains the pre-flight checks and the approval, only it has the variable. */
     private Optional<Object> fingerprintShownIn(String instanceId) {
-        return Optional.ofNullable(runtime.getObject().getVariable(instanceId, "planHash"))
+        return Optional.ofNullable(engine.runtime().getVariable(instanceId, "planHash"))
                 .or(() -> jdbc
                         .sql("select phase from " + EngineViews.CALLS + " c where caller = ?")
                         .param(instanceId)

@@ -1,7 +1,7 @@
 /**
  * Decides whether a command may reach a node. Begin with {@link io.quiesce.run.gate.CommandGate}.
  *
- * <p>A step has no other way to a node than the runner in its context, and that runner is the gate:
+ * <p>A step has no other way to a node than the runner of its run, and that runner is the gate:
  * {@code app.start.Runners} assembles it, and {@code PackageRulesTest} keeps SSH from all other packages. The gate
  * trusts:
  *

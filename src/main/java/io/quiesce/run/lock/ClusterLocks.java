@@ -5,6 +5,7 @@ import io.quiesce.core.database.EngineViews;
 import io.quiesce.core.database.RecordMapper;
 import io.quiesce.core.database.SqlClient;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.Engine;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,10 +17,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,12 +44,12 @@ public final class ClusterLocks {
 
     private final SqlClient database;
     private final Transcript transcript;
-    private final ObjectProvider<RepositoryService> repository;
+    private final Engine engine;
 
-    ClusterLocks(JdbcClient jdbc, Transcript transcript, ObjectProvider<RepositoryService> repository) {
+    ClusterLocks(JdbcClient jdbc, Transcript transcript, Engine engine) {
         this.database = new SqlClient(jdbc);
         this.transcript = transcript;
-        this.repository = repository;
+        this.engine = engine;
     }
 
     /**
@@ -311,8 +310,7 @@ public final class ClusterLocks {
     }
 
     private String runbookName(String runbook) {
-        ProcessDefinition definition = repository
-                .getObject()
+        ProcessDefinition definition = engine.repository()
                 .createProcessDefinitionQuery()
                 .processDefinitionKey(runbook)
                 .withoutTenantId()

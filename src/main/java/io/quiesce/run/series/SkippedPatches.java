@@ -74,11 +74,10 @@ public final class SkippedPatches {
         }
         Decision last = ofChild.getLast();
         return decisions
-                .findLatest(
-                        child.parentId(),
-                        decision -> decision.taskId().isEmpty()
-                                && (decision.is(STOP) || decision.is(CONTINUE))
-                                && !decision.at().isBefore(last.at()))
+                .forRun(child.parentId())
+                .findLatest(decision -> decision.taskId().isEmpty()
+                        && (decision.is(STOP) || decision.is(CONTINUE))
+                        && !decision.at().isBefore(last.at()))
                 .filter(any -> last.skipsWork() && last.step().equals(SharedSteps.PATCH_HOSTS));
     }
 }

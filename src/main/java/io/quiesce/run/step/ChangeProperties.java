@@ -51,12 +51,12 @@ public final class ChangeProperties {
         return Map.of(MARK + CLEARS, properties.getOrDefault(CLEARS, ""));
     }
 
-    public static List<String> leaves(StepContext context) {
-        return phrases(context, LEAVES);
+    public static List<String> leaves(Run run) {
+        return phrases(run, LEAVES);
     }
 
-    public static List<String> clears(StepContext context) {
-        return phrases(context, CLEARS);
+    public static List<String> clears(Run run) {
+        return phrases(run, CLEARS);
     }
 
     /** @param properties those of a task in a diagram */
@@ -68,33 +68,33 @@ public final class ChangeProperties {
      * Returns the open changes that limit a wait: it polls only nodes that have had one of them during this run. If the
      * list is empty, it polls all selected nodes.
      */
-    public static List<String> onlyWhereLeft(StepContext context) {
-        return phrases(context, ONLY_WHERE_LEFT);
+    public static List<String> onlyWhereLeft(Run run) {
+        return phrases(run, ONLY_WHERE_LEFT);
     }
 
     /** Returns the id of the runbook that undoes the task's open changes. */
-    public static Optional<String> repairedBy(StepContext context) {
-        return value(context, REPAIRED_BY);
+    public static Optional<String> repairedBy(Run run) {
+        return value(run, REPAIRED_BY);
     }
 
     /** Whether the command is sent only to nodes that have one of the open changes listed in {@code clears}. */
-    public static boolean isOnlyWhereOpen(StepContext context) {
-        return value(context, ONLY_WHERE_OPEN).equals(Optional.of("true"));
+    public static boolean isOnlyWhereOpen(Run run) {
+        return value(run, ONLY_WHERE_OPEN).equals(Optional.of("true"));
     }
 
     /** Returns the label of an earlier check. The nodes that this check reports get the command last. */
-    public static Optional<String> lastByCheck(StepContext context) {
-        return value(context, LAST_BY_CHECK);
+    public static Optional<String> lastByCheck(Run run) {
+        return value(run, LAST_BY_CHECK);
     }
 
-    private static Optional<String> value(StepContext context, String property) {
-        return Optional.ofNullable(context.inputs().get(MARK + property))
+    private static Optional<String> value(Run run, String property) {
+        return Optional.ofNullable(run.inputs().get(MARK + property))
                 .map(String::strip)
                 .filter(text -> !text.isEmpty());
     }
 
-    private static List<String> phrases(StepContext context, String property) {
-        return phrases(context.inputs().getOrDefault(MARK + property, ""));
+    private static List<String> phrases(Run run, String property) {
+        return phrases(run.inputs().getOrDefault(MARK + property, ""));
     }
 
     private static List<String> phrases(String text) {

@@ -64,6 +64,9 @@ public @interface Described {
      */
     boolean refusesOnly() default false;
 
+    /** What it means for the later steps if a person skips nodes at a failure of this one. */
+    Absence skipMeans() default Absence.SKIPPED_ELSEWHERE;
+
     /**
      * Whether it works on an approved plan: the pre-flight checks and <i>Approve plan</i> come before it on every path.
      */

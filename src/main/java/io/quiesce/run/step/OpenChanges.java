@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -70,26 +69,19 @@ public final class OpenChanges implements NeededRuns {
     public record Entry(OpenChange change, String runId, Instant since) {}
 
     /** Call it before the change is sent. Safe to repeat. */
-    public void open(StepContext context, OpenChange change) {
-        open(context.runId(), context.lock().cluster(), change);
-    }
-
     public void open(String runId, String cluster, OpenChange change) {
-        transcript.write(() -> insert(cluster, new Entry(change, runId, clock.instant()), ""));
+        open(runId, cluster, change, "");
     }
 
-    /** Like {@link #open}, for a step that is about to ask a person about this change. */
-    public void openAndAsk(StepContext context, OpenChange change) {
-        Entry entry = new Entry(change, context.runId(), clock.instant());
-        transcript.write(() -> insert(context.lock().cluster(), entry, context.step()));
+    void open(String runId, String cluster, OpenChange change, String askedStep) {
+        transcript.write(() -> insert(cluster, new Entry(change, runId, clock.instant()), askedStep));
     }
 
-    /** Whether this step of this run has asked about the change since it was last opened. */
-    public boolean hasAsked(StepContext context, OpenChange change) {
+    boolean hasAsked(Run run, OpenChange change) {
         String sql = "select asked_step from open_change where root_id = ? and node = ? and kind = ? and name = ?";
-        return database.sql(sql, context.runId(), change.node(), change.kind(), key(change.name()))
+        return database.sql(sql, run.id(), change.node(), change.kind(), key(change.name()))
                 .optional(String.class)
-                .equals(Optional.of(context.step()));
+                .equals(Optional.of(run.step()));
     }
 
     private void insert(String cluster, Entry entry, String askedStep) {
@@ -119,34 +111,24 @@ public final class OpenChanges implements NeededRuns {
                 askedStep);
     }
 
-    /** Closes the entry, of whichever run, because this step has seen it undone. Does nothing if it is not open. */
-    public void close(StepContext context, String node, String kind, String name) {
-        transcript.write(() -> closeRows(context, node, kind, name));
+    /** @param left the entry to open in its place, if the old one is closed */
+    void close(Run run, String node, String kind, String name, Optional<Entry> left) {
+        transcript.write(() -> {
+            if (closeRows(run, node, kind, name) > 0) {
+                left.ifPresent(entry -> insert(run.clusterName(), entry, ""));
+            }
+        });
     }
 
-    /**
-     * Closes the entry like {@link #close}. If that succeeds, opens {@code left} in its place, with the run and time of
-     * the old entry.
-     */
-    public void replace(StepContext context, String kind, String name, OpenChange left) {
-        String cluster = context.lock().cluster();
-        findLatest(cluster, left.node(), kind, name)
-                .ifPresent(entry -> transcript.write(() -> {
-                    if (closeRows(context, left.node(), kind, name) > 0) {
-                        insert(cluster, new Entry(left, entry.runId(), entry.since()), "");
-                    }
-                }));
-    }
-
-    private int closeRows(StepContext context, String node, String kind, String name) {
+    private int closeRows(Run run, String node, String kind, String name) {
         return database.sql(CLOSE)
                 .param("now", clock.instant())
-                .param("cluster", context.lock().cluster())
+                .param("cluster", run.lock().cluster())
                 .param("node", node)
                 .param("kind", kind)
                 .param("name", key(name))
-                .param("run", context.runId())
-                .param("since", context.since())
+                .param("run", run.id())
+                .param("since", run.since())
                 .update();
     }
 
@@ -155,13 +137,6 @@ public final class OpenChanges implements NeededRuns {
         String sql =
                 SELECT + "where cluster = ? and node = ? and kind = ? and name = ? order by opened_at desc limit 1";
         return database.sql(sql, cluster, node, kind, key(name)).optional(OpenChanges::read);
-    }
-
-    /** Closes each open change of the step's cluster that the step has seen undone. */
-    public void closeIf(StepContext context, Predicate<OpenChange> isUndone) {
-        findByCluster(context.lock().cluster()).stream()
-                .filter(isUndone)
-                .forEach(change -> close(context, change.node(), change.kind(), change.name()));
     }
 
     /** Returns the open changes of a cluster, the newest first. */
@@ -229,7 +204,7 @@ public final class OpenChanges implements NeededRuns {
     }
 
     /** Returns the changes that are open, or have been at any moment since this time. */
-    public List<OpenChange> findOpenSince(String cluster, Instant time) {
+    List<OpenChange> findOpenSince(String cluster, Instant time) {
         String sql = SELECT + "where cluster = ? and (closed_at is null or closed_at >= ?)";
         return database.sql(sql, cluster, time.truncatedTo(ChronoUnit.MILLIS))
                 .list((row, index) -> read(row, index).change());

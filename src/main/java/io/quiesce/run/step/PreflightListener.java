@@ -4,5 +4,5 @@ package io.quiesce.run.step;
 @FunctionalInterface
 public interface PreflightListener {
 
-    void afterPreflight(StepContext context, PreflightStep preflight);
+    void afterPreflight(Run run, PreflightStep preflight);
 }

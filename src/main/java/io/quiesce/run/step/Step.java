@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * The work of a service task: turns a context into an outcome. A diagram refers to a step by its bean name, as
+ * The work of a service task: turns a round of its run into an outcome. A diagram refers to a step by its bean name, as
  * {@code camunda:delegateExpression="${name}"}.
  *
  * <p>Each visit of the task is one <i>work item</i>, and each call of {@link #run} for it is a <i>round</i>. A step
@@ -21,7 +21,7 @@ public interface Step {
      *
      * @throws RuntimeException if the step itself is broken; a host's failure is returned, never thrown
      */
-    Outcome run(StepContext context);
+    Outcome run(Run run);
 
     default String name() {
         return nameOf(getClass());

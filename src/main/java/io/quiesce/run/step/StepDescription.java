@@ -32,6 +32,7 @@ public record StepDescription(
         NodeScope changes,
         boolean raisesStepFailed,
         boolean refusesOnly,
+        Absence skipMeans,
         StepOrder order) {
 
     private static final String FAILURE =
@@ -80,6 +81,7 @@ public record StepDescription(
                 described.changes(),
                 described.raisesStepFailed(),
                 described.refusesOnly(),
+                described.skipMeans(),
                 StepOrder.of(described));
     }
 

@@ -1,5 +1,5 @@
 /**
- * What a step sees of the engine: its interface, its context, its outcome, and the open changes that it leaves or
+ * What a step sees of the engine: its interface, its run, its outcome, and the open changes that it leaves or
  * clears. The catalogue of the steps' descriptions is here too; the deployment rules and the element templates are
  * built on it.
  */

@@ -1,25 +1,24 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.run.Engine;
 import io.quiesce.runbooks.rules.model.Originals;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Tells whether a runbook's start form has fields unknown to its steps. A person must then fill in the form. */
 @Component
 public final class CustomStartFields {
 
-    private final ObjectProvider<ProcessEngine> engine;
+    private final Engine engine;
     private final DeployedStart deployed;
     private final Originals runbooks;
 
-    CustomStartFields(ObjectProvider<ProcessEngine> engine, DeployedStart deployed, Originals runbooks) {
+    CustomStartFields(Engine engine, DeployedStart deployed, Originals runbooks) {
         this.engine = engine;
         this.deployed = deployed;
         this.runbooks = runbooks;
@@ -53,7 +52,7 @@ public final class CustomStartFields {
     }
 
     private <T> Optional<T> read(String runbook, Optional<String> version, Function<ProcessDefinition, T> read) {
-        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
+        var configuration = (ProcessEngineConfigurationImpl) engine.get().getProcessEngineConfiguration();
         return configuration
                 .getCommandExecutorTxRequired()
                 .execute(context -> context.runWithoutAuthorization(() -> {

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.run.Engine;
 import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
@@ -15,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -24,13 +24,13 @@ import org.springframework.stereotype.Component;
 public final class DeployedDiagram {
 
     private final JdbcClient jdbc;
-    private final ObjectProvider<RepositoryService> repository;
+    private final Engine engine;
     private final StepCatalogue steps;
     private final Map<String, Drawn> read = new ConcurrentHashMap<>();
 
-    DeployedDiagram(JdbcClient jdbc, ObjectProvider<RepositoryService> repository, StepCatalogue steps) {
+    DeployedDiagram(JdbcClient jdbc, Engine engine, StepCatalogue steps) {
         this.jdbc = jdbc;
-        this.repository = repository;
+        this.engine = engine;
         this.steps = steps;
     }
 
@@ -75,7 +75,7 @@ public final class DeployedDiagram {
 
     /** Returns the files that were deployed with a process definition, by their names. */
     Map<String, FileText> filesOf(String definitionId) {
-        RepositoryService deployed = repository.getObject();
+        RepositoryService deployed = engine.repository();
         String deployment = deployed.getProcessDefinition(definitionId).getDeploymentId();
         Map<String, FileText> files = new TreeMap<>();
         deployed.getDeploymentResources(deployment)
@@ -95,7 +95,7 @@ public final class DeployedDiagram {
     /** Whether a new run of the same runbook would get other diagrams, forms or scripts than this active one has. */
     public boolean isSuperseded(String runId) {
         String own = versionOf(runId);
-        RepositoryService deployed = repository.getObject();
+        RepositoryService deployed = engine.repository();
         ProcessDefinition latest = deployed.createProcessDefinitionQuery()
                 .processDefinitionKey(deployed.getProcessDefinition(own).getKey())
                 .withoutTenantId()
@@ -105,13 +105,13 @@ public final class DeployedDiagram {
     }
 
     private String digest(String definitionId) {
-        var query = repository.getObject().createProcessDefinitionQuery().processDefinitionId(definitionId);
+        var query = engine.repository().createProcessDefinitionQuery().processDefinitionId(definitionId);
         ProcessDefinition version = query.singleResult();
         return version == null ? definitionId : contentOf(definitionId).digest(version.getKey());
     }
 
     private Drawn read(String definitionId) {
-        ProcessDefinition definition = repository.getObject().getProcessDefinition(definitionId);
+        ProcessDefinition definition = engine.repository().getProcessDefinition(definitionId);
         Map<String, FileText> files = filesOf(definitionId);
         return new Drawn(
                 definition.getName() == null ? definition.getKey() : definition.getName(),

@@ -57,16 +57,12 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
             HistoryCleanupCmd.class,
             SetRemovalTimeToHistoricProcessInstancesCmd.class);
 
-    private final ObjectProvider<DeletedHistory> deleted;
-    private final ObjectProvider<AuditLog> audit;
-    private final ObjectProvider<RunRows> runs;
+    private final DeletedHistory deleted;
+    private final AuditLog audit;
+    private final RunRows runs;
     private final ObjectProvider<ReleasedEdits> released;
 
-    HistoryPlugin(
-            ObjectProvider<DeletedHistory> deleted,
-            ObjectProvider<AuditLog> audit,
-            ObjectProvider<RunRows> runs,
-            ObjectProvider<ReleasedEdits> released) {
+    HistoryPlugin(DeletedHistory deleted, AuditLog audit, RunRows runs, ObjectProvider<ReleasedEdits> released) {
         this.deleted = deleted;
         this.audit = audit;
         this.runs = runs;
@@ -95,7 +91,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
             deployment.getResources().forEach((name, file) -> files.put(name, FileText.of(file.getBytes())));
             List<Replacement> replacements =
                     new NewDeployment(deployment, new RunbookContent(files), person).protect(released.getObject());
-            audit.getObject().record(EngineOperations.deployed(deployment, person, replacements));
+            audit.record(EngineOperations.deployed(deployment, person, replacements));
         }
     }
 
@@ -143,8 +139,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
                     .map(UserOperationLogEntry.class::cast)
                     .toList();
             if (!operation.isEmpty()) {
-                EngineOperations.toAuditEvent(operation, this::deploymentName)
-                        .ifPresent(event -> audit.getObject().record(event));
+                EngineOperations.toAuditEvent(operation, this::deploymentName).ifPresent(event -> audit.record(event));
             }
         }
 
@@ -152,7 +147,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
         private void noteRun(HistoryEvent event) {
             if (event instanceof HistoricProcessInstanceEventEntity instance
                     && instance.getProcessInstanceId().equals(instance.getRootProcessInstanceId())) {
-                runs.getObject().markChanged(instance.getProcessInstanceId());
+                runs.markChanged(instance.getProcessInstanceId());
             }
         }
 
@@ -177,8 +172,8 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
                 public void deleteHistoricProcessInstanceByIds(List<String> instanceIds) {
                     String person =
                             Objects.requireNonNullElse(getCommandContext().getAuthenticatedUserId(), "");
-                    instanceIds.forEach(id -> deleted.getObject().record(id, person));
-                    instanceIds.forEach(runs.getObject()::markChanged);
+                    instanceIds.forEach(id -> deleted.record(id, person));
+                    instanceIds.forEach(runs::markChanged);
                     super.deleteHistoricProcessInstanceByIds(instanceIds);
                 }
             };

@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.FormServiceImpl;
 import org.camunda.bpm.engine.variable.VariableMap;
 import org.camunda.bpm.engine.variable.value.TypedValue;
@@ -20,12 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** The engine's form service, which Tasklist uses. Submits task forms through a {@link TaskAnswer}. */
 public final class AnsweredForms extends FormServiceImpl {
 
-    private final Supplier<TaskVariableOverrides> force;
-    private final Supplier<Transcript> transcript;
+    private final TaskVariableOverrides force;
+    private final Transcript transcript;
     private final StepVariables stepVariables;
 
-    public AnsweredForms(
-            Supplier<TaskVariableOverrides> force, Supplier<Transcript> transcript, StepVariables stepVariables) {
+    public AnsweredForms(TaskVariableOverrides force, Transcript transcript, StepVariables stepVariables) {
         this.force = force;
         this.transcript = transcript;
         this.stepVariables = stepVariables;
@@ -34,8 +32,7 @@ public final class AnsweredForms extends FormServiceImpl {
     @Override
     public VariableMap getTaskFormVariables(String taskId, @Nullable Collection<String> names, boolean deserialize) {
         VariableMap variables = super.getTaskFormVariables(taskId, names, deserialize);
-        Map<String, TypedValue> kept =
-                commandExecutor.execute(context -> force.get().overridesAt(taskId, context));
+        Map<String, TypedValue> kept = commandExecutor.execute(context -> force.overridesAt(taskId, context));
         return FormValues.withVisibleText(TaskVariableOverrides.overridden(variables, names, kept));
     }
 

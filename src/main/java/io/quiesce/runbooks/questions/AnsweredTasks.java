@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.TaskServiceImpl;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
@@ -23,12 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AnsweredTasks extends TaskServiceImpl {
 
-    private final Supplier<TaskVariableOverrides> force;
-    private final Supplier<Transcript> transcript;
+    private final TaskVariableOverrides force;
+    private final Transcript transcript;
     private final StepVariables stepVariables;
 
-    public AnsweredTasks(
-            Supplier<TaskVariableOverrides> force, Supplier<Transcript> transcript, StepVariables stepVariables) {
+    public AnsweredTasks(TaskVariableOverrides force, Transcript transcript, StepVariables stepVariables) {
         this.force = force;
         this.transcript = transcript;
         this.stepVariables = stepVariables;
@@ -55,7 +53,7 @@ public final class AnsweredTasks extends TaskServiceImpl {
     }
 
     private Map<String, TypedValue> overridesAt(String taskId) {
-        return commandExecutor.execute(context -> force.get().overridesAt(taskId, context));
+        return commandExecutor.execute(context -> force.overridesAt(taskId, context));
     }
 
     @Override
@@ -136,7 +134,7 @@ public final class AnsweredTasks extends TaskServiceImpl {
     public Comment createComment(String taskId, @Nullable String processInstanceId, String message) {
         commandExecutor.execute(context -> TaskComment.checkRight(taskId, context));
         return commandExecutor.execute(context -> {
-            TaskComment.copyTo(transcript.get(), taskId, message, context);
+            TaskComment.copyTo(transcript, taskId, message, context);
             return super.createComment(taskId, processInstanceId, message);
         });
     }

@@ -3,14 +3,13 @@ package io.quiesce.runbooks.questions;
 import io.quiesce.core.basics.Administrators;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import java.util.List;
 import java.util.Optional;
-import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.history.HistoricIdentityLinkLog;
 import org.camunda.bpm.engine.task.IdentityLinkType;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Tells whether the person who has approved a plan could still do so. Thread-safe. */
@@ -19,9 +18,9 @@ public final class Approvers {
 
     private final Decisions decisions;
     private final ClusterRules rules;
-    private final ObjectProvider<ProcessEngine> engine;
+    private final Engine engine;
 
-    Approvers(Decisions decisions, ClusterRules rules, ObjectProvider<ProcessEngine> engine) {
+    Approvers(Decisions decisions, ClusterRules rules, Engine engine) {
         this.decisions = decisions;
         this.rules = rules;
         this.engine = engine;
@@ -30,10 +29,10 @@ public final class Approvers {
     /** Returns empty while the approval holds. */
     public Optional<String> whyApprovalHasLapsed(String runId) {
         return decisions
-                .findLatest(runId, decision -> decision.is(DrawnQuestion.APPROVE))
+                .forRun(runId)
+                .findLatest(decision -> decision.is(DrawnQuestion.APPROVE))
                 .flatMap(approval -> {
-                    Respondent person = Respondent.named(
-                            approval.person(), engine.getObject().getIdentityService());
+                    Respondent person = Respondent.named(approval.person(), engine.identity());
                     return wouldBeAsked(person, approval.taskId())
                                     && rules.findByRun(runId)
                                             .refusal(ClusterRight.ANSWER, person.groups())
@@ -45,8 +44,7 @@ public final class Approvers {
     }
 
     private boolean wouldBeAsked(Respondent person, String taskId) {
-        List<HistoricIdentityLinkLog> candidates = engine.getObject()
-                .getHistoryService()
+        List<HistoricIdentityLinkLog> candidates = engine.history()
                 .createHistoricIdentityLinkLogQuery()
                 .taskId(taskId)
                 .type(IdentityLinkType.CANDIDATE)

@@ -3,16 +3,14 @@ package io.quiesce.runbooks.questions;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.Question;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.lock.WaitingRuns;
-import io.quiesce.run.plan.PlanViews;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.forms.TaskForm;
 import java.time.Clock;
 import java.util.Optional;
-import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Supplies an approval task with the stored plan of its run, whatever its form and its variables say. Thread-safe. */
@@ -22,18 +20,13 @@ public final class PlanAtApproval {
     /** The variable that forms of plans show. */
     static final String VARIABLE = "planView";
 
-    private final ObjectProvider<ProcessEngine> engine;
+    private final Engine engine;
     private final PlanViews views;
     private final String shippedForm;
     private final WaitingRuns waiting;
     private final Clock clock;
 
-    PlanAtApproval(
-            ObjectProvider<ProcessEngine> engine,
-            PlanViews views,
-            ShippedFiles shipped,
-            WaitingRuns waiting,
-            Clock clock) {
+    PlanAtApproval(Engine engine, PlanViews views, ShippedFiles shipped, WaitingRuns waiting, Clock clock) {
         this.engine = engine;
         this.views = views;
         this.waiting = waiting;
@@ -49,7 +42,7 @@ public final class PlanAtApproval {
     /** Returns empty unless the task is open and approves a plan. The caller checks the right to look at the run. */
     public Optional<QuestionPlan> findByTask(String taskId) {
         return TaskQuestions.readOpenTask(
-                engine.getObject(), taskId, (task, context) -> context.runWithoutAuthorization(() -> findByTask(task)));
+                engine.get(), taskId, (task, context) -> context.runWithoutAuthorization(() -> findByTask(task)));
     }
 
     private Optional<QuestionPlan> findByTask(TaskEntity task) {

@@ -1,12 +1,12 @@
 package io.quiesce.runbooks.questions;
 
 import io.quiesce.core.basics.SamePerson;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.ClusterRules;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.camunda.bpm.engine.IdentityService;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -19,19 +19,15 @@ final class SecondApprover {
     private final ClusterRules rules;
     private final ClusterLocks locks;
     private final SamePerson same;
-    private final ObjectProvider<IdentityService> identity;
-    private final ObjectProvider<StandingApproval> standing;
+    private final Engine engine;
+    private final List<StandingApproval> standing;
 
     SecondApprover(
-            ClusterRules rules,
-            ClusterLocks locks,
-            SamePerson same,
-            ObjectProvider<IdentityService> identity,
-            ObjectProvider<StandingApproval> standing) {
+            ClusterRules rules, ClusterLocks locks, SamePerson same, Engine engine, List<StandingApproval> standing) {
         this.rules = rules;
         this.locks = locks;
         this.same = same;
-        this.identity = identity;
+        this.engine = engine;
         this.standing = standing;
     }
 
@@ -69,6 +65,6 @@ final class SecondApprover {
     private Optional<RunStarter> starter(String runId) {
         return locks.findByRun(runId)
                 .filter(lock -> rules.find(lock.cluster()).secondPerson())
-                .map(lock -> new RunStarter(Respondent.named(lock.person(), identity.getObject())));
+                .map(lock -> new RunStarter(Respondent.named(lock.person(), engine.identity())));
     }
 }

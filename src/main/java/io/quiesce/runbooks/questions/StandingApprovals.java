@@ -12,14 +12,12 @@ import io.quiesce.record.transcript.Question;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.ClusterRules;
-import io.quiesce.run.plan.PlanViews;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.runbooks.questions.StandingApproval.Grant;
 import java.util.List;
 import java.util.Optional;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -31,7 +29,7 @@ public final class StandingApprovals {
 
     private static final String APPROVE = "approve";
 
-    private final ObjectProvider<StandingApproval> approvals;
+    private final List<StandingApproval> approvals;
     private final List<DecisionRule> rules;
     private final ClusterLocks locks;
     private final Plans plans;
@@ -41,7 +39,7 @@ public final class StandingApprovals {
     private final ClusterRules clusterRules;
 
     StandingApprovals(
-            ObjectProvider<StandingApproval> approvals,
+            List<StandingApproval> approvals,
             List<DecisionRule> rules,
             ClusterLocks locks,
             Plans plans,

@@ -29,7 +29,7 @@ final class TaskAnswer {
     private static final int TRIES = 10;
 
     private final CommandExecutor engine;
-    private final Supplier<Transcript> transcript;
+    private final Transcript transcript;
     private final StepVariables stepVariables;
     private final String taskId;
     private final Map<String, @Nullable Object> answer;
@@ -37,7 +37,7 @@ final class TaskAnswer {
     /** @param answer the variables that the person sends; null if there are none */
     TaskAnswer(
             CommandExecutor engine,
-            Supplier<Transcript> transcript,
+            Transcript transcript,
             StepVariables stepVariables,
             String taskId,
             @Nullable Map<String, @Nullable Object> answer) {

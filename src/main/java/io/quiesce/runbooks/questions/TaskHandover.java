@@ -1,7 +1,6 @@
 package io.quiesce.runbooks.questions;
 
 import io.quiesce.record.transcript.Transcript;
-import java.util.function.Supplier;
 import org.camunda.bpm.engine.history.UserOperationLogEntry;
 import org.camunda.bpm.engine.impl.cmd.AssignTaskCmd;
 import org.camunda.bpm.engine.impl.interceptor.Command;
@@ -15,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param to the new assignee; null to leave the task unassigned
  */
-record TaskHandover(String taskId, @Nullable String to, Supplier<Transcript> transcript)
-        implements Command<@Nullable Void> {
+record TaskHandover(String taskId, @Nullable String to, Transcript transcript) implements Command<@Nullable Void> {
 
     @Override
     public @Nullable Void execute(CommandContext context) {
@@ -34,7 +32,7 @@ record TaskHandover(String taskId, @Nullable String to, Supplier<Transcript> tra
         String run = TaskRun.runId(task);
         if (!run.isEmpty()) {
             HolderChange change = new HolderChange(person, task.getName(), before, to);
-            change.note().ifPresent(text -> transcript.get().note(run, person, text));
+            change.note().ifPresent(text -> transcript.note(run, person, text));
         }
         return null;
     }

@@ -8,6 +8,7 @@ import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.record.transcript.ForceToConfirm;
 import io.quiesce.record.transcript.ForcefulDecision;
 import io.quiesce.record.transcript.Question;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.ClusterRules;
@@ -29,7 +30,6 @@ import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.variable.VariableMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Reads the questions of open tasks from the run's own form and diagram, with current values. Thread-safe. */
@@ -38,7 +38,7 @@ public final class TaskQuestions {
 
     private static final String WITHDRAW = "Withdraw";
 
-    private final ObjectProvider<ProcessEngine> engine;
+    private final Engine engine;
     private final TaskVariableOverrides force;
     private final ForceToConfirm toConfirm;
     private final ClusterLocks locks;
@@ -50,7 +50,7 @@ public final class TaskQuestions {
     private final FormReader forms = new FormReader();
 
     TaskQuestions(
-            ObjectProvider<ProcessEngine> engine,
+            Engine engine,
             TaskVariableOverrides force,
             ForceToConfirm toConfirm,
             ClusterLocks locks,
@@ -75,7 +75,7 @@ public final class TaskQuestions {
      * question. The person's rights decide only whether they may answer.
      */
     public Optional<TaskQuestion> findByTask(String taskId, String person, Collection<String> groups) {
-        return readOpenTask(engine.getObject(), taskId, (task, context) -> {
+        return readOpenTask(engine.get(), taskId, (task, context) -> {
             boolean mayWork = TaskRights.mayWork(task, context);
             return Optional.of(context.runWithoutAuthorization(
                     () -> question(task, context, mayWork, new Respondent(person, groups))));
@@ -85,7 +85,7 @@ public final class TaskQuestions {
     /** Returns a sentence on who cannot approve at this task; an empty one if it is no approval, or excludes nobody. */
     public String whoCannotApprove(String taskId) {
         return readOpenTask(
-                        engine.getObject(),
+                        engine.get(),
                         taskId,
                         (task, context) -> AskedQuestion.choices(task)
                                 .filter(choices -> choices.allowed().contains(DrawnQuestion.APPROVE))

@@ -4,7 +4,6 @@ import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.core.refusal.RequestRefused.Attempt;
 import io.quiesce.record.transcript.RefusedAttempts;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
@@ -19,9 +18,9 @@ import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
 public final class RefusalInterceptor extends CommandInterceptor {
 
     private final ProcessEngineConfigurationImpl engine;
-    private final Supplier<RefusedAttempts> attempts;
+    private final RefusedAttempts attempts;
 
-    public RefusalInterceptor(ProcessEngineConfigurationImpl engine, Supplier<RefusedAttempts> attempts) {
+    public RefusalInterceptor(ProcessEngineConfigurationImpl engine, RefusedAttempts attempts) {
         this.engine = engine;
         this.attempts = attempts;
     }
@@ -49,7 +48,7 @@ public final class RefusalInterceptor extends CommandInterceptor {
             Optional<Attempt> refusal = RequestRefused.findInCauses(problem).map(RequestRefused::attempt);
             String brief =
                     refusal.map(Attempt::brief).filter(text -> !text.isEmpty()).orElse(attempt.why());
-            attempts.get().save(run(attempt), refusal.map(Attempt::cluster).orElse(""), person, attempt.why(), brief);
+            attempts.save(run(attempt), refusal.map(Attempt::cluster).orElse(""), person, attempt.why(), brief);
         } catch (RuntimeException unwritten) {
             problem.addSuppressed(unwritten);
         }

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.apache.ibatis.mapping.BoundSql;
 import org.apache.ibatis.mapping.ParameterMapping;
 import org.apache.ibatis.reflection.MetaObject;
@@ -40,10 +39,10 @@ public final class TextLimits extends CommandInterceptor implements CommandConte
             where table_schema = current_schema and lower(table_name) like 'act%'
             and character_maximum_length is not null""";
 
-    private final Supplier<JdbcClient> jdbc;
+    private final JdbcClient jdbc;
     private volatile @Nullable Map<String, Long> lengths;
 
-    public TextLimits(Supplier<JdbcClient> jdbc) {
+    public TextLimits(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
@@ -124,7 +123,7 @@ public final class TextLimits extends CommandInterceptor implements CommandConte
         Map<String, Long> cached = lengths;
         if (cached == null) {
             Map<String, Long> read = new TreeMap<>();
-            jdbc.get().sql(LENGTHS).query(row -> {
+            jdbc.sql(LENGTHS).query(row -> {
                 read.put((row.getString(1) + "." + row.getString(2)).toLowerCase(Locale.ROOT), row.getLong(3));
             });
             cached = Map.copyOf(read);

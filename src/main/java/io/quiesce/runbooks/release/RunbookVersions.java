@@ -2,6 +2,7 @@ package io.quiesce.runbooks.release;
 
 import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.Stack;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ClusterRules;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.RunbookContent;
@@ -16,7 +17,6 @@ import java.util.function.Function;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Tells whether a version of a runbook is shipped, released or neither. Checks no rights. Thread-safe. */
@@ -36,7 +36,7 @@ public final class RunbookVersions {
         }
     }
 
-    private final ObjectProvider<ProcessEngine> engine;
+    private final Engine engine;
     private final DeployedDiagram diagrams;
     private final ReleaseRows rows;
     private final ReplacementRows replacements;
@@ -46,7 +46,7 @@ public final class RunbookVersions {
     private final Map<String, Content> contents = new ConcurrentHashMap<>();
 
     RunbookVersions(
-            ObjectProvider<ProcessEngine> engine,
+            Engine engine,
             DeployedDiagram diagrams,
             ReleaseRows rows,
             ReplacementRows replacements,
@@ -107,7 +107,7 @@ public final class RunbookVersions {
      * batteries.
      */
     public String start(String runbook, Map<String, Object> variables) {
-        RuntimeService runtime = engine.getObject().getRuntimeService();
+        RuntimeService runtime = engine.runtime();
         return releasedFor(String.valueOf(variables.get("cluster")), runbook)
                 .map(version -> runtime.startProcessInstanceById(version, variables))
                 .orElseGet(() -> runtime.startProcessInstanceByKey(runbook, variables))
@@ -195,7 +195,7 @@ public final class RunbookVersions {
 
     /** A person who may start or release a runbook needs no right to read its deployment. */
     <T> T read(Function<ProcessEngine, T> query) {
-        ProcessEngine running = engine.getObject();
+        ProcessEngine running = engine.get();
         return new Respondent("", List.of()).impersonate(running.getIdentityService(), () -> query.apply(running));
     }
 

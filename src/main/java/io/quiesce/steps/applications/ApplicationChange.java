@@ -19,7 +19,7 @@ import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.step.FailureReason;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.Failures;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param defaultTimeout applies if the inventory gives the application no timeout
  */
 public record ApplicationChange(
-        Verb verb, Application application, Duration defaultTimeout, StepContext context, SentChanges changes) {
+        Verb verb, Application application, Duration defaultTimeout, Run run, SentChanges changes) {
 
     /** What is done to the application. */
     public enum Verb {
@@ -77,12 +77,12 @@ public record ApplicationChange(
 
     /** Probes the state of the change on a node, without starting it. */
     public Progress check(Target target) {
-        return judge(target, changes.pollLatestDelivered(context, target, command()));
+        return judge(target, changes.pollLatestDelivered(run, target, command()));
     }
 
     /** Starts the change on a node where it is {@link State#DUE}. */
     public Progress send(Target target) {
-        CommandResult result = changes.send(context, target, command());
+        CommandResult result = changes.send(run, target, command());
         if (result instanceof NotStarted) {
             return new Progress(State.UNANSWERED, Failures.reasonOf(result), Reading.endingText(result));
         }
@@ -97,7 +97,7 @@ public record ApplicationChange(
         if (sent.isPresent() && sent.get().mayStillRun()) {
             return pending(sent.get(), TIMED_OUT, timeoutText(sent.get()));
         }
-        Reading<Boolean> runs = new Applications(context.runner()).isRunning(target, application);
+        Reading<Boolean> runs = new Applications(run.runner()).isRunning(target, application);
         if (runs instanceof Reading.NotRead<Boolean> unread) {
             return new Progress(State.UNANSWERED, NO_ANSWER, unread.why());
         }

@@ -5,7 +5,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.remote.hosts.Applications;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,25 +24,22 @@ public record ApplicationInstances(List<String> running, Map<Target, String> unk
 
     private static final int ASKED_FIRST = 3;
 
-    public static ApplicationInstances probe(StepContext context, Application application, Predicate<String> nodes) {
-        List<String> asked = candidates(context, application, nodes);
+    public static ApplicationInstances probe(Run run, Application application, Predicate<String> nodes) {
+        List<String> asked = candidates(run, application, nodes);
         List<String> running = new ArrayList<>();
         Map<Target, String> unknown = new TreeMap<>();
-        if (!asked.isEmpty()) {
-            Applications applications = new Applications(context.runner());
-            context.fanOut()
-                    .runOnEach(
-                            Target.listOf(context.cluster().name(), asked),
-                            target -> applications.isRunning(target, application))
-                    .forEach((target, answer) -> {
-                        if (answer.asOptional().orElse(false)) {
-                            running.add(target.node());
-                        } else if (answer instanceof Reading.NotRead<Boolean> unread
-                                && !(unread.result() instanceof Exited exited && exited.code() == NOT_FOUND)) {
-                            unknown.put(target, Reading.endingText(unread.result()));
-                        }
-                    });
-        }
+        Applications applications = new Applications(run.runner());
+        run.nodesNamed(asked)
+                .ifAny()
+                .ask(target -> applications.isRunning(target, application))
+                .forEach((target, answer) -> {
+                    if (answer.asOptional().orElse(false)) {
+                        running.add(target.node());
+                    } else if (answer instanceof Reading.NotRead<Boolean> unread
+                            && !(unread.result() instanceof Exited exited && exited.code() == NOT_FOUND)) {
+                        unknown.put(target, Reading.endingText(unread.result()));
+                    }
+                });
         return new ApplicationInstances(running, unknown);
     }
 
@@ -50,22 +47,21 @@ public record ApplicationInstances(List<String> running, Map<Target, String> unk
      * Like {@link #probe}, but asks a few nodes first and stops if one runs the application. An application that runs
      * everywhere then costs only a few commands.
      */
-    static ApplicationInstances probeUntilFound(StepContext context, Application application, Predicate<String> nodes) {
-        List<String> few = candidates(context, application, nodes).stream()
-                .limit(ASKED_FIRST)
-                .toList();
-        ApplicationInstances first = probe(context, application, few::contains);
+    static ApplicationInstances probeUntilFound(Run run, Application application, Predicate<String> nodes) {
+        List<String> few =
+                candidates(run, application, nodes).stream().limit(ASKED_FIRST).toList();
+        ApplicationInstances first = probe(run, application, few::contains);
         if (!first.running.isEmpty()) {
             return first;
         }
-        ApplicationInstances rest = probe(context, application, nodes.and(node -> !few.contains(node)));
+        ApplicationInstances rest = probe(run, application, nodes.and(node -> !few.contains(node)));
         Map<Target, String> unknown = new TreeMap<>(first.unknown);
         unknown.putAll(rest.unknown);
         return new ApplicationInstances(rest.running, unknown);
     }
 
-    private static List<String> candidates(StepContext context, Application application, Predicate<String> nodes) {
-        return context.cluster().nodeNames().stream()
+    private static List<String> candidates(Run run, Application application, Predicate<String> nodes) {
+        return run.cluster().nodeNames().stream()
                 .filter(application::mayRunOn)
                 .filter(nodes)
                 .toList();

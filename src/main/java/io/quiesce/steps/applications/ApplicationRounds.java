@@ -4,7 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
@@ -30,25 +30,21 @@ final class ApplicationRounds {
 
     private final SentChanges changes;
     private final DrainSettings settings;
-    private final Waits waits;
 
-    ApplicationRounds(SentChanges changes, DrainSettings settings, Waits waits) {
+    ApplicationRounds(SentChanges changes, DrainSettings settings) {
         this.changes = changes;
         this.settings = settings;
-        this.waits = waits;
     }
 
     /** The progress on each node after one round. */
-    record Round(ApplicationChange change, Map<Target, Progress> nodes, Duration pause, Waits waits) {
+    record Round(ApplicationChange change, Map<Target, Progress> nodes, Duration pause) {
 
         /** Sends the command to the nodes where it is due. */
         Round send() {
             List<Target> due = nodesIn(State.DUE);
             Map<Target, Progress> after = new TreeMap<>(nodes);
-            if (!due.isEmpty()) {
-                after.putAll(change.context().fanOut().runOnEach(due, change::send));
-            }
-            return new Round(change, after, pause, waits);
+            after.putAll(change.run().nodes(due).ifAny().ask(change::send));
+            return new Round(change, after, pause);
         }
 
         /**
@@ -57,13 +53,13 @@ final class ApplicationRounds {
         Round withVetoes(Function<Target, Optional<Progress>> veto) {
             Map<Target, Progress> after = new TreeMap<>(nodes);
             nodesIn(State.DUE).forEach(target -> veto.apply(target).ifPresent(progress -> after.put(target, progress)));
-            return new Round(change, after, pause, waits);
+            return new Round(change, after, pause);
         }
 
         Round without(State state) {
             Map<Target, Progress> others = new TreeMap<>(nodes);
             nodesIn(state).forEach(others::remove);
-            return new Round(change, others, pause, waits);
+            return new Round(change, others, pause);
         }
 
         List<Target> nodesIn(State state) {
@@ -81,7 +77,7 @@ final class ApplicationRounds {
             if (!nodesIn(State.PENDING).isEmpty()) {
                 Map<Target, String> awaited = new TreeMap<>();
                 nodesIn(State.PENDING).forEach(target -> awaited.put(target, change.pendingText()));
-                waits.showNodes(change.context(), WAIT, awaited);
+                Waits.showNodes(change.run(), WAIT, awaited);
                 return Optional.of(Outcome.again(pause));
             }
             Map<Target, String> problems = new TreeMap<>();
@@ -91,7 +87,7 @@ final class ApplicationRounds {
                 }
             });
             if (!problems.isEmpty()) {
-                waits.end(change.context(), WAIT);
+                Waits.end(change.run(), WAIT);
             }
             return nodes.values().stream()
                     .filter(progress -> progress.state() != State.DONE)
@@ -102,20 +98,19 @@ final class ApplicationRounds {
     }
 
     /** Probes the state of the change on each node, without starting it. */
-    Round probe(StepContext context, Verb verb, Application application, List<Target> targets) {
-        ApplicationChange change = new ApplicationChange(verb, application, settings.downWithin(), context, changes);
+    Round probe(Run run, Verb verb, Application application, List<Target> targets) {
+        ApplicationChange change = new ApplicationChange(verb, application, settings.downWithin(), run, changes);
         return new Round(
                 change,
-                new TreeMap<>(targets.isEmpty() ? Map.of() : context.fanOut().runOnEach(targets, change::check)),
-                Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE),
-                waits);
+                new TreeMap<>(run.nodes(targets).ifAny().ask(change::check)),
+                Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));
     }
 
     /**
      * Ends the wait shown on the run's page. Call it after the last application: every round revisits the finished
      * applications, which would otherwise end the wait too early.
      */
-    void endWait(StepContext context) {
-        waits.end(context, WAIT);
+    void endWait(Run run) {
+        Waits.end(run, WAIT);
     }
 }

@@ -3,19 +3,19 @@ package io.quiesce.steps.applications;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.inventory.Application;
-import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
-import io.quiesce.steps.support.RunPart;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,8 @@ import org.springframework.stereotype.Component;
         parts = ChosenNodes.class,
         changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"),
+        skipMeans = Absence.SKIPPED_AT_APPLICATION_STOP)
 @Component
 public final class HaltApplications implements Step {
 
@@ -41,42 +42,25 @@ public final class HaltApplications implements Step {
 
     private static final Duration SLOW = Duration.ofSeconds(30);
 
-    private final PlanCheck plans;
-    private final ChosenNodes nodes;
-    private final RunValues records;
-    private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
     private final MayStop mayStop;
     private final IndependentShutdown independentShutdown;
 
-    HaltApplications(
-            PlanCheck plans,
-            ChosenNodes nodes,
-            RunValues records,
-            StoppedApplications stopped,
-            ApplicationRounds rounds,
-            MayStop mayStop,
-            IndependentShutdown independentShutdown) {
-        this.records = records;
-        this.plans = plans;
-        this.nodes = nodes;
-        this.stopped = stopped;
+    HaltApplications(ApplicationRounds rounds, MayStop mayStop, IndependentShutdown independentShutdown) {
         this.rounds = rounds;
         this.mayStop = mayStop;
         this.independentShutdown = independentShutdown;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        plans.requireApproved(context.runId());
-        List<Target> chosen = nodes.takingPartIn(RunPart.APPLICATION_STOP, context);
-        for (Application application : RunScope.of(context).remainingApplications()) {
-            Optional<Outcome> unfinished = halt(context, application, chosen);
-            if (unfinished.isPresent()
-                    && isStuck(context, unfinished.get())
-                    && independentShutdown.appliesTo(context)) {
+    public Outcome run(Run run) {
+        run.approvedPlan();
+        List<Target> chosen = ChosenNodes.takingPartIn(RunPart.APPLICATION_STOP, run);
+        for (Application application : RunScope.of(run).remainingApplications()) {
+            Optional<Outcome> unfinished = halt(run, application, chosen);
+            if (unfinished.isPresent() && isStuck(run, unfinished.get()) && independentShutdown.appliesTo(run)) {
                 // the shutdown step stops the remaining applications, and keeps each host on until that is done
-                context.note(
+                run.note(
                         "%s has not stopped everywhere. Because of the power failure, each host is shut down once nothing runs there."
                                 .formatted(application.name()));
                 break;
@@ -85,28 +69,28 @@ public final class HaltApplications implements Step {
                 return unfinished.get();
             }
         }
-        rounds.endWait(context);
-        records.setDrained(context.runId(), chosen, true);
+        rounds.endWait(run);
+        run.memory().add(NodeMemos.DRAINED, Target.names(chosen));
         return Outcome.done(
-                Map.of("hostsLeftOut", chosen.size() < nodes.select(context).size()));
+                Map.of("hostsLeftOut", chosen.size() < ChosenNodes.select(run).size()));
     }
 
-    private static boolean isStuck(StepContext context, Outcome outcome) {
+    private static boolean isStuck(Run run, Outcome outcome) {
         return outcome instanceof Outcome.Failed failed
                 ? !failed.mayPass()
-                : context.waited().compareTo(SLOW) >= 0;
+                : run.waited().compareTo(SLOW) >= 0;
     }
 
-    private Optional<Outcome> halt(StepContext context, Application application, List<Target> chosen) {
-        ApplicationRounds.Round round = rounds.probe(context, Verb.HALT, application, chosen);
+    private Optional<Outcome> halt(Run run, Application application, List<Target> chosen) {
+        ApplicationRounds.Round round = rounds.probe(run, Verb.HALT, application, chosen);
         List<Target> due = round.nodesIn(State.DUE);
         if (!due.isEmpty()) {
-            Optional<Outcome> refusal = mayStop.ask(context, name(), chosen);
+            Optional<Outcome> refusal = mayStop.ask(run, name(), chosen);
             if (refusal.isPresent()) {
                 return refusal;
             }
-            plans.requirePlanned(context, SharedSteps.HALT_APPLICATIONS);
-            stopped.recordStop(context, application, due, round.nodesIn(State.DONE));
+            run.requirePlanned(SharedSteps.HALT_APPLICATIONS);
+            StoppedApplications.recordStop(run, application, due, round.nodesIn(State.DONE));
         }
         return round.send().outcome(name(), SKIPPING);
     }

@@ -8,7 +8,7 @@ import io.quiesce.inventory.NodeSelector;
 import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.remote.hosts.RunningJob.JobState;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,28 +25,21 @@ import org.springframework.stereotype.Component;
 @Component
 public final class OpenChangeProbe {
 
-    private final OpenChanges changes;
-    private final StoppedApplications applications;
     private final SentShutdowns shutdowns;
-    private final PatchResults results;
 
-    OpenChangeProbe(
-            OpenChanges changes, StoppedApplications applications, SentShutdowns shutdowns, PatchResults results) {
-        this.changes = changes;
-        this.applications = applications;
+    OpenChangeProbe(SentShutdowns shutdowns) {
         this.shutdowns = shutdowns;
-        this.results = results;
     }
 
-    public void refresh(StepContext context, Collection<String> answering) {
-        Cluster cluster = context.cluster();
-        shutdowns.refresh(context, cluster.nodeNames());
+    public void refresh(Run run, Collection<String> answering) {
+        Cluster cluster = run.cluster();
+        shutdowns.refresh(run, cluster.nodeNames());
         closeEnded(
-                context,
-                changes.findOnNodes(cluster.name(), answering).stream()
+                run,
+                run.openChanges().onNodes(answering).stream()
                         .filter(OpenChange::isRunningCommand)
                         .toList());
-        applications.refresh(context, answering);
+        StoppedApplications.refresh(run, answering);
     }
 
     /**
@@ -54,15 +47,15 @@ public final class OpenChangeProbe {
      *
      * @param going the nodes that the run shuts down or reboots; the nodes that it was started for count too
      */
-    public List<Finding> findings(StepContext context, Collection<String> answering, Collection<String> going) {
-        refresh(context, answering);
-        String cluster = context.lock().cluster();
+    public List<Finding> findings(Run run, Collection<String> answering, Collection<String> going) {
+        refresh(run, answering);
+        String cluster = run.clusterName();
         List<String> affected = new ArrayList<>(going);
-        Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
+        Optional.ofNullable(run.lock().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn)
                 .ifPresent(affected::addAll);
-        List<Finding> findings = findings(cluster, changes.entries(cluster), going, affected);
-        List<String> hidden = changes.findHidden(cluster).stream()
+        List<Finding> findings = findings(cluster, run.openChanges().entries(), going, affected);
+        List<String> hidden = run.openChanges().hidden().stream()
                 .map(OpenChange::text)
                 .sorted()
                 .toList();
@@ -97,53 +90,50 @@ public final class OpenChangeProbe {
     }
 
     /** Returns a blocking finding for each of these nodes whose patch may still be running. */
-    public List<Finding> runningPatches(StepContext context, Collection<Target> going) {
-        List<String> nodes = going.stream().map(Target::node).toList();
-        closeEnded(context, patches(context, nodes));
-        return patches(context, nodes).stream()
+    public List<Finding> runningPatches(Run run, Collection<Target> going) {
+        List<String> nodes = Target.names(going);
+        closeEnded(run, patches(run, nodes));
+        return patches(run, nodes).stream()
                 .map(patch -> Finding.blocks(patch.node(), OpenChangeCode.PATCH_RUNS))
                 .toList();
     }
 
     /** Whether a patch that this run has sent to the node may still be running. */
-    public boolean hasOwnPatch(StepContext context, Target target) {
-        boolean isOwn = changes.entries(target.cluster()).stream()
-                .anyMatch(entry -> entry.runId().equals(context.runId())
+    public boolean hasOwnPatch(Run run, Target target) {
+        boolean isOwn = run.openChanges().entries().stream()
+                .anyMatch(entry -> entry.runId().equals(run.id())
                         && entry.change().is(OpenChange.PATCH)
                         && entry.change().node().equals(target.node()));
-        return isOwn && !runningPatches(context, List.of(target)).isEmpty();
+        return isOwn && !runningPatches(run, List.of(target)).isEmpty();
     }
 
-    private List<OpenChange> patches(StepContext context, List<String> nodes) {
-        return changes.findOnNodes(context.lock().cluster(), nodes).stream()
+    private List<OpenChange> patches(Run run, List<String> nodes) {
+        return run.openChanges().onNodes(nodes).stream()
                 .filter(change -> change.is(OpenChange.PATCH))
                 .toList();
     }
 
-    private void closeEnded(StepContext context, List<OpenChange> open) {
+    private void closeEnded(Run run, List<OpenChange> open) {
         if (open.isEmpty()) {
             return;
         }
         List<String> nodes = open.stream().map(OpenChange::node).distinct().toList();
         Map<OpenChange, JobState> ended = new HashMap<>();
-        context.fanOut()
-                .runOnEach(Target.listOf(context.lock().cluster(), nodes), target -> endedOn(context, target, open))
-                .values()
-                .forEach(ended::putAll);
+        run.nodesNamed(nodes).ask(target -> endedOn(run, target, open)).values().forEach(ended::putAll);
         ended.forEach((change, job) -> {
             if (change.is(OpenChange.PATCH)) {
-                results.ended(context, change.node(), change.name(), job.exitCode());
+                PatchResults.ended(run, change.node(), change.name(), job.exitCode());
             } else {
-                changes.close(context, change.node(), change.kind(), change.name());
+                run.openChanges().close(change);
             }
         });
     }
 
-    private static Map<OpenChange, JobState> endedOn(StepContext context, Target target, List<OpenChange> open) {
+    private static Map<OpenChange, JobState> endedOn(Run run, Target target, List<OpenChange> open) {
         Map<OpenChange, JobState> ended = new HashMap<>();
         for (OpenChange change : open) {
             if (change.node().equals(target.node())) {
-                RunningJob.state(target, change.name(), context.runner())
+                RunningJob.state(target, change.name(), run.runner())
                         .asOptional()
                         .filter(job -> !job.runs())
                         .ifPresent(job -> ended.put(change, job));

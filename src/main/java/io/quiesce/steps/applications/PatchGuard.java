@@ -16,8 +16,8 @@ import io.quiesce.remote.power.Power;
 import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.gate.MachineCheck;
 import io.quiesce.run.step.OpenChanges;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,35 +36,33 @@ final class PatchGuard implements MachineCheck {
     /** The short ids of reboot and power-off requests. A running one alters no data, so it does not block another. */
     private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
 
-    private final OpenChanges changes;
     private final HeldJobs held;
-    private final PatchResults results;
 
-    PatchGuard(OpenChanges changes, HeldJobs held, PatchResults results) {
-        this.changes = changes;
+    PatchGuard(HeldJobs held) {
         this.held = held;
-        this.results = results;
     }
 
     @Override
-    public CommandRunner guarded(StepContext context, Step step) {
-        return context.runner().sendingThrough(new Guarded(context)::run);
+    public CommandRunner guarded(Run run, Step step) {
+        return run.runner().sendingThrough(new Guarded(run)::run);
     }
 
     private final class Guarded {
 
-        private final StepContext context;
+        private final Run run;
 
-        Guarded(StepContext context) {
-            this.context = context;
+        Guarded(Run run) {
+            this.run = run;
         }
 
         CommandResult run(Target target, Command command) {
             if (!command.kind().isChange() && !Power.isChange(command)) {
-                return context.runner().run(target, command);
+                return run.runner().run(target, command);
             }
-            String id = context.jobId(target, command);
-            List<OpenChange> open = changes.findOnNodes(target.cluster(), List.of(target.node()));
+            String id = run.jobId(target, command);
+            List<OpenChange> open = run.openChanges().entriesOn(target).stream()
+                    .map(OpenChanges.Entry::change)
+                    .toList();
             List<String> patches = open.stream()
                     .filter(change -> change.is(OpenChange.PATCH))
                     .map(OpenChange::name)
@@ -83,11 +81,11 @@ final class PatchGuard implements MachineCheck {
                 if (busy.isPresent()) {
                     return busy.get();
                 }
-                results.closeAccepted(context, target.node());
+                PatchResults.closeAccepted(run, target.node());
             }
             return id.endsWith("." + Patch.ID)
                     ? begin(target, command, id)
-                    : context.runner().run(target, command);
+                    : run.runner().run(target, command);
         }
 
         private static boolean takesDown(Command command) {
@@ -101,23 +99,23 @@ final class PatchGuard implements MachineCheck {
             open.stream()
                     .filter(change -> change.is(OpenChange.COMMAND))
                     .forEach(change -> phrases.put(change.name(), change.phrase()));
-            held.findUnfinished(context.runId()).stream()
+            held.findUnfinished(run.id()).stream()
                     .filter(own -> own.node().equals(target.node()) && !RebootCommands.takesNodeDown(own.line()))
                     .forEach(own -> phrases.put(own.id(), "an earlier command of this run is still running"));
             phrases.keySet().removeIf(id -> GOING_DOWN.stream().anyMatch(end -> id.endsWith("." + end)));
             for (var command : phrases.entrySet()) {
-                if (!RunningJob.isRunning(target, command.getKey(), context.runner())
+                if (!RunningJob.isRunning(target, command.getKey(), run.runner())
                         .equals(new Reading.Read<>(false))) {
                     return Optional.of(
                             new NotStarted(Reason.BUSY, command.getValue() + ". Let it finish or end it, and retry"));
                 }
-                changes.close(context, target.node(), OpenChange.COMMAND, command.getKey());
+                run.openChanges().close(target.node(), OpenChange.COMMAND, command.getKey());
             }
             return Optional.empty();
         }
 
         private Optional<CommandResult> refusal(Target target, Command command, String patch) {
-            Reading<JobState> job = RunningJob.state(target, patch, context.runner());
+            Reading<JobState> job = RunningJob.state(target, patch, run.runner());
             if (job instanceof Reading.NotRead<JobState> unknown) {
                 // allow BMC requests: nothing else can revive a silent node, and a forced power-off needs two people
                 return command.kind() == Command.Kind.POWER
@@ -132,29 +130,29 @@ final class PatchGuard implements MachineCheck {
                         Reason.BUSY,
                         "a patch is still running there, so nothing else is started. Retry when it has finished"));
             }
-            results.ended(context, target.node(), patch, job.orElseThrow().exitCode());
+            PatchResults.ended(run, target.node(), patch, job.orElseThrow().exitCode());
             return Optional.empty();
         }
 
         private CommandResult begin(Target target, Command command, String id) {
-            changes.open(context, OpenChange.of(target.node(), OpenChange.PATCH, id, "a patch is still running"));
+            run.openChanges().open(OpenChange.of(target.node(), OpenChange.PATCH, id, "a patch is still running"));
             CommandResult result = follow(target, command, id);
             if (result instanceof NotStarted) {
-                changes.close(context, target.node(), OpenChange.PATCH, id);
+                run.openChanges().close(target.node(), OpenChange.PATCH, id);
             }
             return result;
         }
 
         private CommandResult follow(Target target, Command command, String id) {
-            CommandResult result = context.runner().run(target, command);
+            CommandResult result = run.runner().run(target, command);
             if (result instanceof CommandResult.Exited exited) {
-                results.ended(context, target.node(), id, OptionalInt.of(exited.code()));
+                PatchResults.ended(run, target.node(), id, OptionalInt.of(exited.code()));
             } else if (HeldJobs.hasEnded(result)) {
                 // without an exit code, the package manager may have outlived the shell that started it
-                RunningJob.state(target, id, context.runner())
+                RunningJob.state(target, id, run.runner())
                         .asOptional()
                         .filter(job -> !job.runs())
-                        .ifPresent(job -> results.ended(context, target.node(), id, job.exitCode()));
+                        .ifPresent(job -> PatchResults.ended(run, target.node(), id, job.exitCode()));
             }
             return result;
         }

@@ -1,14 +1,13 @@
 package io.quiesce.steps.applications;
 
 import io.quiesce.core.command.CommandResult;
-import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.RunScope;
@@ -18,19 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 
 /** The pre-flight check that tries each application's {@code running} line where a runbook will rely on it. */
-@Component
 public final class RunningApplications {
 
     private static final Set<String> STEPS = Set.of(SharedSteps.HALT_APPLICATIONS, SharedSteps.START_APPLICATIONS);
 
-    private final FanOut fanOut;
-
-    RunningApplications(FanOut fanOut) {
-        this.fanOut = fanOut;
-    }
+    private RunningApplications() {}
 
     /**
      * Returns the answering nodes on which the steps halt or start applications. The host check reports silent ones.
@@ -43,8 +36,8 @@ public final class RunningApplications {
                 .collect(Collectors.toSet());
     }
 
-    public List<Finding> findings(RunScope scope, Collection<String> nodes, CommandRunner runner) {
-        Applications applications = new Applications(runner);
+    public static List<Finding> findings(Run run, RunScope scope, Collection<String> nodes) {
+        Applications applications = new Applications(run.runner());
         List<Finding> findings = new ArrayList<>();
         for (Application application : scope.remainingApplications()) {
             List<Target> asked = scope.targets(
@@ -52,7 +45,7 @@ public final class RunningApplications {
             if (!asked.isEmpty()) {
                 findings.addAll(findings(
                         application.name(),
-                        fanOut.runOnEach(asked, target -> applications.isRunning(target, application))));
+                        run.nodes(asked).ask(target -> applications.isRunning(target, application))));
             }
         }
         return findings;

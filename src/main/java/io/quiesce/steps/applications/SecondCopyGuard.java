@@ -8,9 +8,8 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Application;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.OpenChanges.Entry;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.support.LeaveOut;
@@ -32,14 +31,10 @@ public final class SecondCopyGuard {
 
     private static final int MAX_NAMED = 5;
 
-    private final OpenChanges changes;
-    private final StoppedApplications stopped;
     private final PresenceProbe presence;
     private final Transcript transcript;
 
-    SecondCopyGuard(OpenChanges changes, StoppedApplications stopped, PresenceProbe presence, Transcript transcript) {
-        this.changes = changes;
-        this.stopped = stopped;
+    SecondCopyGuard(PresenceProbe presence, Transcript transcript) {
         this.presence = presence;
         this.transcript = transcript;
     }
@@ -48,18 +43,18 @@ public final class SecondCopyGuard {
      * Returns empty if the application may be started on the node. Otherwise returns the progress to report instead,
      * which is {@code DONE} if the application has moved to another node.
      */
-    public Optional<Progress> veto(StepContext context, Application application, String node) {
-        Optional<Entry> halt = lastHalt(context, application, node);
-        if (halt.filter(entry -> hadOthers(context, application, entry)).isPresent()) {
+    public Optional<Progress> veto(Run run, Application application, String node) {
+        Optional<Entry> halt = lastHalt(run, application, node);
+        if (halt.filter(entry -> hadOthers(run, application, entry)).isPresent()) {
             return Optional.empty();
         }
-        ApplicationInstances others = ApplicationInstances.probe(context, application, other -> !other.equals(node));
+        ApplicationInstances others = ApplicationInstances.probe(run, application, other -> !other.equals(node));
         if (!others.running().isEmpty()) {
             OpenChange change =
                     halt.map(Entry::change).orElseGet(() -> StoppedApplications.entryOf(application.name(), node));
-            return Optional.of(runsElsewhere(context, application, change, others.running()));
+            return Optional.of(runsElsewhere(run, application, change, others.running()));
         }
-        List<String> doubtful = others.unknown().isEmpty() ? List.of() : mayBeOn(context, halt, others.unknown());
+        List<String> doubtful = others.unknown().isEmpty() ? List.of() : mayBeOn(run, halt, others.unknown());
         return doubtful.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Progress(
@@ -69,21 +64,21 @@ public final class SecondCopyGuard {
                                 .formatted(application.name(), Naming.firstFew(doubtful, MAX_NAMED))));
     }
 
-    private Optional<Entry> lastHalt(StepContext context, Application application, String node) {
-        return changes.findLatest(context.lock().cluster(), node, OpenChange.APPLICATION, application.name());
+    private Optional<Entry> lastHalt(Run run, Application application, String node) {
+        return run.openChanges().findLatest(node, OpenChange.APPLICATION, application.name());
     }
 
     /**
      * Whether the application also ran on other nodes when it was stopped. If that is unknown, it is enough
      * that the same run also stopped the application elsewhere.
      */
-    private boolean hadOthers(StepContext context, Application application, Entry halt) {
+    private boolean hadOthers(Run run, Application application, Entry halt) {
         if (Copies.of(halt.change()) != Copies.UNKNOWN) {
             return Copies.of(halt.change()) == Copies.ONE_OF_SEVERAL;
         }
-        return context.cluster().nodeNames().stream()
+        return run.cluster().nodeNames().stream()
                 .filter(other -> !other.equals(halt.change().node()))
-                .flatMap(other -> lastHalt(context, application, other).stream())
+                .flatMap(other -> lastHalt(run, application, other).stream())
                 .anyMatch(other -> other.runId().equals(halt.runId()) && Copies.of(other.change()) == Copies.UNKNOWN);
     }
 
@@ -91,17 +86,16 @@ public final class SecondCopyGuard {
      * Handles an application that now runs on another node. If the stopped instance was the only one, it has moved. If
      * that is unknown, the step fails and asks a person, whose retry confirms the move.
      */
-    private Progress runsElsewhere(
-            StepContext context, Application application, OpenChange halt, List<String> running) {
-        boolean isConfirmed = changes.hasAsked(context, halt);
+    private Progress runsElsewhere(Run run, Application application, OpenChange halt, List<String> running) {
+        boolean isConfirmed = run.openChanges().hasAsked(halt);
         if (isConfirmed) {
-            changes.open(context, Copies.ONLY_COPY.recordIn(halt));
+            run.openChanges().open(Copies.ONLY_COPY.recordIn(halt));
         }
         if (isConfirmed || Copies.of(halt) == Copies.ONLY_COPY) {
-            stopped.closeMoved(context, application, running);
+            StoppedApplications.closeMoved(run, application, running);
             return new Progress(State.DONE);
         }
-        changes.openAndAsk(context, Copies.IN_DOUBT.recordIn(halt));
+        run.openChanges().openAndAsk(Copies.IN_DOUBT.recordIn(halt));
         return new Progress(
                 State.FAILED,
                 MAY_RUN_ELSEWHERE,
@@ -113,13 +107,13 @@ public final class SecondCopyGuard {
      * Returns the nodes without an answer that may be running the application. A silent node is ruled out only if its
      * BMC reports it off, the run that stopped the application shut it down, or the operator left it out.
      */
-    private List<String> mayBeOn(StepContext context, Optional<Entry> halt, Map<Target, String> unknown) {
-        Set<String> shutDown = halt.map(
-                        entry -> transcript.powerOffRequests(entry.runId()).keySet())
+    private List<String> mayBeOn(Run run, Optional<Entry> halt, Map<Target, String> unknown) {
+        Set<String> shutDown = halt.map(entry ->
+                        transcript.forRun(entry.runId()).powerOffRequests().keySet())
                 .orElse(Set.of());
-        LeaveOut leftOut = RunScope.of(context).leaveOut();
+        LeaveOut leftOut = RunScope.of(run).leaveOut();
         List<String> doubtful = new ArrayList<>();
-        presence.ask(unknown.keySet(), context.runner()).forEach((target, seen) -> {
+        presence.ask(unknown.keySet(), run.runner()).forEach((target, seen) -> {
             boolean isOff = seen.isProvedOff()
                     || (shutDown.contains(target.node()) && !seen.answers())
                     || (leftOut.has(target.node()) && seen.presence() != NodePresence.UP);

@@ -14,7 +14,7 @@ import io.quiesce.remote.hosts.Reboot;
 import io.quiesce.remote.hosts.RebootCommands;
 import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.PresenceProbe;
 import java.time.Duration;
 import java.util.Collection;
@@ -40,11 +40,9 @@ public final class SentShutdowns {
      */
     static final Duration IGNORED_AFTER = Duration.ofMinutes(30);
 
-    private final OpenChanges changes;
     private final PresenceProbe presence;
 
-    public SentShutdowns(OpenChanges changes, FanOut fanOut, Inventory inventory) {
-        this.changes = changes;
+    public SentShutdowns(FanOut fanOut, Inventory inventory) {
         // no listener: callers store node states themselves, and a status run is stricter about "off" than the probe
         this.presence = new PresenceProbe(fanOut, inventory, (target, seen) -> {});
     }
@@ -67,53 +65,53 @@ public final class SentShutdowns {
     }
 
     /** Opens the entry and sends the request. A refusal closes it again, unless an earlier request is pending. */
-    public CommandResult send(StepContext context, Target target, Command request, String bootId) {
+    public CommandResult send(Run run, Target target, Command request, String bootId) {
         boolean isReboot = Reboot.isRequest(request);
         OpenChange change = isReboot ? reboot(target) : powerOff(target);
-        Set<String> commands = pendingOn(target).stream()
+        Set<String> commands = pendingOn(run, target).stream()
                 .filter(entry -> entry.change().is(change.kind()))
                 .flatMap(entry -> SentRequests.of(entry).commands().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-        boolean isNew = commands.add(context.jobId(target, request));
+        boolean isNew = commands.add(run.jobId(target, request));
         // resending a reboot under the same id only polls the first job, which may report a late refusal
         boolean isPoll = isReboot && !isNew;
         if (!isPoll) {
-            changes.open(context, change.withDetail(Json.write(new SentRequests(bootId, commands))));
+            run.openChanges().open(change.withDetail(Json.write(new SentRequests(bootId, commands))));
         }
-        CommandResult result = context.runner().run(target, request);
+        CommandResult result = run.runner().run(target, request);
         boolean isFirstResult = isNew || (isPoll && result instanceof CommandResult.Exited);
         if (commands.size() == 1 && isFirstResult && RebootCommands.hadNoEffect(result)) {
-            close(context, change);
+            run.openChanges().close(change);
         }
         return result;
     }
 
     /** Call it when the step has shut the node down, and has seen it off. */
-    public void close(StepContext context, Target target) {
-        close(context, powerOff(target));
-        close(context, reboot(target));
+    public void close(Run run, Target target) {
+        run.openChanges().close(powerOff(target));
+        run.openChanges().close(reboot(target));
     }
 
     /** Closes the requests that the node got before this boot. */
-    public void closeEarlierBoots(StepContext context, Target target, Boot boot) {
-        pendingOn(target).stream()
+    public void closeEarlierBoots(Run run, Target target, Boot boot) {
+        pendingOn(run, target).stream()
                 .filter(entry -> SentRequests.of(entry).precede(boot))
-                .forEach(entry -> close(context, entry.change()));
+                .forEach(entry -> run.openChanges().close(entry.change()));
     }
 
     /** Probes those of the nodes that have an entry, and closes the entries that are over. */
-    public void refresh(StepContext context, Collection<String> nodes) {
-        Map<Target, List<OpenChanges.Entry>> pending = pending(context.lock().cluster());
+    public void refresh(Run run, Collection<String> nodes) {
+        Map<Target, List<OpenChanges.Entry>> pending = pending(run);
         pending.keySet().removeIf(target -> !nodes.contains(target.node()));
         if (pending.isEmpty()) {
             return;
         }
-        presence.ask(pending.keySet(), context.runner()).forEach((target, seen) -> {
+        presence.ask(pending.keySet(), run.runner()).forEach((target, seen) -> {
             for (OpenChanges.Entry entry : Objects.requireNonNull(pending.get(target))) {
                 // silence is what a power-off should lead to, but it does not prove a reboot
                 boolean isOff = entry.change().is(OpenChange.REBOOT) ? seen.isProvedOff() : seen.isDown();
-                if (isOff || (seen.answers() && isOver(context, target, entry))) {
-                    close(context, entry.change());
+                if (isOff || (seen.answers() && isOver(run, target, entry))) {
+                    run.openChanges().close(entry.change());
                 }
             }
         });
@@ -129,23 +127,23 @@ public final class SentShutdowns {
                 target.node(), OpenChange.REBOOT, "reboot", "a reboot was sent, and may still take effect");
     }
 
-    private void close(StepContext context, OpenChange change) {
-        changes.close(context, change.node(), change.kind(), change.name());
+    private List<OpenChanges.Entry> pendingOn(Run run, Target target) {
+        return run.openChanges().entriesOn(target).stream()
+                .filter(entry -> entry.change().mayTakeNodeDown())
+                .toList();
     }
 
-    private List<OpenChanges.Entry> pendingOn(Target target) {
-        return pending(target.cluster()).getOrDefault(target, List.of());
-    }
-
-    private Map<Target, List<OpenChanges.Entry>> pending(String cluster) {
-        return changes.entries(cluster).stream()
+    private Map<Target, List<OpenChanges.Entry>> pending(Run run) {
+        return run.openChanges().entries().stream()
                 .filter(entry -> entry.change().mayTakeNodeDown())
                 .collect(Collectors.groupingBy(
-                        entry -> new Target(cluster, entry.change().node()), TreeMap::new, Collectors.toList()));
+                        entry -> new Target(run.clusterName(), entry.change().node()),
+                        TreeMap::new,
+                        Collectors.toList()));
     }
 
-    private static boolean isOver(StepContext context, Target target, OpenChanges.Entry entry) {
-        Boot boot = Boot.read(target, context.runner()).asOptional().orElse(null);
+    private static boolean isOver(Run run, Target target, OpenChanges.Entry entry) {
+        Boot boot = Boot.read(target, run.runner()).asOptional().orElse(null);
         if (boot == null) {
             return false;
         }
@@ -153,10 +151,10 @@ public final class SentShutdowns {
         if (sent.precede(boot)) {
             return true;
         }
-        return entry.since().plus(IGNORED_AFTER).isBefore(context.now())
+        return entry.since().plus(IGNORED_AFTER).isBefore(run.now())
                 && !boot.isStopping()
                 && sent.commands().stream()
-                        .allMatch(id -> RunningJob.isRunning(target, id, context.runner())
-                                .equals(new Reading.Read<>(false)));
+                        .allMatch(id ->
+                                RunningJob.isRunning(target, id, run.runner()).equals(new Reading.Read<>(false)));
     }
 }

@@ -4,21 +4,21 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.PresenceProbe;
-import io.quiesce.steps.support.RunPart;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,84 +38,70 @@ import org.springframework.stereotype.Component;
         parts = ChosenNodes.class,
         changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"),
+        skipMeans = Absence.SKIPPED_AT_APPLICATION_START)
 @Component
 public final class StartApplications implements Step {
 
     private static final String SKIPPING = "The applications that are not started yet stay stopped on these nodes.";
 
-    private final PlanCheck plans;
-    private final ChosenNodes nodes;
-    private final RunValues records;
-    private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
     private final PresenceProbe presence;
     private final SecondCopyGuard guard;
 
-    StartApplications(
-            PlanCheck plans,
-            ChosenNodes nodes,
-            RunValues records,
-            StoppedApplications stopped,
-            ApplicationRounds rounds,
-            PresenceProbe presence,
-            SecondCopyGuard guard) {
-        this.plans = plans;
-        this.nodes = nodes;
-        this.records = records;
-        this.stopped = stopped;
+    StartApplications(ApplicationRounds rounds, PresenceProbe presence, SecondCopyGuard guard) {
         this.rounds = rounds;
         this.presence = presence;
         this.guard = guard;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String cluster = plans.requireApproved(context.runId()).cluster();
-        List<Target> chosen = nodes.takingPartIn(RunPart.APPLICATION_START, context);
-        records.setDrained(context.runId(), chosen, false);
-        List<Application> order = new ArrayList<>(RunScope.of(context).remainingApplications());
+    public Outcome run(Run run) {
+        String cluster = run.approvedPlan().cluster();
+        List<Target> chosen = ChosenNodes.takingPartIn(RunPart.APPLICATION_START, run);
+        run.memory().remove(NodeMemos.DRAINED, Target.names(chosen));
+        List<Application> order = new ArrayList<>(RunScope.of(run).remainingApplications());
         Collections.reverse(order);
         for (Application application : order) {
-            List<String> halted = stopped.nodesToStart(cluster, application.name());
+            List<String> halted = StoppedApplications.nodesToStart(run, application.name());
             List<Target> ran = chosen.stream()
                     .filter(target -> application.mayRunOn(target.node()))
                     .filter(target -> halted.contains(target.node()))
                     .toList();
-            Optional<Outcome> unfinished = start(context, application, ran);
+            Optional<Outcome> unfinished = start(run, application, ran);
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }
         }
-        rounds.endWait(context);
-        return silence(context, chosen)
+        rounds.endWait(run);
+        return silence(run, chosen)
                 .map(Outcome::failed)
                 .orElseGet(() -> Outcome.done(Map.of(
-                        "hostsLeftOut", chosen.size() < nodes.select(context).size())));
+                        "hostsLeftOut", chosen.size() < ChosenNodes.select(run).size())));
     }
 
     /** This is the last step before a run says that its node is back, and no other has asked the node for a while. */
-    private Optional<Failure> silence(StepContext context, List<Target> chosen) {
-        if (!context.lock().settings().containsKey(NodeSelector.NODE)) {
+    private Optional<Failure> silence(Run run, List<Target> chosen) {
+        if (!run.lock().settings().containsKey(NodeSelector.NODE)) {
             return Optional.empty();
         }
         Map<Target, String> silent = new TreeMap<>();
-        presence.silentNodes(chosen, context.runner())
+        presence.silentNodes(chosen, run.runner())
                 .forEach((target, seen) -> silent.put(target, "it does not answer: " + seen.silence()));
         return silent.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Failures.onNodes(StepFailureReason.NO_ANSWER, name(), silent, SKIPPING));
     }
 
-    private Optional<Outcome> start(StepContext context, Application application, List<Target> targets) {
-        ApplicationRounds.Round probed = rounds.probe(context, Verb.START, application, targets);
+    private Optional<Outcome> start(Run run, Application application, List<Target> targets) {
+        ApplicationRounds.Round probed = rounds.probe(run, Verb.START, application, targets);
         if (!probed.nodesIn(State.DUE).isEmpty()) {
-            plans.requirePlanned(context, SharedSteps.START_APPLICATIONS);
+            run.requirePlanned(SharedSteps.START_APPLICATIONS);
         }
-        ApplicationRounds.Round round = probed.withVetoes(target -> guard.veto(context, application, target.node()))
+        ApplicationRounds.Round round = probed.withVetoes(target -> guard.veto(run, application, target.node()))
                 .send();
-        stopped.recordRunning(
-                context,
+        StoppedApplications.recordRunning(
+                run,
                 application.name(),
                 round.nodesIn(State.DONE).stream().map(Target::node).toList());
         return round.outcome(name(), SKIPPING);

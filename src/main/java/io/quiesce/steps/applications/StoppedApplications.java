@@ -8,28 +8,22 @@ import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.OpenChanges.Entry;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.ApplicationCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
-import org.springframework.stereotype.Component;
 
 /**
- * Tracks stopped applications as open changes. Thread-safe.
+ * Tracks stopped applications as open changes.
  *
  * <p>An application may be moved while it is stopped, and a second instance could corrupt its data. So each entry
  * records its {@link Copies}; see {@link SecondCopyGuard}.
  */
-@Component
 public final class StoppedApplications {
 
-    private final OpenChanges changes;
-
-    public StoppedApplications(OpenChanges changes) {
-        this.changes = changes;
-    }
+    private StoppedApplications() {}
 
     static OpenChange entryOf(String application, String node) {
         return OpenChange.of(node, OpenChange.APPLICATION, application, application + " is stopped");
@@ -41,9 +35,9 @@ public final class StoppedApplications {
      * @param running the nodes that will get the stop command
      * @param idle the nodes on which the step has just seen that it does not run
      */
-    void recordStop(StepContext context, Application application, List<Target> running, List<Target> idle) {
+    static void recordStop(Run run, Application application, List<Target> running, List<Target> idle) {
         open(
-                context,
+                run,
                 application,
                 running.stream()
                         .map(target -> entryOf(application.name(), target.node()))
@@ -52,22 +46,21 @@ public final class StoppedApplications {
     }
 
     /** Records a stop on one node, together with the stack's runbook that starts the application again. */
-    public void recordStop(StepContext context, Application application, String node, Remedy remedy) {
-        open(context, application, List.of(entryOf(application.name(), node).repairedBy(remedy)), List.of());
+    public static void recordStop(Run run, Application application, String node, Remedy remedy) {
+        open(run, application, List.of(entryOf(application.name(), node).repairedBy(remedy)), List.of());
     }
 
-    private void open(StepContext context, Application application, List<OpenChange> halts, List<Target> idle) {
+    private static void open(Run run, Application application, List<OpenChange> halts, List<Target> idle) {
         List<String> running = halts.stream().map(OpenChange::node).toList();
         List<String> asked =
                 Stream.concat(running.stream(), idle.stream().map(Target::node)).toList();
         boolean hasOthers = running.size() > 1
-                || stopped(context, application).anyMatch(change -> Copies.of(change) == Copies.ONE_OF_SEVERAL);
+                || stopped(run, application).anyMatch(change -> Copies.of(change) == Copies.ONE_OF_SEVERAL);
         Copies copies = hasOthers
                 ? Copies.ONE_OF_SEVERAL
-                : copiesAmong(
-                        ApplicationInstances.probeUntilFound(context, application, node -> !asked.contains(node)));
-        halts.forEach(halt -> changes.open(context, copies.recordIn(halt)));
-        closeMoved(context, application, running);
+                : copiesAmong(ApplicationInstances.probeUntilFound(run, application, node -> !asked.contains(node)));
+        halts.forEach(halt -> run.openChanges().open(copies.recordIn(halt)));
+        closeMoved(run, application, running);
     }
 
     private static Copies copiesAmong(ApplicationInstances others) {
@@ -78,11 +71,11 @@ public final class StoppedApplications {
     }
 
     /** Asks these nodes, and closes the entries of the applications that run again, or have moved. */
-    public void refresh(StepContext context, Collection<String> answering) {
-        for (Application application : context.cluster().applications()) {
-            List<OpenChange> open = stopped(context, application).toList();
+    public static void refresh(Run run, Collection<String> answering) {
+        for (Application application : run.cluster().applications()) {
+            List<OpenChange> open = stopped(run, application).toList();
             List<String> running = ApplicationInstances.probe(
-                            context,
+                            run,
                             application,
                             node -> answering.contains(node)
                                     && open.stream()
@@ -90,26 +83,26 @@ public final class StoppedApplications {
                                                     || Copies.of(change) == Copies.ONLY_COPY))
                     .running();
             if (!running.isEmpty()) {
-                recordRunning(context, application.name(), running);
-                closeMoved(context, application, running);
+                recordRunning(run, application.name(), running);
+                closeMoved(run, application, running);
             }
         }
     }
 
     /** Closes the entry of a single-instance application that was stopped on one node and now runs on another. */
-    void closeMoved(StepContext context, Application application, List<String> running) {
-        stopped(context, application)
+    static void closeMoved(Run run, Application application, List<String> running) {
+        stopped(run, application)
                 .filter(change -> Copies.of(change) == Copies.ONLY_COPY && !running.contains(change.node()))
                 .forEach(change -> {
-                    context.note("%s has moved to %s, so it is not started on %s again."
+                    run.note("%s has moved to %s, so it is not started on %s again."
                             .formatted(change.name(), Naming.all(running), change.node()));
-                    recordRunning(context, change.name(), List.of(change.node()));
+                    recordRunning(run, change.name(), List.of(change.node()));
                 });
     }
 
     /** Closes the application's entries on the nodes where it runs again, and on the nodes that it had moved from. */
-    void recordRunning(StepContext context, String application, Collection<String> nodes) {
-        List<Entry> stopped = stopped(context.lock().cluster());
+    static void recordRunning(Run run, String application, Collection<String> nodes) {
+        List<Entry> stopped = stopped(run.openChanges().entries());
         List<OpenChange> seen = stopped.stream()
                 .map(Entry::change)
                 .filter(change -> change.name().equals(application) && nodes.contains(change.node()))
@@ -120,20 +113,20 @@ public final class StoppedApplications {
             moved.stream().filter(change -> change.name().equals(application)).forEach(over::add);
         }
         over.addAll(seen);
-        over.forEach(change -> changes.close(context, change.node(), change.kind(), change.name()));
+        over.forEach(run.openChanges()::close);
     }
 
     /** Returns the nodes on which a restart starts the application. */
-    public List<String> nodesToStart(String cluster, String application) {
-        return toStart(stopped(cluster)).stream()
+    public static List<String> nodesToStart(Run run, String application) {
+        return toStart(stopped(run.openChanges().entries())).stream()
                 .filter(change -> change.name().equals(application))
                 .map(OpenChange::node)
                 .toList();
     }
 
     /** Tells the approver which applications the step will start and which it will not. */
-    public List<Finding> findings(String cluster, String step) {
-        List<Entry> stopped = stopped(cluster);
+    public static List<Finding> findings(OpenChanges changes, String cluster, String step) {
+        List<Entry> stopped = stopped(changes.entries(cluster));
         List<Finding> findings = new ArrayList<>();
         if (!stopped.isEmpty()) {
             findings.add(Finding.informs(step, ApplicationCode.STILL_HALTED, listing(toStart(stopped))));
@@ -146,14 +139,14 @@ public final class StoppedApplications {
         return findings;
     }
 
-    private Stream<OpenChange> stopped(StepContext context, Application application) {
-        return stopped(context.lock().cluster()).stream()
+    private static Stream<OpenChange> stopped(Run run, Application application) {
+        return stopped(run.openChanges().entries()).stream()
                 .map(Entry::change)
                 .filter(change -> change.name().equals(application.name()));
     }
 
-    private List<Entry> stopped(String cluster) {
-        return changes.entries(cluster).stream()
+    private static List<Entry> stopped(List<Entry> all) {
+        return all.stream()
                 .filter(entry -> entry.change().is(OpenChange.APPLICATION))
                 .toList();
     }

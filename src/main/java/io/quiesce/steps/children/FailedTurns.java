@@ -93,7 +93,7 @@ final class FailedTurns {
         String howItEnded = SeriesSentences.howItEnded(
                 Optional.ofNullable(rows.findByIds(List.of(child.id())).get(child.id()))
                         .map(RunRow::ending),
-                transcript.lastDecisions(child.id(), 1).stream()
+                transcript.forRun(child.id()).lastDecisions(1).stream()
                         .filter(last -> refusal.isEmpty())
                         .toList());
         Failure failure = SeriesSentences.failure(step, failed, howItEnded, open);

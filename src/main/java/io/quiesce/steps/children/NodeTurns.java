@@ -4,8 +4,8 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Node;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.series.Listing;
@@ -13,7 +13,7 @@ import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.Turn;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.power.RebootNeeded;
@@ -39,35 +39,34 @@ final class NodeTurns {
     private final SeriesStore store;
     private final ChildRuns children;
     private final ReadOnlyStarts starts;
-    private final CheckResults checks;
     private final List<StackSupport> stacks;
     private final OpenChanges changes;
     private final NodeReboots reboots;
+    private final Memos memos;
 
     NodeTurns(
             SeriesStore store,
             ChildRuns children,
             ReadOnlyStarts starts,
-            CheckResults checks,
             List<StackSupport> stacks,
             OpenChanges changes,
-            NodeReboots reboots) {
+            NodeReboots reboots,
+            Memos memos) {
         this.store = store;
         this.children = children;
         this.starts = starts;
-        this.checks = checks;
         this.stacks = stacks;
         this.changes = changes;
         this.reboots = reboots;
+        this.memos = memos;
     }
 
-    Listing list(StepContext context, SeriesOrder order) {
-        RunScope scope = RunScope.of(context);
+    Listing list(Run run, SeriesOrder order) {
+        RunScope scope = RunScope.of(run);
         SeriesOptions options = new SeriesOptions(scope.lock().settings());
         String cluster = scope.cluster().name();
-        Optional<Series> earlier = options.onlyRemaining()
-                ? store.findPrevious(context.runId(), cluster, order.runbook())
-                : Optional.empty();
+        Optional<Series> earlier =
+                options.onlyRemaining() ? store.findPrevious(run.id(), cluster, order.runbook()) : Optional.empty();
         Set<String> names = new LinkedHashSet<>(scope.remainingNodes(order.nodes()));
         options.onlyNodes().ifPresent(only -> names.retainAll(Set.copyOf(scope.selectedNodes(only))));
         earlier.ifPresent(series -> names.retainAll(Set.copyOf(series.nodesLeft())));
@@ -83,7 +82,7 @@ final class NodeTurns {
         }
         List<Finding> findings = new ArrayList<>();
         List<String> notNeeded = RebootOption.asksNeededFirst(options.settings())
-                ? RebootNeeded.notNeeded(context, scope.targets(withoutOpenChanges(cluster, names)), findings::add)
+                ? RebootNeeded.notNeeded(run, scope.targets(withoutOpenChanges(cluster, names)), findings::add)
                 : List.of();
         notNeeded.forEach(names::remove);
         findings.addAll(notes(cluster, earlier, notNeeded, names));
@@ -95,7 +94,7 @@ final class NodeTurns {
                 .ifPresent(again -> findings.add(Finding.informs(cluster, SeriesCode.REBOOTED_BEFORE, again)));
         return new Listing(
                 order.runbook(),
-                TurnOrder.arrange(nodes(scope, names), options.batchBy(), last(context, order)),
+                TurnOrder.arrange(nodes(scope, names), options.batchBy(), last(run, order)),
                 notNeeded,
                 findings);
     }
@@ -156,16 +155,16 @@ final class NodeTurns {
                 .toList();
     }
 
-    private Map<String, String> last(StepContext context, SeriesOrder order) {
+    private Map<String, String> last(Run run, SeriesOrder order) {
         Map<String, String> last = new HashMap<>();
-        stacks.forEach(stack -> last.putAll(stack.findNodesThatGoLast(context)));
-        results(context.runId(), order)
+        stacks.forEach(stack -> last.putAll(stack.findNodesThatGoLast(run)));
+        results(run.id(), order)
                 .forEach(result -> result.nodes().forEach(node -> last.put(node.name(), node.detail())));
         return last;
     }
 
     private List<CheckResult> results(String runId, SeriesOrder order) {
-        return checks.findChecks(runId).stream()
+        return memos.forRun(runId).checks().all().stream()
                 .filter(check -> check.name().equals(order.lastByCheck()))
                 .flatMap(check -> check.results().stream())
                 .toList();

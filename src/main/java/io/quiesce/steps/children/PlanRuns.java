@@ -5,6 +5,7 @@ import io.quiesce.core.facts.Readiness.Answer;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.plan.Plans;
@@ -12,11 +13,11 @@ import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.Turn;
 import io.quiesce.run.series.TurnProgress;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.steps.lifecycle.ChildRunControl;
 import io.quiesce.steps.lifecycle.SeriesOptions;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.Placeholders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ final class PlanRuns {
     private final Plans plans;
     private final SiteTurns siteTurns;
     private final ReadOnlyStarts starts;
-    private final RunValues values;
+    private final Memos memos;
 
     PlanRuns(
             SeriesStore store,
@@ -46,29 +47,29 @@ final class PlanRuns {
             Plans plans,
             SiteTurns siteTurns,
             ReadOnlyStarts starts,
-            RunValues values) {
+            Memos memos) {
         this.store = store;
         this.childRunControl = childRunControl;
         this.readOnlyRuns = readOnlyRuns;
         this.plans = plans;
         this.siteTurns = siteTurns;
         this.starts = starts;
-        this.values = values;
+        this.memos = memos;
     }
 
     /**
      * Starts the next plan-only runs, and returns whether any is active. Once planning has failed for one turn, no more
      * are started: the series is blocked anyway, and each further run might wait for the same timeout.
      */
-    boolean advance(StepContext context) {
-        Series series = withTurnsToPlan(context.runId());
+    boolean advance(Run run) {
+        Series series = withTurnsToPlan(run);
         boolean isActive = series.turns().stream().anyMatch(turn -> turn.planRun() != null && !hasEnded(turn));
         if (!findPlanningFailures(series).isEmpty()) {
             return isActive;
         }
         for (TurnProgress turn : series.turns()) {
             if (turn.planRun() == null && turn.turn().hasOwnPlan()) {
-                if (!start(context, series, turn.turn())) {
+                if (!start(run, series, turn.turn())) {
                     return isActive;
                 }
                 isActive = true;
@@ -78,16 +79,16 @@ final class PlanRuns {
     }
 
     /** Marks the turns whose plans have arrived, and returns the series with the next few turns. */
-    private Series withTurnsToPlan(String runId) {
+    private Series withTurnsToPlan(Run run) {
         while (true) {
-            Series series = store.withTurnsToPlan(runId, AT_ONCE).orElseThrow();
+            Series series = store.withTurnsToPlan(run.id(), AT_ONCE).orElseThrow();
             List<TurnProgress> planned = series.turns().stream()
                     .filter(turn -> !turn.turn().hasOwnPlan() || hasEnded(turn))
                     .toList();
             if (planned.isEmpty() || !findPlanningFailures(series).isEmpty()) {
                 return series;
             }
-            planned.forEach(turn -> store.markPlanned(runId, turn.name()));
+            planned.forEach(turn -> store.markPlanned(run.id(), turn.name()));
         }
     }
 
@@ -109,13 +110,10 @@ final class PlanRuns {
         return variables;
     }
 
-    private boolean start(StepContext context, Series series, Turn turn) {
+    private boolean start(Run run, Series series, Turn turn) {
         try {
             childRunControl.plan(
-                    context,
-                    series.planKey(turn),
-                    turn.runbook(series.runbook()),
-                    variables(context.lock(), series, turn));
+                    run, series.planKey(turn), turn.runbook(series.runbook()), variables(run.lock(), series, turn));
             return true;
         } catch (RuntimeException problem) {
             RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
@@ -128,7 +126,8 @@ final class PlanRuns {
     private Map<String, Object> furtherFields(ClusterLock parent, String runbook, String cluster) {
         Map<String, Object> fields = new HashMap<>();
         for (String name : starts.furtherFields(runbook, cluster)) {
-            List<String> given = values.find(parent.runId(), name);
+            List<String> given =
+                    memos.forRun(parent.runId()).get(Placeholders.GIVEN).getOrDefault(name, List.of());
             if (!given.isEmpty()) {
                 fields.put(name, given.size() == 1 ? given.get(0) : given);
             }
@@ -144,17 +143,17 @@ final class PlanRuns {
                         .flatMap(turn -> Stream.ofNullable(turn.planRun()))
                         .map(ChildRun::id)
                         .toList())
-                .forEach(run -> runs.put(run.id(), run));
+                .forEach(planRun -> runs.put(planRun.id(), planRun));
         List<Finding> findings = new ArrayList<>();
         for (TurnProgress turn : series.turns()) {
             ChildRun child = turn.planRun();
-            ReadOnlyRun run = child == null ? null : runs.get(child.id());
+            ReadOnlyRun planRun = child == null ? null : runs.get(child.id());
             if (!turn.refusal().isEmpty()) {
                 findings.add(Finding.blocks(turn.name(), SeriesCode.NO_PLAN, turn.refusal()));
-            } else if (run != null
-                    && run.endedAt() != null
-                    && (run.answer() == null || run.answer() == Answer.UNKNOWN)) {
-                String why = run.answer() == null ? "Its run was aborted or deleted." : run.why();
+            } else if (planRun != null
+                    && planRun.endedAt() != null
+                    && (planRun.answer() == null || planRun.answer() == Answer.UNKNOWN)) {
+                String why = planRun.answer() == null ? "Its run was aborted or deleted." : planRun.why();
                 findings.add(Finding.blocks(turn.name(), SeriesCode.NO_PLAN, why));
             }
         }
@@ -166,7 +165,7 @@ final class PlanRuns {
         return series.turns().stream()
                 .flatMap(turn -> turn.turn().hasOwnPlan()
                         ? Stream.ofNullable(turn.planRun())
-                                .flatMap(run -> plans.find(run.id()).stream())
+                                .flatMap(planRun -> plans.find(planRun.id()).stream())
                                 .map(plan -> ChildPlan.of(turn.turn(), plan))
                         : Stream.of(ChildPlan.none(turn.turn())))
                 .toList();

@@ -3,7 +3,6 @@ package io.quiesce.steps.children;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.PlanChange;
@@ -16,8 +15,8 @@ import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
 import io.quiesce.steps.children.SeriesPlan.PlannedTurn;
@@ -77,7 +76,6 @@ final class PlanSeries implements CompositePreflight {
     private final NodeTurns nodeTurns;
     private final PlanRuns planRuns;
     private final NewPlans plans;
-    private final CheckResults checks;
     private final DeployedDiagram diagrams;
     private final DiagramFindings diagramFindings;
     private final ChildRuns children;
@@ -90,7 +88,6 @@ final class PlanSeries implements CompositePreflight {
             NodeTurns nodeTurns,
             PlanRuns planRuns,
             NewPlans plans,
-            CheckResults checks,
             DeployedDiagram diagrams,
             DiagramFindings diagramFindings,
             ChildRuns children,
@@ -101,7 +98,6 @@ final class PlanSeries implements CompositePreflight {
         this.nodeTurns = nodeTurns;
         this.planRuns = planRuns;
         this.plans = plans;
-        this.checks = checks;
         this.diagrams = diagrams;
         this.diagramFindings = diagramFindings;
         this.children = children;
@@ -121,67 +117,64 @@ final class PlanSeries implements CompositePreflight {
     }
 
     @Override
-    public Outcome run(StepContext context) {
+    public Outcome run(Run run) {
         return makePlan(
-                context,
+                run,
                 new SeriesOrder(
-                        context.inputs().getOrDefault("runbook", "").strip(),
-                        context.inputs().getOrDefault("nodes", ""),
-                        context.inputs().getOrDefault("lastByCheck", "").strip(),
+                        run.inputs().getOrDefault("runbook", "").strip(),
+                        run.inputs().getOrDefault("nodes", ""),
+                        run.inputs().getOrDefault("lastByCheck", "").strip(),
                         null));
     }
 
     @Override
-    public boolean isUnderWay(StepContext context) {
-        return store.withTurnsToPlan(context.runId(), 1)
-                .filter(series -> series.planning().equals(context.workId()))
+    public boolean isUnderWay(Run run) {
+        return store.withTurnsToPlan(run.id(), 1)
+                .filter(series -> series.planning().equals(run.workId()))
                 .isPresent();
     }
 
     @Override
-    public Outcome repeat(StepContext context) {
+    public Outcome repeat(Run run) {
         return makePlan(
-                context,
-                plans.findLatest(context.runId(), SeriesPlan.class)
-                        .orElseThrow()
-                        .order());
+                run, plans.findLatest(run.id(), SeriesPlan.class).orElseThrow().order());
     }
 
-    Outcome makePlan(StepContext context, SeriesOrder order) {
-        listTurns(context, order);
-        if (planRuns.advance(context)) {
+    Outcome makePlan(Run run, SeriesOrder order) {
+        listTurns(run, order);
+        if (planRuns.advance(run)) {
             return Outcome.again(RunSeries.POLL);
         }
-        ShownPlan shown = savePlan(context, order, store.find(context.runId()).orElseThrow());
+        ShownPlan shown = savePlan(run, order, store.find(run.id()).orElseThrow());
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
     /** Lists and stores the turns. Later rounds of the same work item keep that list. */
-    private void listTurns(StepContext context, SeriesOrder order) {
-        Optional<Series> stored = store.withTurnsToPlan(context.runId(), 1);
+    private void listTurns(Run run, SeriesOrder order) {
+        Optional<Series> stored = store.withTurnsToPlan(run.id(), 1);
         if (stored.filter(series -> series.begunAt() != null).isPresent()) {
             throw new IllegalStateException("A run has one series, and this run's has begun. Draw two runbooks.");
         }
-        if (stored.filter(series -> series.planning().equals(context.workId())).isEmpty()) {
-            ClusterLock lock = context.lock();
+        if (stored.filter(series -> series.planning().equals(run.workId())).isEmpty()) {
+            ClusterLock lock = run.lock();
             store.saveTurns(
                     lock,
-                    context.workId(),
-                    order.tiers() == null ? nodeTurns.list(context, order) : siteTurns.list(context, order),
+                    run.workId(),
+                    order.tiers() == null ? nodeTurns.list(run, order) : siteTurns.list(run, order),
                     new SeriesOptions(lock.settings()).pace(lock.takenAt()));
         }
     }
 
-    private ShownPlan savePlan(StepContext context, SeriesOrder order, Series series) {
+    private ShownPlan savePlan(Run run, SeriesOrder order, Series series) {
         List<ChildPlan> parts =
                 order.tiers() == null ? planRuns.plans(series) : siteTurns.forSite(planRuns.plans(series), order);
         MergedFindings merged = new MergedFindings(series.cluster(), parts);
-        checks.replace(context.runId(), PART_CHECK, merged.checks(context.now()));
+        run.memory().checks().replace(PART_CHECK, merged.checks(run.now()));
         List<Finding> ofChildren = merged.findings();
-        List<Finding> findings = ownFindings(series, context.now());
+        List<Finding> findings = ownFindings(series, run.now());
         findings.addAll(ofChildren);
         if (order.tiers() != null) {
-            findings.addAll(battery.lastShutdownFindings(context.lock()));
+            findings.addAll(battery.lastShutdownFindings(run.lock()));
         }
         findings.sort(null);
         List<PlannedTurn> planned = parts.stream()
@@ -191,9 +184,9 @@ final class PlanSeries implements CompositePreflight {
         parts.forEach(part -> scripts.putAll(part.scripts()));
         SeriesPlan plan = new SeriesPlan(series.cluster(), order, series.pace(), planned, findings, ofChildren);
         PlanView view = order.tiers() == null
-                ? view(context.lock(), series, parts, findings)
-                : siteTurns.view(context.lock(), parts, findings);
-        return plans.save(context.runId(), plan, this, view, scripts);
+                ? view(run.lock(), series, parts, findings)
+                : siteTurns.view(run.lock(), parts, findings);
+        return plans.save(run.id(), plan, this, view, scripts);
     }
 
     private List<Finding> ownFindings(Series series, Instant now) {

@@ -3,8 +3,8 @@ package io.quiesce.steps.children;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.children.SeriesOrder.Tiers;
 import org.springframework.stereotype.Component;
 
@@ -48,10 +48,9 @@ final class PlanSite implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String suffix = context.inputs().getOrDefault("runbookSuffix", "").strip();
-        boolean reversed =
-                context.inputs().getOrDefault("tierOrder", "").strip().equals("reversed");
-        return series.makePlan(context, new SeriesOrder(suffix, "", "", reversed ? Tiers.REVERSED : Tiers.AS_LISTED));
+    public Outcome run(Run run) {
+        String suffix = run.inputs().getOrDefault("runbookSuffix", "").strip();
+        boolean reversed = run.inputs().getOrDefault("tierOrder", "").strip().equals("reversed");
+        return series.makePlan(run, new SeriesOrder(suffix, "", "", reversed ? Tiers.REVERSED : Tiers.AS_LISTED));
     }
 }

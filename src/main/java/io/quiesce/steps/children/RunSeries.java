@@ -14,8 +14,8 @@ import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.lifecycle.ChildRunControl;
 import java.time.Duration;
 import java.util.List;
@@ -69,100 +69,100 @@ final class RunSeries implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        if (context.round() == 0) {
-            context.approvedPlan(SeriesPlan.class);
-        } else if (waitsForItsOnlyChild(context)) {
+    public Outcome run(Run run) {
+        if (run.round() == 0) {
+            run.approvedPlan(SeriesPlan.class);
+        } else if (waitsForItsOnlyChild(run)) {
             return Outcome.again(POLL);
         }
-        Series series = series(context);
+        Series series = series(run);
         Series.Pause paused = series.paused();
-        if (paused != null && paused.workId().equals(context.workId())) {
+        if (paused != null && paused.workId().equals(run.workId())) {
             return ended(series, true);
         }
         if (paused != null || series.begunAt() == null) {
-            store.markRunning(context.runId());
+            store.markRunning(run.id());
         }
         if (series.coversSite()) {
-            site.prepare(context, series);
-            return move(context, series(context));
+            site.prepare(run, series);
+            return move(run, series(run));
         }
-        return move(context, series);
+        return move(run, series);
     }
 
     /**
      * Lets most rounds return without loading every turn. Never true for a site, where another cluster of the tier may
      * still have to be started.
      */
-    private boolean waitsForItsOnlyChild(StepContext context) {
-        return inventory.site(context.lock().cluster()).isEmpty()
-                && !childRuns.activeIds(context.runId()).isEmpty();
+    private boolean waitsForItsOnlyChild(Run run) {
+        return inventory.site(run.clusterName()).isEmpty()
+                && !childRuns.activeIds(run.id()).isEmpty();
     }
 
-    private Outcome move(StepContext context, Series series) {
-        SeriesMove next = SeriesMove.of(series, context.now());
+    private Outcome move(Run run, Series series) {
+        SeriesMove next = SeriesMove.of(series, run.now());
         boolean goesOn = next == SeriesMove.BEGIN || next == SeriesMove.REST;
         return switch (goesOn && losses.needsPause(series) ? SeriesMove.PAUSE : next) {
-            case FOLLOW -> follow(context, series);
+            case FOLLOW -> follow(run, series);
             case ASK ->
-                site.awaitsDeadline(context, series)
+                site.awaitsDeadline(run, series)
                         ? Outcome.again(POLL)
                         : failedTurns
                                 .next(name(), series)
-                                .orElseGet(() -> end(context, series, "The series stops after a failed patch. "));
-            case END -> end(context, series, "");
-            case END_LATE -> end(context, series, "It is too late to start another node. ");
+                                .orElseGet(() -> end(run, series, "The series stops after a failed patch. "));
+            case END -> end(run, series, "");
+            case END_LATE -> end(run, series, "It is too late to start another node. ");
             case PAUSE -> {
-                store.pause(series, context.workId());
+                store.pause(series, run.workId());
                 losses.markReported(series);
                 yield ended(series, true);
             }
             case REST -> Outcome.again(POLL);
             case BEGIN -> {
-                series.next().forEach(turn -> store.begin(context.runId(), turn.name()));
-                yield move(context, series(context));
+                series.next().forEach(turn -> store.begin(run.id(), turn.name()));
+                yield move(run, series(run));
             }
         };
     }
 
-    private Outcome follow(StepContext context, Series series) {
+    private Outcome follow(Run run, Series series) {
         for (TurnProgress turn : series.turns(TurnState.RUNNING)) {
             if (turn.child() == null
-                    && !site.isBusy(context, turn)
-                    && ((series.coversSite() && site.endsWithoutRun(context, turn)) || !start(context, series, turn))) {
-                return move(context, series(context));
+                    && !site.isBusy(run, turn)
+                    && ((series.coversSite() && site.endsWithoutRun(run, turn)) || !start(run, series, turn))) {
+                return move(run, series(run));
             }
         }
         return Outcome.again(POLL);
     }
 
     /** Returns false if the start is refused. */
-    private boolean start(StepContext context, Series series, TurnProgress turn) {
-        PlannedChild planned = context.approvedPlan(SeriesPlan.class)
+    private boolean start(Run run, Series series, TurnProgress turn) {
+        PlannedChild planned = run.approvedPlan(SeriesPlan.class)
                 .findChild(turn.turn())
                 .orElseThrow(() ->
                         GateRefusal.NOT_IN_PLAN.because("The approved plan does not have %s.".formatted(turn.name())));
         try {
             ChildRun child = turn.turn().hasOwnPlan()
-                    ? childRunControl.start(context, turn.childKey(), planned)
+                    ? childRunControl.start(run, turn.childKey(), planned)
                     : childRunControl.startUnplanned(
-                            context,
+                            run,
                             turn.childKey(),
                             turn.turn().runbook(series.runbook()),
-                            planRuns.variables(context.lock(), series, turn.turn()));
-            context.note("The run %s was started for %s.".formatted(child.id(), turn.name()));
+                            planRuns.variables(run.lock(), series, turn.turn()));
+            run.note("The run %s was started for %s.".formatted(child.id(), turn.name()));
             return true;
         } catch (RuntimeException problem) {
             RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
-            store.saveRefusal(context.runId(), turn.name(), String.valueOf(refusal.getMessage()));
+            store.saveRefusal(run.id(), turn.name(), String.valueOf(refusal.getMessage()));
             return false;
         }
     }
 
-    private Outcome end(StepContext context, Series series, String why) {
+    private Outcome end(Run run, Series series, String why) {
         List<String> left = series.nodesLeft();
         if (!left.isEmpty()) {
-            context.note(Finding.abridged("%sLeft for a later series: %s.".formatted(why, Naming.all(left))));
+            run.note(Finding.abridged("%sLeft for a later series: %s.".formatted(why, Naming.all(left))));
         }
         return ended(series, false);
     }
@@ -177,8 +177,8 @@ final class RunSeries implements Step {
                 losses.sentence(series) + SeriesSentences.progress(series)));
     }
 
-    private Series series(StepContext context) {
-        return store.find(context.runId())
-                .orElseThrow(() -> new IllegalStateException("the run %s has no series".formatted(context.runId())));
+    private Series series(Run run) {
+        return store.find(run.id())
+                .orElseThrow(() -> new IllegalStateException("the run %s has no series".formatted(run.id())));
     }
 }

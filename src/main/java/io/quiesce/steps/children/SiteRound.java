@@ -3,7 +3,6 @@ package io.quiesce.steps.children;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ClusterLockedException;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.RunTimes;
@@ -11,7 +10,7 @@ import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.machines.LeftOutHosts;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
@@ -32,7 +31,6 @@ final class SiteRound {
     private final SeriesStore store;
     private final SiteTurns turns;
     private final ClusterLocks locks;
-    private final Battery battery;
     private final RunTimes times;
     private final Transcript transcript;
     private final LeftOutHosts leftOut;
@@ -42,7 +40,6 @@ final class SiteRound {
             SeriesStore store,
             SiteTurns turns,
             ClusterLocks locks,
-            Battery battery,
             RunTimes times,
             Transcript transcript,
             LeftOutHosts leftOut,
@@ -50,7 +47,6 @@ final class SiteRound {
         this.store = store;
         this.turns = turns;
         this.locks = locks;
-        this.battery = battery;
         this.times = times;
         this.transcript = transcript;
         this.leftOut = leftOut;
@@ -58,19 +54,17 @@ final class SiteRound {
     }
 
     /** Locks the clusters that have become free. Under the {@code go-on} policy, also begins the turns that are due. */
-    void prepare(StepContext context, Series whole) {
+    void prepare(Run run, Series whole) {
         Series series = whole.without(this::hasLostAllHosts);
         series.turns().stream()
                 .filter(turn -> !turn.turn().hasOwnPlan() && locks.isFree(turn.name()))
-                .forEach(turn -> lock(context, turn.name()));
-        for (TurnProgress turn : findDeadline(context, series)
-                .map(rule -> rule.dueTurns(series, context.now()))
+                .forEach(turn -> lock(run, turn.name()));
+        for (TurnProgress turn : findDeadline(run, series)
+                .map(rule -> rule.dueTurns(series, run.now()))
                 .orElse(List.of())) {
-            if (store.begin(context.runId(), turn.name())
-                    && turn.attempt() == 0
-                    && BatteryDeadline.isHeld(series, turn)) {
+            if (store.begin(run.id(), turn.name()) && turn.attempt() == 0 && BatteryDeadline.isHeld(series, turn)) {
                 record(
-                        context,
+                        run,
                         turn,
                         "begin",
                         "An earlier tier has not finished, but the battery leaves no more time to wait.");
@@ -92,11 +86,11 @@ final class SiteRound {
                         .isPresent();
     }
 
-    private void lock(StepContext context, String cluster) {
+    private void lock(Run run, String cluster) {
         try {
-            transcript.write(() -> locks.takeFor(context.lock(), List.of(cluster)));
+            transcript.write(() -> locks.takeFor(run.lock(), List.of(cluster)));
         } catch (ClusterLockedException raced) {
-            context.note(String.valueOf(raced.getMessage()));
+            run.note(String.valueOf(raced.getMessage()));
         }
     }
 
@@ -104,67 +98,65 @@ final class SiteRound {
      * Whether a waiting turn may still be started by {@link BatteryDeadline}. The site must not ask about a failure
      * meanwhile, because no turn begins while the question is open.
      */
-    boolean awaitsDeadline(StepContext context, Series series) {
+    boolean awaitsDeadline(Run run, Series series) {
         return series.first(TurnState.WAITING).isPresent()
-                && findDeadline(context, series)
-                        .map(BatteryDeadline::batteryEnds)
-                        .isPresent();
+                && findDeadline(run, series).map(BatteryDeadline::batteryEnds).isPresent();
     }
 
     /** Returns empty unless the site is shut down under the {@code go-on} policy. */
-    private Optional<BatteryDeadline> findDeadline(StepContext context, Series series) {
-        if (!battery.hasGoOnPolicy(context.runId())) {
+    private Optional<BatteryDeadline> findDeadline(Run run, Series series) {
+        if (!run.power().hasGoOnPolicy()) {
             return Optional.empty();
         }
         Map<String, Duration> durations = new HashMap<>();
         series.turns()
                 .forEach(turn -> times.find(turn.name(), turn.turn().runbook(""))
                         .ifPresent(took -> durations.put(turn.name(), took)));
-        Optional<Instant> ends = battery.onBatterySince(series.cluster())
-                .flatMap(failure -> context.cluster().battery().map(failure::plus));
+        Optional<Instant> ends = run.power()
+                .onBatterySince()
+                .flatMap(failure -> run.cluster().battery().map(failure::plus));
         return Optional.of(new BatteryDeadline(ends.orElse(null), durations));
     }
 
     /** Whether the site has yet to obtain this cluster's lock from another run. */
-    boolean isBusy(StepContext context, TurnProgress turn) {
-        return !turn.turn().hasOwnPlan() && !turns.holds(context, turn.name());
+    boolean isBusy(Run run, TurnProgress turn) {
+        return !turn.turn().hasOwnPlan() && !turns.holds(run, turn.name());
     }
 
     /**
      * Ends a turn without a child run, and returns whether it did. A cluster that is proved off counts as done. Under
      * the {@code go-on} policy, an unreachable cluster is skipped.
      */
-    boolean endsWithoutRun(StepContext context, TurnProgress turn) {
-        Optional<List<Sighting>> silent = turns.ifAllSilent(context, turn.turn());
+    boolean endsWithoutRun(Run run, TurnProgress turn) {
+        Optional<List<Sighting>> silent = turns.ifAllSilent(run, turn.turn());
         if (silent.isEmpty()) {
             return false;
         }
         if (SiteTurns.areOff(silent.get())) {
-            context.note(turn.name() + " is off already, and counts as done.");
-            store.finish(context.runId(), turn.name());
+            run.note(turn.name() + " is off already, and counts as done.");
+            store.finish(run.id(), turn.name());
             return true;
         }
         // probe a second time, because a live node may miss one probe
-        boolean isLeftOut = battery.hasGoOnPolicy(context.runId())
-                && turns.ifAllSilent(context, turn.turn()).isPresent();
-        if (isLeftOut && store.skip(context.runId(), turn, Starter.QUIESCE)) {
-            leftOut.save(
-                    context.runId(), turn.name(), inventory.require(turn.name()).nodeNames());
-            record(context, turn, "leave-out", SILENT);
+        boolean isLeftOut = run.power().hasGoOnPolicy()
+                && turns.ifAllSilent(run, turn.turn()).isPresent();
+        if (isLeftOut && store.skip(run.id(), turn, Starter.QUIESCE)) {
+            leftOut.save(run, turn.name(), inventory.require(turn.name()).nodeNames());
+            record(run, turn, "leave-out", SILENT);
         }
         return isLeftOut;
     }
 
-    private void record(StepContext context, TurnProgress turn, String choice, String why) {
+    private void record(Run run, TurnProgress turn, String choice, String why) {
         String comment = turn.name() + ": " + why;
         transcript.write(() -> transcript.recordSteering(
-                context.runId(),
+                run.id(),
                 Starter.IN_ADVANCE,
                 Starter.QUIESCE,
                 choice,
                 "",
                 comment,
                 event -> event.withCluster(turn.name())));
-        context.note(comment);
+        run.note(comment);
     }
 }

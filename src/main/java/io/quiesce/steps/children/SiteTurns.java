@@ -9,7 +9,6 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Site;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.PlanView;
@@ -18,7 +17,7 @@ import io.quiesce.run.plan.StoredView;
 import io.quiesce.run.series.Listing;
 import io.quiesce.run.series.Turn;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.Originals;
@@ -45,7 +44,6 @@ final class SiteTurns {
     private final Plans plans;
     private final DeployedDiagram diagrams;
     private final ClusterLocks locks;
-    private final Battery battery;
     private final ShutdownNodes nodes;
     private final OpenChanges changes;
 
@@ -56,7 +54,6 @@ final class SiteTurns {
             Plans plans,
             DeployedDiagram diagrams,
             ClusterLocks locks,
-            Battery battery,
             ShutdownNodes nodes,
             OpenChanges changes) {
         this.inventory = inventory;
@@ -65,13 +62,12 @@ final class SiteTurns {
         this.plans = plans;
         this.diagrams = diagrams;
         this.locks = locks;
-        this.battery = battery;
         this.nodes = nodes;
         this.changes = changes;
     }
 
-    Listing list(StepContext context, SeriesOrder order) {
-        ClusterLock lock = context.lock();
+    Listing list(Run run, SeriesOrder order) {
+        ClusterLock lock = run.lock();
         List<List<String>> tiers =
                 inventory.site(lock.cluster()).map(Site::tiers).orElse(List.of());
         List<Turn> turns = new ArrayList<>();
@@ -83,7 +79,7 @@ final class SiteTurns {
                 String runbook = cluster.stack().id() + "-" + order.runbook();
                 Turn turn = Turn.ofCluster(name, tier, runbook);
                 Optional<Finding> untouched = whyNot(cluster, runbook, lock);
-                Optional<Finding> late = untouched.isEmpty() ? whyLate(context, turn) : Optional.empty();
+                Optional<Finding> late = untouched.isEmpty() ? whyLate(run, turn) : Optional.empty();
                 untouched.or(() -> late).ifPresent(findings::add);
                 late.flatMap(any -> stillInEffect(name)).ifPresent(findings::add);
                 if (untouched.isEmpty()) {
@@ -105,12 +101,12 @@ final class SiteTurns {
      * locked by another run or already off. It always applies under the {@code go-on} policy, so that no cluster waits
      * for the checks of another.
      */
-    private Optional<Finding> whyLate(StepContext context, Turn turn) {
-        boolean isBusy = locks.findHeldByRun(context.runId()).isPresent() && !holds(context, turn.name());
-        if (isBusy || battery.hasGoOnPolicy(context.runId())) {
+    private Optional<Finding> whyLate(Run run, Turn turn) {
+        boolean isBusy = locks.findHeldByRun(run.id()).isPresent() && !holds(run, turn.name());
+        if (isBusy || run.power().hasGoOnPolicy()) {
             return Optional.of(Finding.informs(turn.name(), SiteCode.PLANNED_LATE));
         }
-        return ifAllSilent(context, turn).filter(SiteTurns::areOff).isPresent()
+        return ifAllSilent(run, turn).filter(SiteTurns::areOff).isPresent()
                 ? Optional.of(Finding.informs(turn.name(), SiteCode.OFF_ALREADY))
                 : Optional.empty();
     }
@@ -127,9 +123,9 @@ final class SiteTurns {
                 : Optional.of(Finding.informs(cluster, OpenChangeCode.STILL_IN_EFFECT, texts));
     }
 
-    boolean holds(StepContext context, String cluster) {
+    boolean holds(Run run, String cluster) {
         return locks.findByCluster(cluster)
-                .filter(held -> held.runId().equals(context.runId()))
+                .filter(held -> held.runId().equals(run.id()))
                 .isPresent();
     }
 
@@ -138,12 +134,12 @@ final class SiteTurns {
     }
 
     /** Returns the state of the nodes that the turn would power off, if it is a shutdown and none of them answers. */
-    Optional<List<Sighting>> ifAllSilent(StepContext context, Turn turn) {
-        boolean backendToo = "true".equals(context.lock().settings().get("powerOffBackend"));
+    Optional<List<Sighting>> ifAllSilent(Run run, Turn turn) {
+        boolean backendToo = "true".equals(run.lock().settings().get("powerOffBackend"));
         return inventory
                 .cluster(turn.name())
                 .filter(cluster -> cluster.stack().shutdownRunbook().equals(turn.runbook("")))
-                .flatMap(cluster -> nodes.ifAllSilent(nodes.findTargets(cluster, backendToo), context.runner()));
+                .flatMap(cluster -> nodes.ifAllSilent(nodes.findTargets(cluster, backendToo), run.runner()));
     }
 
     private Optional<Finding> whyNot(Cluster cluster, String runbook, ClusterLock lock) {

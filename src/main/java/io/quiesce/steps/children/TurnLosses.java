@@ -4,10 +4,11 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.Memo;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
-import io.quiesce.steps.support.RunValues;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,29 +19,29 @@ import org.springframework.stereotype.Component;
 @Component
 final class TurnLosses {
 
-    /** A key in {@link RunValues}. Its spaces keep it apart from placeholder names. */
-    private static final String REPORTED = "run whose loss has paused the series";
+    private static final Memo<List<String>> REPORTED = Memo.ofNames("run whose loss has paused the series");
 
     private static final int MAX_NAMED = 3;
 
     private final OutstandingItems outstandingItems;
-    private final RunValues values;
+    private final Memos memos;
 
-    TurnLosses(OutstandingItems outstandingItems, RunValues values) {
+    TurnLosses(OutstandingItems outstandingItems, Memos memos) {
         this.outstandingItems = outstandingItems;
-        this.values = values;
+        this.memos = memos;
     }
 
     /** Never true for a site, whose later tiers should not stay off because of a warning. */
     boolean needsPause(Series series) {
         return !series.coversSite()
                 && !sentence(series).isEmpty()
-                && !values.find(series.runId(), REPORTED)
+                && !memos.forRun(series.runId())
+                        .get(REPORTED)
                         .contains(lastDone(series).orElseThrow().id());
     }
 
     void markReported(Series series) {
-        lastDone(series).ifPresent(child -> values.save(series.runId(), REPORTED, List.of(child.id())));
+        lastDone(series).ifPresent(child -> memos.forRun(series.runId()).set(REPORTED, List.of(child.id())));
     }
 
     /** Describes the losses of the latest completed turn, with a trailing space; empty if it had none. */

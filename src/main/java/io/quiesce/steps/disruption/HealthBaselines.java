@@ -1,45 +1,36 @@
 package io.quiesce.steps.disruption;
 
-import io.quiesce.core.basics.Json;
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.run.lock.Memo;
+import io.quiesce.run.step.Run;
 import java.util.List;
-import org.springframework.stereotype.Component;
+import java.util.Map;
 
 /**
- * Stores the health of the other hosts just after a group of nodes was drained. Later checks compare with it, so that
- * the drain itself does not count as a problem. Thread-safe.
+ * Remembers the health of the other hosts just after a group of nodes was drained. Later checks compare with it, so that
+ * the drain itself does not count as a problem.
  */
-@Component
 final class HealthBaselines {
 
-    private final RunValues values;
+    /** By the names of the drained nodes, joined by commas. */
+    private static final Memo<Map<String, List<CheckResult>>> HEALTH =
+            new Memo<>("health without", new TypeReference<>() {}, Map.of());
 
-    HealthBaselines(RunValues values) {
-        this.values = values;
-    }
+    private HealthBaselines() {}
 
     /** Returns an empty list if no baseline has been saved for the group. */
-    List<CheckResult> find(String runId, List<String> group) {
-        return values.find(runId, key(group)).stream()
-                .map(json -> Json.read("the health of a host", json, CheckResult.class))
-                .toList();
+    static List<CheckResult> find(Run run, List<String> group) {
+        return run.memory().get(HEALTH).getOrDefault(String.join(",", group), List.of());
     }
 
-    void save(StepContext context, List<String> group, List<CheckResult> health) {
-        values.save(
-                context.runId(), key(group), health.stream().map(Json::write).toList());
+    static void save(Run run, List<String> group, List<CheckResult> health) {
+        run.memory().put(HEALTH, String.join(",", group), health);
         health.stream()
                 .filter(result -> result.status() != CheckStatus.OK)
                 .forEach(result ->
-                        context.note("After the drain, the run stops only if the health of %s gets worse than this: %s"
+                        run.note("After the drain, the run stops only if the health of %s gets worse than this: %s"
                                 .formatted(result.subject(), result.sentence())));
-    }
-
-    /** The spaces keep the key apart from placeholder names. */
-    private static String key(List<String> group) {
-        return "health without " + String.join(",", group);
     }
 }

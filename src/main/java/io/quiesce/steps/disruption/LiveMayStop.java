@@ -7,14 +7,12 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.SentCommands;
-import io.quiesce.run.lock.Battery;
-import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.ReturnReason;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.DrawnAction;
@@ -22,9 +20,9 @@ import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.steps.support.StopObstacles;
@@ -59,14 +57,10 @@ final class LiveMayStop implements MayStop {
     private final List<StackSupport> stacks;
     private final MayStopChecks checks;
     private final RefusedNodes refused;
-    private final Plans plans;
     private final DeployedDiagram diagrams;
     private final OpenChangeProbe openChanges;
-    private final Battery battery;
-    private final Waits waits;
     private final RunbookVersions versions;
     private final SentCommands commands;
-    private final RunValues values;
     private final DrainSettings settings;
     private final StackPreflight preflight;
     private final NodeReturn nodeReturn;
@@ -75,93 +69,83 @@ final class LiveMayStop implements MayStop {
             List<StackSupport> stacks,
             MayStopChecks checks,
             RefusedNodes refused,
-            Plans plans,
             DeployedDiagram diagrams,
             OpenChangeProbe openChanges,
-            Battery battery,
-            Waits waits,
             RunbookVersions versions,
             SentCommands commands,
-            RunValues values,
             DrainSettings settings,
             StackPreflight preflight,
             NodeReturn nodeReturn) {
         this.stacks = stacks;
         this.checks = checks;
         this.refused = refused;
-        this.plans = plans;
         this.diagrams = diagrams;
         this.openChanges = openChanges;
-        this.battery = battery;
-        this.waits = waits;
         this.versions = versions;
         this.commands = commands;
-        this.values = values;
         this.settings = settings;
         this.preflight = preflight;
         this.nodeReturn = nodeReturn;
     }
 
     @Override
-    public Optional<Outcome> ask(StepContext context, String step, Collection<Target> going) {
-        return answer(context, step, going, false);
+    public Optional<Outcome> ask(Run run, String step, Collection<Target> going) {
+        return answer(run, step, going, false);
     }
 
     @Override
-    public Optional<Outcome> awaitDrain(StepContext context, String step, Collection<Target> going) {
-        if (going.isEmpty() || javaStack(RunScope.of(context)).isPresent()) {
+    public Optional<Outcome> awaitDrain(Run run, String step, Collection<Target> going) {
+        if (going.isEmpty() || javaStack(RunScope.of(run)).isPresent()) {
             return Optional.empty();
         }
-        Outages outages = outages(context);
-        List<String> group = outages.groupOf(going.stream().map(Target::node).toList());
-        if (outages.isWholeShutdown(group) || !checks.lacksBaseline(context, group)) {
+        Outages outages = outages(run);
+        List<String> group = outages.groupOf(Target.names(going));
+        if (outages.isWholeShutdown(group) || !checks.lacksBaseline(run, group)) {
             return Optional.empty();
         }
-        Duration left = settings.healthDelay().minus(context.waited());
+        Duration left = settings.healthDelay().minus(run.waited());
         if (left.compareTo(Duration.ZERO) > 0
-                && !drained(context, outages, group).isEmpty()
-                && !battery.mustYield(context.runId())) {
-            waits.show(context, WAIT, List.of("Waiting for the other hosts to detect the drain"));
+                && !drained(run, outages, group).isEmpty()
+                && !run.power().mustYield()) {
+            Waits.show(run, WAIT, List.of("Waiting for the other hosts to detect the drain"));
             return Optional.of(Outcome.again(Collections.min(List.of(left, MAX_PAUSE))));
         }
-        return answer(context, step, going, true);
+        return answer(run, step, going, true);
     }
 
-    private Optional<Outcome> answer(
-            StepContext context, String step, Collection<Target> going, boolean takesBaseline) {
-        List<String> nodes = going.stream().map(Target::node).toList();
+    private Optional<Outcome> answer(Run run, String step, Collection<Target> going, boolean takesBaseline) {
+        List<String> nodes = Target.names(going);
         if (nodes.isEmpty()) {
             return Optional.empty();
         }
-        if (battery.mustYield(context.runId())) {
-            return Optional.of(
-                    refusalOnBattery(context, step, nodes, "This run ends, so that the shutdown can begin."));
+        if (run.power().mustYield()) {
+            return Optional.of(refusalOnBattery(run, step, nodes, "This run ends, so that the shutdown can begin."));
         }
-        if (going.stream().anyMatch(target -> isKeptInService(context, target))) {
-            return Optional.of(Outcome.failed(refusal(
-                    context, CANNOT_SPARE, step, nodes, "This was skipped at an earlier step. Skip it here too.")));
+        if (going.stream().anyMatch(target -> isKeptInService(run, target))) {
+            return Optional.of(Outcome.failed(
+                    refusal(run, CANNOT_SPARE, step, nodes, "This was skipped at an earlier step. Skip it here too.")));
         }
-        if (isHeldByBattery(context, nodes)) {
+        if (isHeldByBattery(run, nodes)) {
             return Optional.of(pollOr(
-                    context,
+                    run,
                     PATIENCE,
                     List.of("The cluster runs on battery"),
-                    () -> refusalOnBattery(context, step, nodes, RETRY_OVERRULES)));
+                    () -> refusalOnBattery(run, step, nodes, RETRY_OVERRULES)));
         }
-        StopObstacles obstacles = obstacles(context, going, nodes, takesBaseline);
+        StopObstacles obstacles = obstacles(run, going, nodes, takesBaseline);
         if (obstacles.findings().isEmpty()) {
-            waits.end(context, WAIT);
+            Waits.end(run, WAIT);
             return Optional.empty();
         }
-        return Optional.of(waitOrRefuse(context, step, nodes, obstacles));
+        return Optional.of(waitOrRefuse(run, step, nodes, obstacles));
     }
 
     /**
      * Polls again or fails. Unreadable output cuts the wait short, unless it comes from the nodes that are going down,
      * which may be drained already.
      */
-    private Outcome waitOrRefuse(StepContext context, String step, List<String> nodes, StopObstacles obstacles) {
-        FailureReason reason = javaStack(RunScope.of(context))
+    private Outcome waitOrRefuse(Run run, String step, List<String> nodes, StopObstacles obstacles) {
+        FailureReason reason = javaStack(RunScope.of(run))
                 .map(stack -> stack.failureReasonOf(obstacles.findings()))
                 .orElse(CANNOT_SPARE);
         String why = Finding.sentences(obstacles.findings(), MAX_NAMED);
@@ -172,130 +156,128 @@ final class LiveMayStop implements MayStop {
                         : "%s (%s)".formatted(node.getKey(), Finding.abridged(node.getValue())))
                 .sorted()
                 .toList();
-        if (!unreadable.isEmpty() && context.round() >= Waits.RETRIES_IF_UNREADABLE) {
+        if (!unreadable.isEmpty() && run.round() >= Waits.RETRIES_IF_UNREADABLE) {
             String text =
                     "%s Quiesce cannot read the output of %s.".formatted(why, Naming.firstFew(unreadable, MAX_NAMED));
-            return Outcome.failed(refusal(context, reason, step, nodes, text));
+            return Outcome.failed(refusal(run, reason, step, nodes, text));
         }
         List<String> awaited = obstacles.findings().stream()
                 .map(finding -> finding.subject() + ": " + finding.text().replaceFirst("\\.$", ""))
                 .toList();
-        Duration patience = obstacles.isTransient()
-                        && battery.onBatterySince(context.lock().cluster()).isEmpty()
-                ? Collections.max(List.of(PATIENCE, Waits.limit(context)))
-                : PATIENCE;
+        Duration patience =
+                obstacles.isTransient() && run.power().onBatterySince().isEmpty()
+                        ? Collections.max(List.of(PATIENCE, Waits.limit(run)))
+                        : PATIENCE;
         List<String> passing = obstacles.isTransient() ? nodes : List.of();
-        if ((!obstacles.mayPass() || context.waited().compareTo(patience) >= 0) && nodeReturn.isDue(context, nodes)) {
-            return Outcome.failed(startReturn(context, step, nodes, why).withPassing(passing));
+        if ((!obstacles.mayPass() || run.waited().compareTo(patience) >= 0) && nodeReturn.isDue(run, nodes)) {
+            return Outcome.failed(startReturn(run, step, nodes, why).withPassing(passing));
         }
         return pollOr(
-                context,
+                run,
                 patience,
                 awaited,
-                () -> Outcome.failed(refusal(context, reason, step, nodes, why).withPassing(passing)));
+                () -> Outcome.failed(refusal(run, reason, step, nodes, why).withPassing(passing)));
     }
 
-    private Failure startReturn(StepContext context, String step, List<String> nodes, String why) {
-        waits.end(context, WAIT);
-        context.note(Finding.abridged(cannotSpare(nodes, why) + " The run undoes the drain, without a reboot."));
+    private Failure startReturn(Run run, String step, List<String> nodes, String why) {
+        Waits.end(run, WAIT);
+        run.note(Finding.abridged(cannotSpare(nodes, why) + " The run undoes the drain, without a reboot."));
         return Failure.of(ReturnReason.NOT_SPARED, step, cannotSpare(nodes, why))
                 .onNodes(nodes);
     }
 
     /** Polls until the timeout, then refuses. Pauses grow to half the time waited, as a poll may probe every node. */
-    private Outcome pollOr(StepContext context, Duration patience, List<String> awaited, Supplier<Outcome> refusal) {
-        if (context.waited().compareTo(patience) >= 0) {
+    private Outcome pollOr(Run run, Duration patience, List<String> awaited, Supplier<Outcome> refusal) {
+        if (run.waited().compareTo(patience) >= 0) {
             return refusal.get();
         }
-        waits.show(context, WAIT, awaited);
-        return Outcome.again(Pauses.after(context.waited().multipliedBy(5), MIN_PAUSE, MAX_PAUSE));
+        Waits.show(run, WAIT, awaited);
+        return Outcome.again(Pauses.after(run.waited().multipliedBy(5), MIN_PAUSE, MAX_PAUSE));
     }
 
-    private boolean isHeldByBattery(StepContext context, List<String> nodes) {
-        RunScope scope = RunScope.of(context);
-        return battery.onBatterySince(scope.cluster().name())
-                .filter(failure -> !refused.isBatteryOverruled(context.runId(), failure))
-                .map(failure -> outages(context))
+    private boolean isHeldByBattery(Run run, List<String> nodes) {
+        RunScope scope = RunScope.of(run);
+        return run.power()
+                .onBatterySince()
+                .filter(failure -> !refused.isBatteryOverruled(run, failure))
+                .map(failure -> outages(run))
                 .filter(outages ->
                         DrawnDisruption.reboots(outages.actions()) || !outages.isWholeShutdown(outages.groupOf(nodes)))
                 .isPresent();
     }
 
-    private Outcome refusalOnBattery(StepContext context, String step, List<String> nodes, String advice) {
-        refused.saveBatteryRefusal(context, nodes);
-        return Outcome.failed(
-                refusal(context, StepFailureReason.ON_BATTERY, step, nodes, "It runs on battery. " + advice));
+    private Outcome refusalOnBattery(Run run, String step, List<String> nodes, String advice) {
+        refused.saveBatteryRefusal(run, nodes);
+        return Outcome.failed(refusal(run, StepFailureReason.ON_BATTERY, step, nodes, "It runs on battery. " + advice));
     }
 
     @Override
-    public boolean hasPassed(StepContext context, List<String> going, StoredPlan approved) {
+    public boolean hasPassed(Run run, List<String> going, StoredPlan approved) {
         return checks.obstacles(
-                        context,
+                        run,
                         going,
                         Optional.of(approved),
-                        commands.hasChanged(context.runId(), going) ? Set.copyOf(going) : Set.of(),
+                        commands.hasChanged(run.id(), going) ? Set.copyOf(going) : Set.of(),
                         false)
                 .findings()
                 .isEmpty();
     }
 
     @Override
-    public boolean isKeptInService(StepContext context, Target target) {
-        return refused.wasSkipped(context.runId(), target.node());
+    public boolean isKeptInService(Run run, Target target) {
+        return refused.wasSkipped(run, target.node());
     }
 
     @Override
-    public List<Finding> preflight(StepContext context, List<Finding> found, Collection<String> ofStack) {
-        Outages outages = outages(context);
+    public List<Finding> preflight(Run run, List<Finding> found, Collection<String> ofStack) {
+        Outages outages = outages(run);
         List<List<String>> groups = Stream.concat(outages.groups().stream(), Stream.of(List.copyOf(ofStack)))
                 .distinct()
                 .filter(group -> !group.isEmpty() && !outages.isWholeShutdown(group))
                 .toList();
-        preflight.plan(context, outages, groups);
+        preflight.plan(run, outages, groups);
         if (groups.isEmpty()) {
             return List.of();
         }
         if (javaStack(outages.scope()).isEmpty()) {
-            return checks.plan(context, groups, found);
+            return checks.plan(run, groups, found);
         }
-        checks.planBesideStack(context, groups);
+        checks.planBesideStack(run, groups);
         return List.of();
     }
 
-    private StopObstacles obstacles(
-            StepContext context, Collection<Target> going, List<String> nodes, boolean takesBaseline) {
-        Outages outages = outages(context);
+    private StopObstacles obstacles(Run run, Collection<Target> going, List<String> nodes, boolean takesBaseline) {
+        Outages outages = outages(run);
         List<String> group = outages.groupOf(nodes);
-        List<Finding> patches = openChanges.runningPatches(context, going);
+        List<Finding> patches = openChanges.runningPatches(run, going);
         if (!patches.isEmpty() || outages.isWholeShutdown(group)) {
             return new StopObstacles(patches);
         }
-        Optional<StoredPlan> approved = plans.find(context.runId()).filter(plan -> plan.approvedBy() != null);
+        Optional<StoredPlan> approved = run.findPlan().filter(plan -> plan.approvedBy() != null);
         StopObstacles ofStack = javaStack(outages.scope())
-                .map(stack -> stack.findObstaclesToStopping(context, going))
+                .map(stack -> stack.findObstaclesToStopping(run, going))
                 .map(found ->
                         found.notCoveredBy(approved.map(StoredPlan::findings).orElse(List.of())))
                 .map(found -> found.findings().isEmpty()
-                        ? checks.obstaclesOfScript(context, group, approved).orElse(found)
+                        ? checks.obstaclesOfScript(run, group, approved).orElse(found)
                         : found)
-                .orElseGet(() ->
-                        checks.obstacles(context, group, approved, drained(context, outages, group), takesBaseline));
+                .orElseGet(() -> checks.obstacles(run, group, approved, drained(run, outages, group), takesBaseline));
         List<Finding> findings = new ArrayList<>(ofStack.findings());
-        findings.addAll(checks.openChanges(context, group, approved));
+        findings.addAll(checks.openChanges(run, group, approved));
         return new StopObstacles(
                 findings, ofStack.unreadable(), ofStack.isTransient() && findings.equals(ofStack.findings()));
     }
 
     /** Any change on these nodes counts as the start of the drain, because a user's diagram need not mark its drain. */
-    private Set<String> drained(StepContext context, Outages outages, List<String> group) {
+    private Set<String> drained(Run run, Outages outages, List<String> group) {
         Set<String> nodes = new LinkedHashSet<>(outages.drainedThrough(group));
-        nodes.addAll(values.drained(context.runId()));
-        return commands.hasChanged(context.runId(), nodes) ? nodes : Set.of();
+        nodes.addAll(run.memory().get(NodeMemos.DRAINED));
+        return commands.hasChanged(run.id(), nodes) ? nodes : Set.of();
     }
 
-    private Outages outages(StepContext context) {
-        RunScope scope = RunScope.of(context);
-        return new Outages(diagrams.readForRun(context.runId()).actions(), scope, () -> shutdownOf(scope.cluster()));
+    private Outages outages(Run run) {
+        RunScope scope = RunScope.of(run);
+        return new Outages(diagrams.readForRun(run.id()).actions(), scope, () -> shutdownOf(scope.cluster()));
     }
 
     private List<DrawnAction> shutdownOf(Cluster cluster) {
@@ -310,9 +292,9 @@ final class LiveMayStop implements MayStop {
                 .findFirst();
     }
 
-    private Failure refusal(StepContext context, FailureReason reason, String step, List<String> nodes, String why) {
-        waits.end(context, WAIT);
-        refused.save(context, nodes);
+    private Failure refusal(Run run, FailureReason reason, String step, List<String> nodes, String why) {
+        Waits.end(run, WAIT);
+        refused.save(run, nodes);
         return Failure.of(reason, step, cannotSpare(nodes, why))
                 .onNodes(nodes)
                 .withSkipMeaning(

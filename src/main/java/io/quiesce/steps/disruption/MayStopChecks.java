@@ -5,10 +5,8 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.run.lock.CheckResults;
-import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunWarnings;
 import io.quiesce.steps.support.StopObstacles;
@@ -39,25 +37,13 @@ final class MayStopChecks {
 
     private final MayStopScript script;
     private final RemainingHostsProbe probe;
-    private final CheckResults results;
-    private final Plans plans;
 
-    private final HealthBaselines baselines;
     private final RunWarnings warnings;
 
-    MayStopChecks(
-            MayStopScript script,
-            RemainingHostsProbe probe,
-            CheckResults results,
-            Plans plans,
-            HealthBaselines baselines,
-            RunWarnings warnings) {
+    MayStopChecks(MayStopScript script, RemainingHostsProbe probe, RunWarnings warnings) {
         this.script = script;
         this.probe = probe;
-        this.results = results;
-        this.plans = plans;
 
-        this.baselines = baselines;
         this.warnings = warnings;
     }
 
@@ -66,73 +52,71 @@ final class MayStopChecks {
      *
      * @param groups the nodes that go together, for each disruption of the runbook
      */
-    List<Finding> plan(StepContext context, List<List<String>> groups, List<Finding> found) {
+    List<Finding> plan(Run run, List<List<String>> groups, List<Finding> found) {
         List<RecordedCheck> checks = new ArrayList<>();
         List<Finding> running = new ArrayList<>();
         for (List<String> going : groups) {
             // the plan of a series merges the checks of its turns by id
             String id = ID + groups.indexOf(going);
-            Optional<RecordedCheck> ofScript = runScriptCheck(context, id, going);
+            Optional<RecordedCheck> ofScript = runScriptCheck(run, id, going);
             RemainingHosts hosts = ofScript.isPresent()
-                    ? probe.probeCompletedHosts(context, going)
-                    : probe.neighbours(context, going, found, true);
+                    ? probe.probeCompletedHosts(run, going)
+                    : probe.neighbours(run, going, found, true);
             List<CheckResult> problems = new ArrayList<>(hosts.problems());
             if (ofScript.isEmpty()) {
                 problems.addAll(hosts.onlyCopies(going));
             }
-            problems.addAll(outOfService(context, going, hosts.silent()));
+            problems.addAll(outOfService(run, going, hosts.silent()));
             ofScript.ifPresent(checks::add);
             if (ofScript.isEmpty() || !problems.isEmpty()) {
-                checks.add(
-                        hostsCheck(context, id + "/hosts", problems.isEmpty() ? List.of(hosts.allWell()) : problems));
+                checks.add(hostsCheck(run, id + "/hosts", problems.isEmpty() ? List.of(hosts.allWell()) : problems));
             }
             running.addAll(hosts.seenRunning());
         }
-        results.replace(context.runId(), ID, checks);
+        run.memory().checks().replace(ID, checks);
         return running;
     }
 
     /** Like {@link #plan}, for a stack written in Java: checks the open changes, and runs a site's own script. */
-    void planBesideStack(StepContext context, List<List<String>> groups) {
+    void planBesideStack(Run run, List<List<String>> groups) {
         List<RecordedCheck> checks = new ArrayList<>();
-        groups.forEach(going ->
-                runScriptCheck(context, ID + groups.indexOf(going), going).ifPresent(checks::add));
+        groups.forEach(
+                going -> runScriptCheck(run, ID + groups.indexOf(going), going).ifPresent(checks::add));
         List<CheckResult> problems = groups.stream()
-                .flatMap(going -> outOfService(context, going, List.of()).stream())
+                .flatMap(going -> outOfService(run, going, List.of()).stream())
                 .distinct()
                 .toList();
         if (!problems.isEmpty()) {
-            checks.add(hostsCheck(context, ID + "hosts", problems));
+            checks.add(hostsCheck(run, ID + "hosts", problems));
         }
-        results.replace(context.runId(), ID, checks);
+        run.memory().checks().replace(ID, checks);
     }
 
     /** Returns what the script {@code may-stop} objects to and the approver has not accepted; empty without a script. */
-    Optional<StopObstacles> obstaclesOfScript(StepContext context, List<String> going, Optional<StoredPlan> approved) {
-        return runScriptCheck(context, ID, going).map(check -> obstaclesIn(context, check, approved));
+    Optional<StopObstacles> obstaclesOfScript(Run run, List<String> going, Optional<StoredPlan> approved) {
+        return runScriptCheck(run, ID, going).map(check -> obstaclesIn(run, check, approved));
     }
 
-    private List<CheckResult> outOfService(StepContext context, List<String> going, List<String> silent) {
-        HostsInService hosts = probe.inService(context, going);
+    private List<CheckResult> outOfService(Run run, List<String> going, List<String> silent) {
+        HostsInService hosts = probe.inService(run, going);
         return Stream.concat(hosts.problems().stream(), hosts.noneLeft(silent).stream())
                 .toList();
     }
 
     /** Returns the open changes of other hosts that were not accepted. */
-    List<Finding> openChanges(StepContext context, List<String> going, Optional<StoredPlan> approved) {
-        return unaccepted(
-                hostsCheck(context, ID, probe.inService(context, going).problems()), approved);
+    List<Finding> openChanges(Run run, List<String> going, Optional<StoredPlan> approved) {
+        return unaccepted(hostsCheck(run, ID, probe.inService(run, going).problems()), approved);
     }
 
     /** Whether the health checks of the other hosts apply, and no baseline has been saved for them yet. */
-    boolean lacksBaseline(StepContext context, List<String> going) {
-        RunScope scope = RunScope.of(context);
+    boolean lacksBaseline(Run run, List<String> going) {
+        RunScope scope = RunScope.of(run);
         return scope.remainingNodes("all").stream()
                         .filter(node -> !going.contains(node))
                         .anyMatch(
                                 node -> scope.cluster().rebootOf(node).health().isPresent())
-                && !script.exists(context)
-                && baselines.find(context.runId(), going).isEmpty();
+                && !script.exists(run)
+                && HealthBaselines.find(run, going).isEmpty();
     }
 
     /**
@@ -142,38 +126,31 @@ final class MayStopChecks {
      * @param takesBaseline whether to save that health as the baseline, provided that nothing else is wrong
      */
     StopObstacles obstacles(
-            StepContext context,
-            List<String> going,
-            Optional<StoredPlan> approved,
-            Set<String> drained,
-            boolean takesBaseline) {
-        Optional<StopObstacles> ofScript = obstaclesOfScript(context, going, approved);
+            Run run, List<String> going, Optional<StoredPlan> approved, Set<String> drained, boolean takesBaseline) {
+        Optional<StopObstacles> ofScript = obstaclesOfScript(run, going, approved);
         if (ofScript.isPresent()) {
             return ofScript.get();
         }
-        RemainingHosts hosts = probe.neighbours(
-                context, going, approved.map(StoredPlan::findings).orElse(List.of()), false);
-        RemainingHosts judged =
-                drained.isEmpty() ? hosts : hosts.afterDrain(baselines.find(context.runId(), going), drained);
+        RemainingHosts hosts =
+                probe.neighbours(run, going, approved.map(StoredPlan::findings).orElse(List.of()), false);
+        RemainingHosts judged = drained.isEmpty() ? hosts : hosts.afterDrain(HealthBaselines.find(run, going), drained);
         List<CheckResult> problems = new ArrayList<>(judged.problems());
         // a plan without these checks could not have had this warning accepted
         if (approved.filter(plan -> !checksOf(plan).isEmpty()).isPresent()) {
             problems.addAll(hosts.onlyCopies(going));
         }
-        StopObstacles obstacles = obstaclesIn(context, hostsCheck(context, ID, problems), approved);
+        StopObstacles obstacles = obstaclesIn(run, hostsCheck(run, ID, problems), approved);
         if (takesBaseline && obstacles.findings().isEmpty()) {
-            baselines.save(context, going, hosts.health());
+            HealthBaselines.save(run, going, hosts.health());
         }
         return obstacles;
     }
 
-    private StopObstacles obstaclesIn(StepContext context, RecordedCheck now, Optional<StoredPlan> approved) {
+    private StopObstacles obstaclesIn(Run run, RecordedCheck now, Optional<StoredPlan> approved) {
         List<Finding> obstacles = unaccepted(now, approved);
         List<RecordedCheck> accepted = approved.map(MayStopChecks::checksOf).orElse(List.of());
         return new StopObstacles(
-                obstacles,
-                Map.of(),
-                !obstacles.isEmpty() && warnings.find(context).mayPass(now, accepted));
+                obstacles, Map.of(), !obstacles.isEmpty() && warnings.find(run).mayPass(now, accepted));
     }
 
     private static List<Finding> unaccepted(RecordedCheck now, Optional<StoredPlan> approved) {
@@ -183,20 +160,20 @@ final class MayStopChecks {
                 .toList();
     }
 
-    private Optional<RecordedCheck> runScriptCheck(StepContext context, String id, List<String> going) {
-        return script.ask(context, going)
+    private Optional<RecordedCheck> runScriptCheck(Run run, String id, List<String> going) {
+        return script.ask(run, going)
                 .map(answer -> new RecordedCheck(
                         id,
                         MayStopScript.NAME,
                         CheckDefinition.WITHOUT_COMMAND,
                         answer.line(),
-                        context.now(),
+                        run.now(),
                         List.of(answer.result())))
-                .map(check -> warnings.find(context).tolerate(check));
+                .map(check -> warnings.find(run).tolerate(check));
     }
 
-    private static RecordedCheck hostsCheck(StepContext context, String id, List<CheckResult> results) {
-        return new RecordedCheck(id, RemainingHosts.NAME, OF_HOSTS, "", context.now(), results);
+    private static RecordedCheck hostsCheck(Run run, String id, List<CheckResult> results) {
+        return new RecordedCheck(id, RemainingHosts.NAME, OF_HOSTS, "", run.now(), results);
     }
 
     private static List<RecordedCheck> checksOf(StoredPlan plan) {

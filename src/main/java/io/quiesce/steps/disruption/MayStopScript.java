@@ -9,7 +9,7 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.remote.hosts.CheckOutput;
 import io.quiesce.run.plan.CommandSpec;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
 import io.quiesce.runbooks.files.ScriptFiles;
@@ -42,29 +42,28 @@ final class MayStopScript {
     /** @param line empty if no script could be run */
     record Answer(String line, CheckResult result) {}
 
-    boolean exists(StepContext context) {
+    boolean exists(Run run) {
         try {
-            return find(context).isPresent();
+            return find(run).isPresent();
         } catch (UnusableScriptException unusable) {
             return true;
         }
     }
 
-    private Optional<Script> find(StepContext context) {
-        return diagrams.readForRun(context.runId())
+    private Optional<Script> find(Run run) {
+        return diagrams.readForRun(run.id())
                 .runbook()
                 .stackFiles()
-                .mayStop(context.cluster().stack().id());
+                .mayStop(run.cluster().stack().id());
     }
 
     /** Returns empty if the stack has no such script. */
-    Optional<Answer> ask(StepContext context, Collection<String> going) {
-        RunScope scope = RunScope.of(context);
-        Drawn drawn = diagrams.readForRun(context.runId());
+    Optional<Answer> ask(Run run, Collection<String> going) {
+        RunScope scope = RunScope.of(run);
+        Drawn drawn = diagrams.readForRun(run.id());
         try {
-            return find(context)
-                    .map(script ->
-                            run(context, script, going, scope.targets(candidates(drawn.actions(), scope, going))));
+            return find(run)
+                    .map(script -> run(run, script, going, scope.targets(candidates(drawn.actions(), scope, going))));
         } catch (UnusableScriptException unusable) {
             String why = unusable.getMessage() + " " + unusable.remedy();
             return Optional.of(
@@ -72,14 +71,14 @@ final class MayStopScript {
         }
     }
 
-    private Answer run(StepContext context, Script script, Collection<String> going, List<Target> candidates) {
+    private Answer run(Run run, Script script, Collection<String> going, List<Target> candidates) {
         String line = FilledLine.of(script.name() + " {{node}}").fill(Map.of("node", List.copyOf(going)));
         Command check = Command.readOnly("may-stop", line, MayStopChecks.TIMEOUT)
                 .describedAs("Check whether the host may stop");
-        RunScripts sender = scripts.forStep(context, ScriptFiles.of(script.files()));
+        RunScripts sender = scripts.forStep(run, ScriptFiles.of(script.files()));
         Map<Target, CommandResult> answers = sender.firstAnswer(
                 line, candidates, target -> sender.runner().runProbe(target, check), CheckOutput::isAnswer);
-        return new Answer(line, new CheckOutput(NAME, context.cluster()).readForCluster(answers));
+        return new Answer(line, new CheckOutput(NAME, run.cluster()).readForCluster(answers));
     }
 
     /**

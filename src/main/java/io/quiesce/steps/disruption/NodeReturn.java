@@ -2,13 +2,11 @@ package io.quiesce.steps.disruption;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.machines.RebootDetector;
@@ -30,40 +28,30 @@ final class NodeReturn {
 
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
-    private final OpenChanges changes;
     private final NodeReboots reboots;
-    private final Decisions decisions;
     private final RebootDetector boots;
 
-    NodeReturn(
-            DeployedDiagram diagrams,
-            SentSteps steps,
-            OpenChanges changes,
-            NodeReboots reboots,
-            Decisions decisions,
-            RebootDetector boots) {
+    NodeReturn(DeployedDiagram diagrams, SentSteps steps, NodeReboots reboots, RebootDetector boots) {
         this.diagrams = diagrams;
         this.steps = steps;
-        this.changes = changes;
         this.reboots = reboots;
-        this.decisions = decisions;
         this.boots = boots;
     }
 
     /** False if a person must be asked first, or if the run has changed nothing that it could put back. */
-    boolean isDue(StepContext context, List<String> nodes) {
-        List<DrawnAction> actions = diagrams.readForRun(context.runId()).actions();
-        List<String> path = steps.pathOf(context.workId());
-        Set<List<String>> changed = steps.findByRun(context.runId()).changed();
+    boolean isDue(Run run, List<String> nodes) {
+        List<DrawnAction> actions = diagrams.readForRun(run.id()).actions();
+        List<String> path = steps.pathOf(run.workId());
+        Set<List<String>> changed = steps.findByRun(run.id()).changed();
         return actions.stream()
                         .anyMatch(step ->
                                 step.path().equals(path) && step.hasReturn() && !isHalfDrained(step, actions, changed))
                 && actions.stream()
                         .anyMatch(step ->
                                 changed.contains(step.path()) && !step.bean().equals(SharedSteps.DOWNLOAD_PATCHES))
-                && !hasDoubtfulPatch(context)
-                && reboots.findByRuns(List.of(context.runId())).stream().noneMatch(NodeReboot::wasRequested)
-                && !boots.hasRebootedUnexpectedly(context, nodes);
+                && !hasDoubtfulPatch(run)
+                && reboots.findByRuns(List.of(run.id())).stream().noneMatch(NodeReboot::wasRequested)
+                && !boots.hasRebootedUnexpectedly(run, nodes);
     }
 
     /** The way back from a refused drain assumes that its command was never sent. That is not so if it has failed and is retried. */
@@ -76,15 +64,13 @@ final class NodeReturn {
     }
 
     /** The return is for all nodes of the run. A person's skip at the patch may have accepted new packages of the stack. */
-    private boolean hasDoubtfulPatch(StepContext context) {
-        List<String> own = Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
+    private boolean hasDoubtfulPatch(Run run) {
+        List<String> own = Optional.ofNullable(run.lock().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn)
-                .orElse(context.cluster().nodeNames());
-        return changes.findByCluster(context.lock().cluster()).stream()
+                .orElse(run.cluster().nodeNames());
+        return run.openChanges().all().stream()
                         .filter(change -> own.contains(change.node()))
                         .anyMatch(change -> change.isRunningCommand() || change.is(OpenChange.FAILED_PATCH))
-                || !decisions
-                        .skipped(context.runId(), Set.of(SharedSteps.PATCH_HOSTS))
-                        .isEmpty();
+                || !run.decisions().skipped(Set.of(SharedSteps.PATCH_HOSTS)).isEmpty();
     }
 }

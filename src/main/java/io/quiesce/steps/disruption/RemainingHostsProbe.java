@@ -8,19 +8,18 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.lock.ChildRun;
-import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.ApplicationFindings;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.RecentReadings;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.RunWarnings;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,29 +39,20 @@ import org.springframework.stereotype.Component;
 @Component
 final class RemainingHostsProbe {
 
-    private final ChildRuns children;
     private final SeriesStore seriesStore;
     private final Plans plans;
-    private final RunValues values;
-    private final OpenChanges changes;
     private final OpenChangeProbe changeProbe;
     private final RunWarnings warnings;
     private final RecentReadings recent;
 
     RemainingHostsProbe(
-            ChildRuns children,
             SeriesStore seriesStore,
             Plans plans,
-            RunValues values,
-            OpenChanges changes,
             OpenChangeProbe changeProbe,
             RunWarnings warnings,
             RecentReadings recent) {
-        this.children = children;
         this.seriesStore = seriesStore;
         this.plans = plans;
-        this.values = values;
-        this.changes = changes;
         this.changeProbe = changeProbe;
         this.warnings = warnings;
         this.recent = recent;
@@ -72,36 +62,36 @@ final class RemainingHostsProbe {
      * @param found the findings of the run's own plan
      * @param isPlanning whether to ask for all applications, and not only for those whose loss would be a problem
      */
-    RemainingHosts neighbours(StepContext context, Collection<String> going, List<Finding> found, boolean isPlanning) {
-        return ask(context, going, found, true, isPlanning);
+    RemainingHosts neighbours(Run run, Collection<String> going, List<Finding> found, boolean isPlanning) {
+        return ask(run, going, found, true, isPlanning);
     }
 
     /** Probes only the hosts whose turn in the series is done. The stack's script judges their health. */
-    RemainingHosts probeCompletedHosts(StepContext context, Collection<String> going) {
-        return ask(recent.forHosts(context), going, List.of(), false, true);
+    RemainingHosts probeCompletedHosts(Run run, Collection<String> going) {
+        return ask(recent.forHosts(run), going, List.of(), false, true);
     }
 
     /**
      * Finds the open changes on the other hosts. Probes those hosts first, as a change may have been undone by hand.
      */
-    HostsInService inService(StepContext context, Collection<String> going) {
-        List<String> others = RunScope.of(context).remainingNodes("all").stream()
+    HostsInService inService(Run run, Collection<String> going) {
+        List<String> others = RunScope.of(run).remainingNodes("all").stream()
                 .filter(not(going::contains))
                 .toList();
-        Set<String> changed = leftByOtherRuns(context, others).stream()
+        Set<String> changed = leftByOtherRuns(run, others).stream()
                 .map(OpenChange::node)
                 .collect(Collectors.toCollection(HashSet::new));
         if (changed.isEmpty()) {
-            return new HostsInService(context.cluster().name(), others, List.of());
+            return new HostsInService(run.cluster().name(), others, List.of());
         }
-        putBackByThen(context.runId(), going).forEach(changed::remove);
-        changeProbe.refresh(context, changed);
-        return new HostsInService(context.cluster().name(), others, leftByOtherRuns(context, changed));
+        putBackByThen(run, going).forEach(changed::remove);
+        changeProbe.refresh(run, changed);
+        return new HostsInService(run.cluster().name(), others, leftByOtherRuns(run, changed));
     }
 
-    private List<OpenChange> leftByOtherRuns(StepContext context, Collection<String> nodes) {
-        return changes.entries(context.cluster().name()).stream()
-                .filter(entry -> !entry.runId().equals(context.runId()))
+    private List<OpenChange> leftByOtherRuns(Run run, Collection<String> nodes) {
+        return run.openChanges().entries().stream()
+                .filter(entry -> !entry.runId().equals(run.id()))
                 .map(OpenChanges.Entry::change)
                 .filter(change -> nodes.contains(change.node()))
                 .toList();
@@ -111,9 +101,9 @@ final class RemainingHostsProbe {
      * While a series is planned, returns the nodes of the earlier turns, whose open changes should be undone by then.
      * The plan does not show these changes, so they are not accepted if such a turn fails.
      */
-    private List<String> putBackByThen(String runId, Collection<String> going) {
-        return nodesOf(children
-                .find(runId)
+    private List<String> putBackByThen(Run run, Collection<String> going) {
+        return nodesOf(run
+                .asChild()
                 .filter(ChildRun::planOnly)
                 .flatMap(child -> seriesStore.find(child.parentId()))
                 .filter(not(Series::coversSite))
@@ -123,27 +113,26 @@ final class RemainingHostsProbe {
     }
 
     private RemainingHosts ask(
-            StepContext context, Collection<String> going, List<Finding> found, boolean isDefault, boolean isPlanning) {
-        RunScope scope = RunScope.of(context);
-        Optional<ChildRun> child = children.find(context.runId());
-        Neighbours neighbours = neighbours(scope, going, child.flatMap(one -> seriesStore.find(one.parentId())));
+            Run run, Collection<String> going, List<Finding> found, boolean isDefault, boolean isPlanning) {
+        RunScope scope = RunScope.of(run);
+        Optional<ChildRun> child = run.asChild();
+        Neighbours neighbours = neighbours(run, scope, going, child.flatMap(one -> seriesStore.find(one.parentId())));
         List<Target> asked = scope.targets(isDefault ? neighbours.around(going) : neighbours.doneBefore(going));
-        WarningKinds kinds = warnings.find(context);
+        WarningKinds kinds = warnings.find(run);
         List<Finding> earlier = new ArrayList<>(found);
         child.filter(one -> !one.planOnly() && !asked.isEmpty())
                 .flatMap(one -> plans.find(one.parentId()))
                 .ifPresent(ofSeries -> earlier.addAll(ofSeries.findings()));
-        RemainingHosts expected = new RemainingHosts(scope.cluster().name(), List.of(), planned(scope, going, earlier));
+        RemainingHosts expected =
+                new RemainingHosts(scope.cluster().name(), List.of(), planned(run, scope, going, earlier));
         Function<Target, HostState> read = target -> {
             List<Application> applications = scope.remainingApplications().stream()
                     .filter(each -> isPlanning || expected.dependsOn(each.name(), target.node(), going))
                     .toList();
-            return HostState.read(target, scope, applications, isDefault, context.runner())
+            return HostState.read(target, scope, applications, isDefault, run.runner())
                     .tolerating(kinds);
         };
-        List<HostState> hosts = asked.isEmpty()
-                ? List.of()
-                : List.copyOf(context.fanOut().runOnEach(asked, read).values());
+        List<HostState> hosts = List.copyOf(run.nodes(asked).ifAny().ask(read).values());
         return new RemainingHosts(expected.cluster(), hosts, expected.planned());
     }
 
@@ -151,8 +140,9 @@ final class RemainingHostsProbe {
      * Returns where each application is expected to run. Excludes applications that are left out, and those that this
      * run has stopped on other hosts.
      */
-    private Map<String, Set<String>> planned(RunScope scope, Collection<String> going, List<Finding> findings) {
-        Set<String> halted = new HashSet<>(values.drained(scope.lock().runId()));
+    private Map<String, Set<String>> planned(
+            Run run, RunScope scope, Collection<String> going, List<Finding> findings) {
+        Set<String> halted = new HashSet<>(run.memory().get(NodeMemos.DRAINED));
         if (halted.containsAll(scope.remainingNodes("all"))) {
             return Map.of();
         }
@@ -166,13 +156,13 @@ final class RemainingHostsProbe {
         return planned;
     }
 
-    private Neighbours neighbours(RunScope scope, Collection<String> going, Optional<Series> series) {
+    private Neighbours neighbours(Run run, RunScope scope, Collection<String> going, Optional<Series> series) {
         List<TurnProgress> turns =
                 series.filter(one -> !one.coversSite()).map(Series::turns).orElse(List.of());
         Set<String> order = new LinkedHashSet<>(nodesOf(turns.stream()));
         order.addAll(scope.cluster().nodeNames());
         order.retainAll(new HashSet<>(scope.remainingNodes("all")));
-        values.off(scope.lock().runId()).stream().filter(not(going::contains)).forEach(order::remove);
+        run.memory().get(NodeMemos.OFF).stream().filter(not(going::contains)).forEach(order::remove);
         Set<String> sharing = scope.remainingApplications().stream()
                 .filter(application -> going.stream().anyMatch(application::mayRunOn))
                 .flatMap(application -> application.nodes().stream().flatMap(Collection::stream))

@@ -12,9 +12,7 @@ import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.yaml.StackFile.Preflight;
 import io.quiesce.remote.hosts.CheckOutput;
-import io.quiesce.run.lock.Battery;
-import io.quiesce.run.lock.CheckResults;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.files.StackFiles;
 import io.quiesce.steps.drawn.DeployedScripts;
@@ -38,20 +36,11 @@ final class StackPreflight {
 
     private final DeployedDiagram diagrams;
     private final DeployedScripts scripts;
-    private final CheckResults results;
-    private final Battery battery;
     private final RunWarnings warnings;
 
-    StackPreflight(
-            DeployedDiagram diagrams,
-            DeployedScripts scripts,
-            CheckResults results,
-            Battery battery,
-            RunWarnings warnings) {
+    StackPreflight(DeployedDiagram diagrams, DeployedScripts scripts, RunWarnings warnings) {
         this.diagrams = diagrams;
         this.scripts = scripts;
-        this.results = results;
-        this.battery = battery;
         this.warnings = warnings;
     }
 
@@ -63,8 +52,8 @@ final class StackPreflight {
     private record Occasion(String arguments, List<String> going, FindingSeverity worst) {}
 
     /** @param groups the nodes that go together while the cluster keeps working */
-    void plan(StepContext context, Outages outages, List<List<String>> groups) {
-        List<Preflight> listed = diagrams.readForRun(context.runId())
+    void plan(Run run, Outages outages, List<List<String>> groups) {
+        List<Preflight> listed = diagrams.readForRun(run.id())
                 .runbook()
                 .stackFiles()
                 .preflight(outages.scope().cluster().stack().id());
@@ -77,31 +66,31 @@ final class StackPreflight {
         if (!off.isEmpty() && outages.isWholeShutdown(off)) {
             occasions.add(new Occasion("shutdown", off, FindingSeverity.NEEDS_CONSENT));
         }
-        WarningKinds kinds = warnings.find(context);
+        WarningKinds kinds = warnings.find(run);
         List<RecordedCheck> checks = new ArrayList<>();
         for (Occasion occasion : occasions) {
             for (Preflight check : listed) {
                 // the plan of a series merges the checks of its turns by id
                 String id = ID + occasions.indexOf(occasion) + "/" + check.name();
-                checks.add(kinds.tolerate(run(context, outages, id, check, occasion)));
+                checks.add(kinds.tolerate(run(run, outages, id, check, occasion)));
             }
         }
-        results.replace(context.runId(), ID, checks);
+        run.memory().checks().replace(ID, checks);
     }
 
-    private RecordedCheck run(StepContext context, Outages outages, String id, Preflight check, Occasion occasion) {
+    private RecordedCheck run(Run run, Outages outages, String id, Preflight check, Occasion occasion) {
         RunScope scope = outages.scope();
         String script = StackFiles.folderOf(scope.cluster().stack().id()) + check.script();
         String line = FilledLine.of(script + " " + occasion.arguments()).fill(Map.of("node", occasion.going()));
-        boolean onBattery = battery.isBatteryShutdown(context.runId());
+        boolean onBattery = run.power().isBatteryShutdown();
         Command command = Command.readOnly("check", line, onBattery ? TIMEOUT_ON_BATTERY : TIMEOUT);
-        RunScripts sender = scripts.forStep(context);
+        RunScripts sender = scripts.forStep(run);
         Function<Target, CommandResult> ask = target -> onBattery
                 ? sender.runner().run(target, command)
                 : sender.runner().runProbe(target, command);
         CheckOutput output = new CheckOutput(check.name(), scope.cluster());
         List<CheckResult> found = check.asksEvery()
-                ? output.readPerNode(context.fanOut().runOnEach(scope.targets(occasion.going()), ask))
+                ? output.readPerNode(run.nodes(scope.targets(occasion.going())).ask(ask))
                 : List.of(output.readForCluster(sender.firstAnswer(
                         line,
                         scope.targets(MayStopScript.candidates(outages.actions(), scope, occasion.going())),
@@ -113,7 +102,7 @@ final class StackPreflight {
                 check.name(),
                 order,
                 line,
-                context.now(),
+                run.now(),
                 found.stream()
                         .map(result -> result.with(CheckHint.NOTE_ON_BATTERY))
                         .toList());

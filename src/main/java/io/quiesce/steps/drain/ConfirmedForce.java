@@ -2,9 +2,8 @@ package io.quiesce.steps.drain;
 
 import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
 
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Failure;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.StepRefusedException;
 import java.util.Set;
 
@@ -18,12 +17,12 @@ public final class ConfirmedForce {
      *
      * @throws StepRefusedException unless one person made this choice and another confirmed it
      */
-    public static Set<String> objects(Decisions decisions, StepContext context, String choice) {
+    public static Set<String> objects(Run run, String choice) {
         String text = "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice);
-        return decisions
-                .findConfirmed(context.runId(), choice)
+        return run.decisions()
+                .findConfirmed(choice)
                 .orElseThrow(() -> new StepRefusedException(
-                        Failure.of(NOT_CONFIRMED, context.step(), text).withSkipMeaning("Nothing is forced.")))
+                        Failure.of(NOT_CONFIRMED, run.step(), text).withSkipMeaning("Nothing is forced.")))
                 .objects();
     }
 }

@@ -3,12 +3,12 @@ package io.quiesce.steps.drain;
 import io.quiesce.core.basics.Json;
 import io.quiesce.record.transcript.ListedObject;
 import io.quiesce.record.transcript.Sample;
-import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.Engine;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
 import io.quiesce.steps.support.DrainSettings;
@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.runtime.VariableInstance;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -56,14 +55,12 @@ public final class Drains {
 
     static final int MAX_ROWS = 100;
 
-    private final Transcript transcript;
     private final DrainSettings settings;
-    private final ObjectProvider<RuntimeService> runtime;
+    private final Engine engine;
 
-    Drains(Transcript transcript, DrainSettings settings, ObjectProvider<RuntimeService> runtime) {
-        this.transcript = transcript;
+    Drains(DrainSettings settings, Engine engine) {
         this.settings = settings;
-        this.runtime = runtime;
+        this.engine = engine;
     }
 
     /** How long the rest of a drain will take, and whether its recent samples show progress. */
@@ -75,8 +72,8 @@ public final class Drains {
      * @param drain the name of the drain within the run
      * @param rows one row for each thing that is left; empty when the drain is finished
      */
-    public Outcome recordSample(StepContext context, String drain, String unit, List<DrainRow> rows) {
-        return recordSample(context, drain, unit, rows, 0, false);
+    public Outcome recordSample(Run run, String drain, String unit, List<DrainRow> rows) {
+        return recordSample(run, drain, unit, rows, 0, false);
     }
 
     /**
@@ -84,21 +81,21 @@ public final class Drains {
      * @param isHopeless whether waiting cannot help. The drain is then stuck at once, unless a person chose to wait
      */
     public Outcome recordSample(
-            StepContext context, String drain, String unit, List<DrainRow> rows, long planned, boolean isHopeless) {
-        saveList(context, drain, rows, DrainRow::key);
-        DrainProgress progress = progress(context, saveSample(context, drain, unit, rows.size(), planned, rows, ""));
-        return outcome(drain, "", stuckIf(isHopeless, context, progress), byAmount(progress), rows);
+            Run run, String drain, String unit, List<DrainRow> rows, long planned, boolean isHopeless) {
+        saveList(run, drain, rows, DrainRow::key);
+        DrainProgress progress = progress(run, saveSample(run, drain, unit, rows.size(), planned, rows, ""));
+        return outcome(drain, "", stuckIf(isHopeless, run, progress), byAmount(progress), rows);
     }
 
     /** @param sentence what the wait means for the cluster, for the run's page and the question */
-    public Outcome recordSample(StepContext context, String drain, String unit, List<DrainRow> rows, String sentence) {
-        saveList(context, drain, rows, DrainRow::key);
-        DrainProgress progress = progress(context, saveSample(context, drain, unit, rows.size(), 0, rows, sentence));
+    public Outcome recordSample(Run run, String drain, String unit, List<DrainRow> rows, String sentence) {
+        saveList(run, drain, rows, DrainRow::key);
+        DrainProgress progress = progress(run, saveSample(run, drain, unit, rows.size(), 0, rows, sentence));
         return outcome(drain, "", progress, byAmount(progress), rows);
     }
 
-    private DrainProgress stuckIf(boolean isHopeless, StepContext context, DrainProgress progress) {
-        return isHopeless && rebasedNow(context).allMatch(String::isBlank)
+    private DrainProgress stuckIf(boolean isHopeless, Run run, DrainProgress progress) {
+        return isHopeless && rebasedNow(run).allMatch(String::isBlank)
                 ? new DrainProgress(progress.samples(), progress.rebased(), Duration.ZERO)
                 : progress;
     }
@@ -110,15 +107,15 @@ public final class Drains {
      * @param sentence what a check said; empty if there is none. A new sentence counts as progress
      */
     public Outcome recordPoll(
-            StepContext context, String unit, long left, List<DrainRow> rows, String sentence, boolean isHopeless) {
-        String drain = CallActivityInputs.phaseOf(context);
-        saveList(context, drain, rows, row -> "");
-        DrainProgress progress = progress(context, saveSample(context, drain, unit, left, 0, rows, sentence));
+            Run run, String unit, long left, List<DrainRow> rows, String sentence, boolean isHopeless) {
+        String drain = CallActivityInputs.phaseOf(run);
+        saveList(run, drain, rows, row -> "");
+        DrainProgress progress = progress(run, saveSample(run, drain, unit, left, 0, rows, sentence));
         boolean moving = progress.forecast().isPresent() || hasChanged(progress.recent(), Sample::sentence);
         return outcome(
                 drain,
-                CallActivityInputs.labelOf(context),
-                stuckIf(isHopeless, context, progress.rebasedAt(lastChange(progress.samples(), Sample::sentence))),
+                CallActivityInputs.labelOf(run),
+                stuckIf(isHopeless, run, progress.rebasedAt(lastChange(progress.samples(), Sample::sentence))),
                 new Outlook(progress.forecast(), moving && !isHopeless),
                 rows);
     }
@@ -127,8 +124,8 @@ public final class Drains {
      * Like {@link #recordSample}, for slow items whose rows show their own progress. A changed row counts as progress too,
      * and the forecast comes from the percentages.
      */
-    public Outcome recordSampleWithProgress(StepContext context, String drain, String unit, List<DrainRow> rows) {
-        DrainProgress progress = progress(context, saveSample(context, drain, unit, rows));
+    public Outcome recordSampleWithProgress(Run run, String drain, String unit, List<DrainRow> rows) {
+        DrainProgress progress = progress(run, saveSample(run, drain, unit, rows));
         Instant changed = lastChange(progress.samples(), Sample::rest);
         List<SampledRows> recentRows = progress.recent().stream()
                 .map(sample -> new SampledRows(sample.at(), read(sample)))
@@ -175,38 +172,34 @@ public final class Drains {
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */
-    public List<Sample> saveSample(StepContext context, String drain, String unit, List<DrainRow> rows) {
-        saveList(context, drain, rows, DrainRow::key);
-        return saveSample(context, drain, unit, rows.size(), 0, rows, "");
+    public List<Sample> saveSample(Run run, String drain, String unit, List<DrainRow> rows) {
+        saveList(run, drain, rows, DrainRow::key);
+        return saveSample(run, drain, unit, rows.size(), 0, rows, "");
     }
 
-    private void saveList(StepContext context, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
-        transcript.recordList(
-                context.workId(),
-                drain,
-                rows.stream().map(row -> ListedObject.of(key.apply(row), row)).toList());
+    private void saveList(Run run, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
+        run.transcript()
+                .recordList(
+                        run.workId(),
+                        drain,
+                        rows.stream()
+                                .map(row -> ListedObject.of(key.apply(row), row))
+                                .toList());
     }
 
     private List<Sample> saveSample(
-            StepContext context,
-            String drain,
-            String unit,
-            long left,
-            long planned,
-            List<DrainRow> rows,
-            String sentence) {
-        List<Sample> before = transcript.samples(context.runId(), drain);
+            Run run, String drain, String unit, long left, long planned, List<DrainRow> rows, String sentence) {
+        List<Sample> before = run.transcript().samples(drain);
         long total = before.stream().mapToLong(Sample::total).reduce(planned, Math::max);
-        Sample sample =
-                new Sample(context.now(), left, Math.max(total, left), unit, Json.write(bounded(rows)), sentence);
-        transcript.recordSample(context.runId(), drain, sample);
+        Sample sample = new Sample(run.now(), left, Math.max(total, left), unit, Json.write(bounded(rows)), sentence);
+        run.transcript().recordSample(drain, sample);
         return Stream.concat(before.stream(), Stream.of(sample)).toList();
     }
 
     /** Measures a stall from when a person last chose "wait", even if that happened during this sample. */
-    private DrainProgress progress(StepContext context, List<Sample> samples) {
-        Stream<String> given = Stream.ofNullable(context.inputs().get("drainRebasedAt"));
-        Instant rebased = Stream.concat(given, rebasedNow(context))
+    private DrainProgress progress(Run run, List<Sample> samples) {
+        Stream<String> given = Stream.ofNullable(run.inputs().get("drainRebasedAt"));
+        Instant rebased = Stream.concat(given, rebasedNow(run))
                 .filter(text -> !text.isBlank())
                 .map(Instant::parse)
                 .max(Comparator.naturalOrder())
@@ -214,12 +207,12 @@ public final class Drains {
         return new DrainProgress(samples, rebased, settings.stuckAfter());
     }
 
-    private Stream<String> rebasedNow(StepContext context) {
-        RuntimeService engine = runtime.getObject();
-        String[] instances = engine.createProcessInstanceQuery().rootProcessInstanceId(context.runId()).list().stream()
+    private Stream<String> rebasedNow(Run run) {
+        RuntimeService runtime = engine.runtime();
+        String[] instances = runtime.createProcessInstanceQuery().rootProcessInstanceId(run.id()).list().stream()
                 .map(ProcessInstance::getId)
                 .toArray(String[]::new);
-        var variables = engine.createVariableInstanceQuery().processInstanceIdIn(instances);
+        var variables = runtime.createVariableInstanceQuery().processInstanceIdIn(instances);
         return variables.variableName("drainRebasedAt").list().stream()
                 .map(VariableInstance::getValue)
                 .filter(String.class::isInstance)

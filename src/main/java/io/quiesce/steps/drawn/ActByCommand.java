@@ -8,8 +8,8 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
 import java.util.Map;
@@ -141,9 +141,9 @@ public final class ActByCommand implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Map<String, String> given = new TreeMap<>(context.inputs());
+    public Outcome run(Run run) {
+        Map<String, String> given = new TreeMap<>(run.inputs());
         given.replace("onFailure", ASK, "raise");
-        return command.run(context.with(given), SharedSteps.ACT_BY_COMMAND, name -> CallActivityInputs.ANSWER);
+        return command.run(run.with(given), SharedSteps.ACT_BY_COMMAND, name -> CallActivityInputs.ANSWER);
     }
 }

@@ -2,8 +2,8 @@ package io.quiesce.steps.drawn;
 
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import org.springframework.stereotype.Component;
 
@@ -25,7 +25,7 @@ final class CheckByCommand implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        return check.run(context);
+    public Outcome run(Run run) {
+        return check.run(run);
     }
 }

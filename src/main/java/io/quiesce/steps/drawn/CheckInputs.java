@@ -7,7 +7,7 @@ import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.CommandInputs;
 import java.time.Duration;
 import java.util.List;
@@ -70,20 +70,20 @@ final class CheckInputs {
     private CheckInputs() {}
 
     /** @throws CheckNotSentException if an input is invalid */
-    static CheckDefinition read(StepContext context) {
-        CommandSpec spec = CommandSpec.of(SharedSteps.RUN_CHECK, context.inputs());
+    static CheckDefinition read(Run run) {
+        CommandSpec spec = CommandSpec.of(SharedSteps.RUN_CHECK, run.inputs());
         String command = spec.command();
         if (!command.matches(CommandInputs.COMMAND)) {
             throw new CheckNotSentException("'command' is '%s', and %s.".formatted(command, CommandInputs.ONE_LINE));
         }
-        choice("ask", context.inputs().get("ask"), "every", "first");
-        String worst = choice("worst", context.inputs().get("worst"), "critical", "warning", "note");
+        choice("ask", run.inputs().get("ask"), "every", "first");
+        String worst = choice("worst", run.inputs().get("worst"), "critical", "warning", "note");
         return new CheckDefinition(
                 spec.nodes(),
                 spec.asksEveryNode(),
                 command,
-                parseTimeout(context.inputs().getOrDefault("within", "")),
-                choice("unknown", context.inputs().get("unknown"), "blocks", "warns")
+                parseTimeout(run.inputs().getOrDefault("within", "")),
+                choice("unknown", run.inputs().get("unknown"), "blocks", "warns")
                         .equals("warns"),
                 switch (worst) {
                     case "note" -> FindingSeverity.INFORMS;

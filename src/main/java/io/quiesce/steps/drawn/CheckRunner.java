@@ -9,13 +9,12 @@ import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.remote.hosts.CheckOutput;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.support.Absence;
+import io.quiesce.run.step.Absence;
+import io.quiesce.run.step.Participants;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.CommandInputs;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.RunParticipants;
+import io.quiesce.steps.support.Placeholders;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.RunWarnings;
 import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
@@ -36,15 +35,11 @@ final class CheckRunner {
     /** The maximum duration of one attempt, which occupies a thread and a connection. */
     private static final Duration MAX_TRY = Duration.ofMinutes(2);
 
-    private final RunValues values;
     private final DeployedScripts deployedScripts;
-    private final Participants participants;
     private final RunWarnings warnings;
 
-    CheckRunner(RunValues values, DeployedScripts deployedScripts, Participants participants, RunWarnings warnings) {
-        this.values = values;
+    CheckRunner(DeployedScripts deployedScripts, RunWarnings warnings) {
         this.deployedScripts = deployedScripts;
-        this.participants = participants;
         this.warnings = warnings;
     }
 
@@ -54,23 +49,17 @@ final class CheckRunner {
      *
      * @throws CheckNotSentException if the check has no node to run on, or its line cannot be filled in
      */
-    RecordedCheck run(StepContext context, String id, String name, CheckDefinition order) {
-        RunScope scope = RunScope.of(context);
-        List<Target> chosen = targets(scope, order, participants.forRun(context.runId()));
-        RecordedCheck check = run(context, id, name, order, chosen, deployedScripts.forStep(context));
-        return warnings.find(context).tolerate(check);
+    RecordedCheck run(Run run, String id, String name, CheckDefinition order) {
+        RunScope scope = RunScope.of(run);
+        List<Target> chosen = targets(scope, order, run.participants());
+        RecordedCheck check = run(run, id, name, order, chosen, deployedScripts.forStep(run));
+        return warnings.find(run).tolerate(check);
     }
 
     /** Runs a check on the given nodes, with the given scripts. It tolerates nothing. */
-    RecordedCheck run(
-            StepContext context,
-            String id,
-            String name,
-            CheckDefinition order,
-            List<Target> chosen,
-            RunScripts scripts) {
-        RunScope scope = RunScope.of(context);
-        Map<String, List<String>> placeholders = values.placeholders(scope);
+    RecordedCheck run(Run run, String id, String name, CheckDefinition order, List<Target> chosen, RunScripts scripts) {
+        RunScope scope = RunScope.of(run);
+        Map<String, List<String>> placeholders = Placeholders.read(scope, run.memory());
         CommandInputs.valueFault(order.command(), scope, placeholders).ifPresent(fault -> {
             throw new CheckNotSentException(fault);
         });
@@ -88,21 +77,20 @@ final class CheckRunner {
 
         CheckOutput output = new CheckOutput(name, scope.cluster());
         List<CheckResult> results = order.asksEvery() || targets.isEmpty()
-                ? output.readPerNode(
-                        targets.isEmpty() ? Map.of() : context.fanOut().runOnEach(targets, ask))
+                ? output.readPerNode(run.nodes(targets).ifAny().ask(ask))
                 : List.of(output.readForCluster(
                         scripts.firstAnswer(order.command(), targets, ask, CheckOutput::isAnswer)));
         String line = lineOf.apply(targets.size() == 1 ? targets.get(0).node() : "NODE")
                 .orElse(order.command());
-        return new RecordedCheck(id, name, order, line, context.now(), results);
+        return new RecordedCheck(id, name, order, line, run.now(), results);
     }
 
-    private static List<Target> targets(RunScope scope, CheckDefinition order, RunParticipants run) {
-        Set<String> skipped = run.absentFor(Absence.NOT_UP);
+    private static List<Target> targets(RunScope scope, CheckDefinition order, Participants taking) {
+        Set<String> skipped = taking.absentFor(Absence.NOT_UP);
         scope.refusal(order.nodes()).ifPresent(why -> {
             throw new CheckNotSentException(why);
         });
-        List<Target> targets = scope.remainingOrLost(order.nodes(), run.absentFor(Absence.LOST));
+        List<Target> targets = scope.remainingOrLost(order.nodes(), taking.absentFor(Absence.LOST));
         if (targets.isEmpty()) {
             throw new CheckNotSentException("All nodes that could answer were left out when the run was started.");
         }

@@ -3,10 +3,10 @@ package io.quiesce.steps.drawn;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.CheckOutput;
+import io.quiesce.run.step.Run;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Runs the checks before and after a command of a diagram. Each method returns the nodes whose check does not hold. */
-record CommandChecks(ParsedCommand order, RunScripts scripts, FanOut fanOut) {
+record CommandChecks(ParsedCommand order, RunScripts scripts, Run run) {
 
     /** @param isSilence whether the check failed because no node answered */
     record FailedCheck(String why, boolean isSilence) {}
@@ -38,7 +38,8 @@ record CommandChecks(ParsedCommand order, RunScripts scripts, FanOut fanOut) {
     private Map<Target, FailedCheck> check(String when, Optional<String> line, Collection<Target> about) {
         Map<Target, FailedCheck> refused = new TreeMap<>();
         if (line.isPresent() && !about.isEmpty()) {
-            fanOut.runOnEach(about, target -> check(when, line.get(), target))
+            run.nodes(about)
+                    .ask(target -> check(when, line.get(), target))
                     .forEach((target, answer) -> answer.ifPresent(failed -> refused.put(target, failed)));
         }
         return refused;

@@ -7,7 +7,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.plan.CommandSpec;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
@@ -34,19 +34,18 @@ final class CommandInputParser {
      * @param values the values of the placeholders, by name
      * @throws StepRefusedException if an input is missing or invalid; nothing is sent then
      */
-    static ParsedCommand read(StepContext context, CommandSpec spec, RunScope scope, Map<String, List<String>> values) {
-        requireOneOf(context.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
+    static ParsedCommand read(Run run, CommandSpec spec, RunScope scope, Map<String, List<String>> values) {
+        requireOneOf(run.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
         boolean isChange = spec.kind() == StepKind.change;
         List<Target> targets = targets(spec.nodes(), scope);
         String line = line(spec.command());
-        Duration timeout = parseTimeout(context.inputs().getOrDefault("within", "PT1M"), isChange);
-        Set<Integer> exitCodes = exitCodes(context.inputs().getOrDefault("exitCodes", "0"));
-        boolean raises = requireOneOf(context.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note")
+        Duration timeout = parseTimeout(run.inputs().getOrDefault("within", "PT1M"), isChange);
+        Set<Integer> exitCodes = exitCodes(run.inputs().getOrDefault("exitCodes", "0"));
+        boolean raises = requireOneOf(run.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note")
                 .equals("raise");
         CommandPace pace = pace(spec, scope);
-        String how =
-                matching("answer", context.inputs().getOrDefault("answer", AnswerFormat.TEXT), AnswerFormat.PATTERN);
-        Optional<String> keepAs = unlessBlank(context.inputs().get("keepAs")).map(String::strip);
+        String how = matching("answer", run.inputs().getOrDefault("answer", AnswerFormat.TEXT), AnswerFormat.PATTERN);
+        Optional<String> keepAs = unlessBlank(run.inputs().get("keepAs")).map(String::strip);
         ExpectedResult expected = new ExpectedResult(exitCodes, raises, new AnswerFormat(how), keepAs);
         Map<String, String> hooks = new HashMap<>();
         if (RebootSettings.isHook(line)) {

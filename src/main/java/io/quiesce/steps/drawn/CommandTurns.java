@@ -11,15 +11,14 @@ import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.drawn.CommandChecks.FailedCheck;
-import io.quiesce.steps.support.Absence;
+import io.quiesce.steps.support.CommandMemos;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.CommandProgress;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,16 +40,10 @@ final class CommandTurns {
     private static final String LEFT_ALONE = "The command was not sent to these nodes, nor to any remaining node.";
     private static final String NOT_SENT_TO_OTHERS = " It was not sent to the remaining nodes.";
 
-    private final RunValues values;
     private final CommandRetries retries;
-    private final DrawnChanges changes;
-    private final Participants participants;
 
-    CommandTurns(RunValues values, CommandRetries retries, DrawnChanges changes, Participants participants) {
-        this.changes = changes;
-        this.values = values;
+    CommandTurns(CommandRetries retries) {
         this.retries = retries;
-        this.participants = participants;
     }
 
     /**
@@ -75,11 +68,11 @@ final class CommandTurns {
         }
     }
 
-    Round next(StepContext context, ParsedCommand order, RunScripts scripts) {
-        CurrentTurn turn = new CurrentTurn(context.with(scripts.runner()), order, scripts);
+    Round next(Run run, ParsedCommand order, RunScripts scripts) {
+        CurrentTurn turn = new CurrentTurn(run.with(scripts.runner()), order, scripts);
         Round round = turn.take();
         if (order.isChange() && round.again().isEmpty()) {
-            retries.ended(context, order, turn.progress, round.failure());
+            retries.ended(run, order, turn.progress, round.failure());
         }
         return round;
     }
@@ -87,22 +80,22 @@ final class CommandTurns {
     /** One round of work on the nodes whose turn it is. */
     private final class CurrentTurn {
 
-        private final StepContext context;
+        private final Run run;
         private final ParsedCommand order;
         private final RunScripts scripts;
         private final CommandChecks checks;
         private CommandProgress progress;
 
-        CurrentTurn(StepContext context, ParsedCommand order, RunScripts scripts) {
+        CurrentTurn(Run run, ParsedCommand order, RunScripts scripts) {
             this.scripts = scripts;
-            this.context = context;
-            Set<String> lost = participants.forRun(context.runId()).absentFor(Absence.LOST);
+            this.run = run;
+            Set<String> lost = run.participants().absentFor(Absence.LOST);
             this.order = order.withoutSkipped(lost);
             List<String> remaining = names(this.order.targets());
-            this.checks = new CommandChecks(this.order, scripts, context.fanOut());
+            this.checks = new CommandChecks(this.order, scripts, run);
             // look up the progress with the lost nodes included: they are part of its key, and without it a retry would
             // repeat the command where it has finished
-            CommandProgress stored = retries.progress(context, order, checks);
+            CommandProgress stored = retries.progress(run, order, checks);
             this.progress = stored.withBegun(stored.begun().stream()
                     .filter(node -> !lost.contains(node) || remaining.contains(node))
                     .toList());
@@ -118,7 +111,7 @@ final class CommandTurns {
             List<Target> open = pace.isAny() && !known.isEmpty() ? List.of() : without(turn, names(known.keySet()));
             Map<Target, FailedCheck> refused = checks.before(without(open, progress.begun()));
             List<Target> allowed = without(open, names(refused.keySet()));
-            Duration waited = Duration.between(progress.since(), context.now());
+            Duration waited = Duration.between(progress.since(), run.now());
             boolean maySend = refused.isEmpty() || (pace.isAny() && !allowed.isEmpty());
             return maySend ? sendAndJudge(allowed, known, waited) : heldBack(refused, waited);
         }
@@ -132,7 +125,7 @@ final class CommandTurns {
             List<Target> unfinished = without(turn, progress.exited().keySet());
             onEachNode(
                             without(unfinished, progress.begun()),
-                            target -> retries.earlierResult(context, order, progress, target))
+                            target -> retries.earlierResult(run, order, progress, target))
                     .forEach((target, earlier) -> earlier.ifPresent(result -> known.put(target, result)));
             saveExits(known);
             Exited asExpected = new Exited(Collections.min(order.expected().exitCodes()), Output.EMPTY, Output.EMPTY);
@@ -149,7 +142,7 @@ final class CommandTurns {
 
         private void saveProgress(CommandProgress changed) {
             if (!changed.equals(progress)) {
-                values.save(context, changed);
+                CommandMemos.save(run, changed);
                 progress = changed;
             }
         }
@@ -216,7 +209,7 @@ final class CommandTurns {
             }
             FailureReason reason = unclear.isEmpty() ? UNREADABLE_ANSWER : CHECK_AFTER_FAILED;
             good.keySet().removeAll(unclear.keySet());
-            changes.succeeded(context, order, good.keySet());
+            DrawnChanges.succeeded(run, order, good.keySet());
             Map<String, List<String>> answers = answers(good, unclear);
             if (order.expected().raises() && !unclear.isEmpty()) {
                 return failed(results.keySet(), order.failureOn(reason, unclear));
@@ -235,13 +228,13 @@ final class CommandTurns {
         }
 
         private void note(String what, Map<Target, String> why) {
-            why.forEach((target, text) -> context.note(
+            why.forEach((target, text) -> run.note(
                     "%s: '%s' %s, and the run continues: %s".formatted(target.node(), order.line(), what, text)));
         }
 
         /** Ends the turn of these nodes and moves on to the next turn, if there is one. */
         private Round endTurn(Collection<Target> nodes, Map<String, List<String>> answers) {
-            CommandProgress after = progress.ended(context.now(), names(nodes), answers);
+            CommandProgress after = progress.ended(run.now(), names(nodes), answers);
             if (order.pace().turn(order.targets(), after).isEmpty()) {
                 return Round.finished(after);
             }
@@ -259,7 +252,7 @@ final class CommandTurns {
         private Map<Target, CommandResult> send(List<Target> targets, Duration waited) {
             return order.isChange()
                     ? sendChange(targets, waited)
-                    : onEachNode(targets, target -> context.runner().run(target, order.command(target, waited)));
+                    : onEachNode(targets, target -> run.runner().run(target, order.command(target, waited)));
         }
 
         /** Records a change as begun before sending it, because the engine may be killed at any moment. */
@@ -267,10 +260,10 @@ final class CommandTurns {
             List<String> earlier = progress.begun();
             List<String> begun = new ArrayList<>(earlier);
             begun.addAll(names(without(targets, earlier)));
-            changes.beforeSending(context, order, without(targets, earlier));
+            DrawnChanges.beforeSending(run, order, without(targets, earlier));
             saveProgress(progress.withBegun(begun));
             Map<Target, CommandResult> results =
-                    onEachNode(targets, target -> retries.send(context, order, target, waited));
+                    onEachNode(targets, target -> retries.send(run, order, target, waited));
             // an unsent poll counts as a lost connection, because the change itself was sent in an earlier round
             results.replaceAll(
                     (target, result) -> earlier.contains(target.node()) && result instanceof NotStarted silent
@@ -287,12 +280,12 @@ final class CommandTurns {
         }
 
         private <T> Map<Target, T> onEachNode(List<Target> targets, Function<Target, T> work) {
-            return targets.isEmpty() ? new LinkedHashMap<>() : context.fanOut().runOnEach(targets, work);
+            return run.nodes(targets).ifAny().ask(work);
         }
     }
 
     private static List<String> names(Collection<Target> targets) {
-        return targets.stream().map(Target::node).toList();
+        return Target.names(targets);
     }
 
     private static List<Target> without(List<Target> targets, Collection<String> nodes) {

@@ -8,10 +8,8 @@ import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.run.step.ChangeProperties;
-import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.RunPart;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,36 +17,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 
 /**
  * Opens and closes the open changes that a task declares in its properties {@code leaves} and {@code clears}. A command
  * with {@code atOnce=any} counts for the nodes that the run was started for, or else for the whole cluster.
- * Thread-safe.
+ *
  */
-@Component
 final class DrawnChanges {
 
     private static final String WHOLE_CLUSTER = "";
 
-    private final OpenChanges changes;
-    private final Participants participants;
+    private DrawnChanges() {}
 
-    DrawnChanges(OpenChanges changes, Participants participants) {
-        this.changes = changes;
-        this.participants = participants;
-    }
-
-    void beforeSending(StepContext context, ParsedCommand order, Collection<Target> targets) {
-        for (String phrase : ChangeProperties.leaves(context)) {
-            for (String node : subjects(context, order, targets)) {
+    static void beforeSending(Run run, ParsedCommand order, Collection<Target> targets) {
+        for (String phrase : ChangeProperties.leaves(run)) {
+            for (String node : subjects(run, order, targets)) {
                 OpenChange change = OpenChange.of(node, OpenChange.DRAWN, phrase, phrase);
                 // without reboot.after, nothing could ever close the change of reboot.before
                 if (!order.line().equals(RebootSettings.BEFORE_HOOK)
-                        || context.cluster().rebootOf(node).after().isPresent()) {
-                    changes.open(
-                            context,
-                            ChangeProperties.repairedBy(context)
+                        || run.cluster().rebootOf(node).after().isPresent()) {
+                    run.openChanges()
+                            .open(ChangeProperties.repairedBy(run)
                                     .map(runbook ->
                                             change.repairedBy(new Remedy(runbook, node.isEmpty() ? null : node)))
                                     .orElse(change));
@@ -58,30 +47,30 @@ final class DrawnChanges {
     }
 
     /** Returns the nodes that have one of the open changes listed in the step's {@code clears} property. */
-    Set<String> nodesToClear(StepContext context) {
-        List<String> phrases = ChangeProperties.clears(context);
-        return changes.findByCluster(context.lock().cluster()).stream()
+    static Set<String> nodesToClear(Run run) {
+        List<String> phrases = ChangeProperties.clears(run);
+        return run.openChanges().all().stream()
                 .filter(change -> change.is(OpenChange.DRAWN) && phrases.contains(change.phrase()))
                 .map(OpenChange::node)
                 .collect(Collectors.toSet());
     }
 
     /** Returns the nodes that a wait does not ask because of its property {@code onlyWhereLeft}. */
-    List<String> nodesToPassOver(StepContext context) {
-        List<String> phrases = ChangeProperties.onlyWhereLeft(context);
+    static List<String> nodesToPassOver(Run run) {
+        List<String> phrases = ChangeProperties.onlyWhereLeft(run);
         if (phrases.isEmpty()) {
             return List.of();
         }
-        List<String> nodes = new ArrayList<>(context.cluster().nodeNames());
-        changes.findOpenSince(context.lock().cluster(), context.lock().takenAt()).stream()
+        List<String> nodes = new ArrayList<>(run.cluster().nodeNames());
+        run.openChanges().openDuringRun().stream()
                 .filter(change -> change.is(OpenChange.DRAWN) && phrases.contains(change.phrase()))
                 .forEach(change -> nodes.remove(change.node()));
         return nodes;
     }
 
     /** @param targets the nodes where the command has ended as expected, and passed its check */
-    void succeeded(StepContext context, ParsedCommand order, Collection<Target> targets) {
-        clear(context, node -> subjects(context, order, targets).contains(node));
+    static void succeeded(Run run, ParsedCommand order, Collection<Target> targets) {
+        clear(run, node -> subjects(run, order, targets).contains(node));
     }
 
     /**
@@ -90,42 +79,38 @@ final class DrawnChanges {
      *
      * @param ofEachNode whether each result has its node as its subject
      */
-    public void checked(StepContext context, Collection<CheckResult> results, boolean ofEachNode) {
+    public static void checked(Run run, Collection<CheckResult> results, boolean ofEachNode) {
         List<String> good = results.stream()
                 .filter(result -> result.status() == CheckStatus.OK)
                 .map(CheckResult::subject)
                 .toList();
         if (ofEachNode) {
-            clear(context, good::contains);
+            clear(run, good::contains);
         } else if (!good.isEmpty()) {
-            clear(
-                    context,
-                    node -> nodesOfRun(context).map(own -> own.contains(node)).orElse(true));
+            clear(run, node -> nodesOfRun(run).map(own -> own.contains(node)).orElse(true));
         }
     }
 
-    private void clear(StepContext context, Predicate<String> isSeen) {
-        List<String> phrases = ChangeProperties.clears(context);
+    private static void clear(Run run, Predicate<String> isSeen) {
+        List<String> phrases = ChangeProperties.clears(run);
         if (!phrases.isEmpty()) {
             // a script succeeds without touching skipped nodes, so their changes stay open
-            Set<String> leftAlone = participants.forRun(context.runId()).exemptFrom(RunPart.COMMANDS);
-            changes.closeIf(
-                    context,
-                    change -> change.is(OpenChange.DRAWN)
+            Set<String> leftAlone = run.participants().exemptFrom(RunPart.COMMANDS);
+            run.openChanges()
+                    .closeIf(change -> change.is(OpenChange.DRAWN)
                             && phrases.contains(change.phrase())
                             && !leftAlone.contains(change.node())
                             && isSeen.test(change.node()));
         }
     }
 
-    private static List<String> subjects(StepContext context, ParsedCommand order, Collection<Target> targets) {
+    private static List<String> subjects(Run run, ParsedCommand order, Collection<Target> targets) {
         return order.pace().isAny() && !targets.isEmpty()
-                ? nodesOfRun(context).orElse(List.of(WHOLE_CLUSTER))
-                : targets.stream().map(Target::node).toList();
+                ? nodesOfRun(run).orElse(List.of(WHOLE_CLUSTER))
+                : Target.names(targets);
     }
 
-    private static Optional<List<String>> nodesOfRun(StepContext context) {
-        return Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
-                .map(NodeSelector::namesIn);
+    private static Optional<List<String>> nodesOfRun(Run run) {
+        return Optional.ofNullable(run.lock().settings().get(NodeSelector.NODE)).map(NodeSelector::namesIn);
     }
 }

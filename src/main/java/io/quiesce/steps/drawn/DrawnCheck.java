@@ -8,14 +8,11 @@ import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.run.execution.SentSteps;
-import io.quiesce.run.lock.Battery;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
-import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.runbooks.rules.model.DrawnAction;
@@ -36,86 +33,73 @@ import org.springframework.stereotype.Component;
 final class DrawnCheck implements RepeatedChecks {
 
     private final CheckRunner runner;
-    private final CheckResults results;
-    private final Plans plans;
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
     private final ReadOnlyRuns readOnly;
-    private final DrawnChanges changes;
-    private final Battery battery;
     private final PassingWait passingWait;
     private final RunWarnings warnings;
 
     DrawnCheck(
             CheckRunner runner,
-            CheckResults results,
-            Plans plans,
             DeployedDiagram diagrams,
             SentSteps steps,
             ReadOnlyRuns readOnly,
-            DrawnChanges changes,
-            Battery battery,
             PassingWait passingWait,
             RunWarnings warnings) {
-        this.changes = changes;
         this.runner = runner;
-        this.results = results;
-        this.plans = plans;
         this.diagrams = diagrams;
         this.steps = steps;
         this.readOnly = readOnly;
-        this.battery = battery;
         this.passingWait = passingWait;
         this.warnings = warnings;
     }
 
-    Outcome run(StepContext context) {
-        String runId = context.runId();
-        Outline runbook = diagrams.readForRun(runId).runbook().outline();
-        List<String> path = steps.pathOf(context.workId());
+    Outcome run(Run run) {
+        Outline runbook = diagrams.readForRun(run.id()).runbook().outline();
+        List<String> path = steps.pathOf(run.workId());
         Optional<DrawnAction> action = runbook.actions().stream()
                 .filter(one -> one.path().equals(path))
                 .findFirst();
         String id = String.join("/", path);
-        String name = action.map(DrawnAction::name).orElse(context.step());
+        String name = action.map(DrawnAction::name).orElse(run.step());
         Supplier<RecordedCheck> check = () -> {
-            RecordedCheck made = runner.run(context, id, name, CheckInputs.read(context));
-            changes.checked(context, made.results(), made.order().asksEvery());
+            RecordedCheck made = runner.run(run, id, name, CheckInputs.read(run));
+            DrawnChanges.checked(run, made.results(), made.order().asksEvery());
             return made;
         };
 
-        if (readOnly.hasKind(runId, ReadOnlyRun.Kind.STATUS)) {
-            results.save(runId, orUnknown(context, id, name, check).asState());
+        if (readOnly.hasKind(run.id(), ReadOnlyRun.Kind.STATUS)) {
+            run.memory().checks().save(orUnknown(run, id, name, check).asState());
             return Outcome.done();
         }
-        Optional<List<RecordedCheck>> approved = plans.find(runId)
+        Optional<List<RecordedCheck>> approved = run.findPlan()
                 .filter(plan -> plan.approvedBy() != null)
                 .map(plan -> plan.document().checks());
         boolean precedesApproval =
                 action.filter(one -> one.stage() != DrawnAction.Stage.LATER).isPresent();
         if (approved.isEmpty() && runbook.hasPreflight() && precedesApproval) {
-            RecordedCheck made = orUnknown(context, id, name, check);
-            results.save(runId, made);
-            return passingWait.await(context, List.of(made)).orElseGet(Outcome::done);
+            RecordedCheck made = orUnknown(run, id, name, check);
+            run.memory().checks().save(made);
+            return passingWait.await(run, List.of(made)).orElseGet(Outcome::done);
         }
         try {
-            RecordedCheck now = withoutNotesOnBattery(context, check.get());
-            List<RecordedCheck> accepted = accepted(context, now, approved.orElse(List.of()));
-            return warnings.find(context).mayPass(now, now.sameAmong(accepted)) && passingWait.mayWait(context)
-                    ? CheckGate.again(context.waited())
-                    : CheckGate.judge(now, accepted, context.waited());
+            RecordedCheck now = withoutNotesOnBattery(run, check.get());
+            List<RecordedCheck> accepted = accepted(run, now, approved.orElse(List.of()));
+            return warnings.find(run).mayPass(now, now.sameAmong(accepted)) && passingWait.mayWait(run)
+                    ? CheckGate.again(run.waited())
+                    : CheckGate.judge(now, accepted, run.waited());
         } catch (CheckNotSentException refused) {
             return Outcome.failed(
                     Failure.of(INVALID_INPUT, name, refused.sentence()).withSkipMeaning(CheckGate.SKIPPING));
         }
     }
 
-    private RecordedCheck withoutNotesOnBattery(StepContext context, RecordedCheck check) {
+    private RecordedCheck withoutNotesOnBattery(Run run, RecordedCheck check) {
         List<CheckResult> counting = check.results().stream()
                 .filter(result ->
                         check.finding(result).map(Finding::countsOnBattery).orElse(true))
                 .toList();
-        return counting.size() < check.results().size() && battery.isBatteryShutdown(context.runId())
+        return counting.size() < check.results().size() && run.power().isBatteryShutdown()
                 ? check.withResults(counting)
                 : check;
     }
@@ -125,37 +109,36 @@ final class DrawnCheck implements RepeatedChecks {
      * shutdown also accepts the new warnings of these checks, unless they are about data. The policy would have accepted
      * them if they had come before the plan was made.
      */
-    private List<RecordedCheck> accepted(StepContext context, RecordedCheck now, List<RecordedCheck> approved) {
+    private List<RecordedCheck> accepted(Run run, RecordedCheck now, List<RecordedCheck> approved) {
         if (now.obstacles(approved).isEmpty()
-                || !battery.hasGoOnPolicy(context.runId())
+                || !run.power().hasGoOnPolicy()
                 || approved.stream().noneMatch(now::isSameCheck)
                 || !now.obstacles(List.of(now)).isEmpty()
-                || now.runsAnyOf(warnings.find(context).dataChecks())) {
+                || now.runsAnyOf(warnings.find(run).dataChecks())) {
             return approved;
         }
-        context.note(Finding.abridged("Accepted, as was approved in advance: "
+        run.note(Finding.abridged("Accepted, as was approved in advance: "
                 + Finding.sentences(now.findings(), now.findings().size())));
         return List.of(now);
     }
 
     @Override
-    public void repeat(StepContext context) {
-        for (RecordedCheck old : results.findChecks(context.runId())) {
+    public void repeat(Run run) {
+        for (RecordedCheck old : run.memory().checks().all()) {
             if (!old.order().command().isEmpty()) {
-                Supplier<RecordedCheck> check = () -> runner.run(context, old.id(), old.name(), old.order());
-                results.save(context.runId(), orUnknown(context, old.id(), old.name(), check));
+                Supplier<RecordedCheck> check = () -> runner.run(run, old.id(), old.name(), old.order());
+                run.memory().checks().save(orUnknown(run, old.id(), old.name(), check));
             }
         }
     }
 
     /** A check that cannot even be sent blocks the plan, whatever its inputs say. */
-    private static RecordedCheck orUnknown(StepContext context, String id, String name, Supplier<RecordedCheck> check) {
+    private static RecordedCheck orUnknown(Run run, String id, String name, Supplier<RecordedCheck> check) {
         try {
             return check.get();
         } catch (CheckNotSentException refused) {
-            CheckResult result =
-                    CheckResult.of(name, context.lock().cluster(), CheckStatus.UNKNOWN, refused.sentence());
-            return new RecordedCheck(id, name, CheckDefinition.WITHOUT_COMMAND, "", context.now(), List.of(result));
+            CheckResult result = CheckResult.of(name, run.clusterName(), CheckStatus.UNKNOWN, refused.sentence());
+            return new RecordedCheck(id, name, CheckDefinition.WITHOUT_COMMAND, "", run.now(), List.of(result));
         }
     }
 }

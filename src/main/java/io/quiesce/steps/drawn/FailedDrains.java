@@ -1,11 +1,11 @@
 package io.quiesce.steps.drawn;
 
 import io.quiesce.run.execution.SentSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.lock.Memo;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.DrawnDisruption;
-import io.quiesce.steps.support.RunValues;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -17,44 +17,41 @@ import org.springframework.stereotype.Component;
 @Component
 final class FailedDrains {
 
-    /** A key in {@link RunValues}. Its space keeps it apart from placeholder names. */
-    private static final String KEY = "failed drain";
+    private static final Memo<List<String>> DEFERRED = Memo.ofNames("failed drain");
 
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
-    private final RunValues values;
 
-    FailedDrains(DeployedDiagram diagrams, SentSteps steps, RunValues values) {
+    FailedDrains(DeployedDiagram diagrams, SentSteps steps) {
         this.diagrams = diagrams;
         this.steps = steps;
-        this.values = values;
     }
 
     /**
      * Defers the failure if the next step is always a patch or reboot. Otherwise returns false, and the wait must ask a
      * person itself, because other steps may depend on it.
      */
-    boolean deferToReboot(StepContext context) {
-        List<String> path = steps.pathOf(context.workId());
+    boolean deferToReboot(Run run) {
+        List<String> path = steps.pathOf(run.workId());
         boolean isPassedOn = DrawnDisruption.leadsToReboot(
-                path, diagrams.readForRun(context.runId()).actions());
+                path, diagrams.readForRun(run.id()).actions());
         if (isPassedOn) {
-            values.save(context.runId(), KEY, path);
+            run.memory().set(DEFERRED, path);
         }
         return isPassedOn;
     }
 
     /** Returns the deferred wait, unless it has finished since. */
-    Optional<DrawnAction> find(String runId) {
-        List<String> path = values.find(runId, KEY);
+    Optional<DrawnAction> find(Run run) {
+        List<String> path = run.memory().get(DEFERRED);
         return path.isEmpty()
                 ? Optional.empty()
-                : diagrams.readForRun(runId).actions().stream()
+                : diagrams.readForRun(run.id()).actions().stream()
                         .filter(action -> action.path().equals(path))
                         .findFirst();
     }
 
-    void close(String runId) {
-        values.save(runId, KEY, List.of());
+    void close(Run run) {
+        run.memory().set(DEFERRED, List.of());
     }
 }

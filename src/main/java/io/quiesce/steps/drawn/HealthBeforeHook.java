@@ -8,7 +8,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.ChangeProperties;
 import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.support.StepFailureReason;
@@ -28,21 +28,19 @@ final class HealthBeforeHook implements HookGate {
     private static final String SKIPPING = "The hook reboot.after is not run, so its nodes stay out of service.";
 
     private final CheckRunner runner;
-    private final OpenChanges changes;
     private final Plans plans;
     private final DeployedDiagram diagrams;
 
-    HealthBeforeHook(CheckRunner runner, OpenChanges changes, Plans plans, DeployedDiagram diagrams) {
+    HealthBeforeHook(CheckRunner runner, Plans plans, DeployedDiagram diagrams) {
         this.runner = runner;
-        this.changes = changes;
         this.plans = plans;
         this.diagrams = diagrams;
     }
 
     @Override
-    public Optional<Outcome> check(StepContext context, List<Target> targets) {
-        List<String> nodes = targets.stream().map(Target::node).toList();
-        List<RecordedCheck> approved = drawsItsOwn(context.runId()) ? List.of() : checksOfReboots(context, nodes);
+    public Optional<Outcome> check(Run run, List<Target> targets) {
+        List<String> nodes = Target.names(targets);
+        List<RecordedCheck> approved = drawsItsOwn(run) ? List.of() : checksOfReboots(run, nodes);
         if (approved.isEmpty()) {
             return Optional.empty();
         }
@@ -54,27 +52,25 @@ final class HealthBeforeHook implements HookGate {
                 TIMEOUT,
                 latest.order().unknownWarns(),
                 latest.order().worst());
-        RecordedCheck now = runner.run(context, latest.id(), latest.name(), order);
-        Outcome outcome =
-                CheckGate.judge(now, approved, context.waited(), StepFailureReason.CHECK_BEFORE_FAILED, SKIPPING);
+        RecordedCheck now = runner.run(run, latest.id(), latest.name(), order);
+        Outcome outcome = CheckGate.judge(now, approved, run.waited(), StepFailureReason.CHECK_BEFORE_FAILED, SKIPPING);
         return outcome instanceof Outcome.Done ? Optional.empty() : Optional.of(outcome);
     }
 
     /** Whether the run's diagram has its own health check. It is not repeated, as two people may have skipped it. */
-    private boolean drawsItsOwn(String runId) {
-        return diagrams.readForRun(runId).actions().stream()
+    private boolean drawsItsOwn(Run run) {
+        return diagrams.readForRun(run.id()).actions().stream()
                 .anyMatch(action -> action.stage() == DrawnAction.Stage.LATER
                         && action.spec().command().equals(RebootSettings.HEALTH_CHECK));
     }
 
-    private List<RecordedCheck> checksOfReboots(StepContext context, List<String> nodes) {
-        return changes.entries(context.lock().cluster()).stream()
+    private List<RecordedCheck> checksOfReboots(Run run, List<String> nodes) {
+        return run.openChanges().entries().stream()
                 .filter(entry -> nodes.contains(entry.change().node())
-                        && ChangeProperties.clears(context)
-                                .contains(entry.change().phrase()))
+                        && ChangeProperties.clears(run).contains(entry.change().phrase()))
                 .map(OpenChanges.Entry::runId)
                 .distinct()
-                .filter(runId -> !runId.equals(context.runId()))
+                .filter(runId -> !runId.equals(run.id()))
                 .flatMap(runId -> plans.find(runId).stream())
                 .flatMap(plan -> plan.document().checks().stream())
                 .filter(check -> check.order().command().equals(RebootSettings.HEALTH_CHECK))

@@ -2,7 +2,7 @@ package io.quiesce.steps.drawn;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,5 +10,5 @@ import java.util.Optional;
 interface HookGate {
 
     /** Returns empty if the hook may be sent. Otherwise returns another round for a while, and then a failure. */
-    Optional<Outcome> check(StepContext context, List<Target> nodes);
+    Optional<Outcome> check(Run run, List<Target> nodes);
 }

@@ -3,11 +3,10 @@ package io.quiesce.steps.drawn;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAction;
@@ -33,23 +32,13 @@ public final class RepeatedWaits {
 
     private final SampleCommand sampler;
     private final DeployedDiagram diagrams;
-    private final Decisions decisions;
     private final SentSteps steps;
-    private final Waits waits;
     private final FailedDrains failedDrains;
 
-    RepeatedWaits(
-            SampleCommand sampler,
-            DeployedDiagram diagrams,
-            Decisions decisions,
-            SentSteps steps,
-            Waits waits,
-            FailedDrains failedDrains) {
+    RepeatedWaits(SampleCommand sampler, DeployedDiagram diagrams, SentSteps steps, FailedDrains failedDrains) {
         this.sampler = sampler;
         this.diagrams = diagrams;
-        this.decisions = decisions;
         this.steps = steps;
-        this.waits = waits;
         this.failedDrains = failedDrains;
     }
 
@@ -58,39 +47,37 @@ public final class RepeatedWaits {
      *
      * @param going the nodes that got the change again. A failure is about all of them, whichever node has answered
      */
-    public Outcome await(StepContext context, DrawnAction change, List<String> going) {
+    public Outcome await(Run run, DrawnAction change, List<String> going) {
         return await(
-                context,
-                DrawnDisruption.waitsAfter(
-                        change, diagrams.readForRun(context.runId()).actions()),
+                run,
+                DrawnDisruption.waitsAfter(change, diagrams.readForRun(run.id()).actions()),
                 going);
     }
 
     /** Returns empty unless one of the {@link FailedDrains} stands in the way of these nodes' patch or reboot. */
-    public Optional<Outcome> awaitFailedDrain(StepContext context, List<String> going) {
+    public Optional<Outcome> awaitFailedDrain(Run run, List<String> going) {
         if (going.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Outcome> outcome =
-                failedDrains.find(context.runId()).map(wait -> await(context, List.of(wait), going));
+        Optional<Outcome> outcome = failedDrains.find(run).map(wait -> await(run, List.of(wait), going));
         if (outcome.filter(Outcome.Done.class::isInstance).isPresent()) {
-            failedDrains.close(context.runId());
+            failedDrains.close(run);
             return Optional.empty();
         }
         return outcome;
     }
 
-    private Outcome await(StepContext context, List<DrawnAction> drawn, List<String> going) {
-        List<String> passedOver = new ArrayList<>(RunScope.of(context).selectedNodes(context.input("nodes")));
+    private Outcome await(Run run, List<DrawnAction> drawn, List<String> going) {
+        List<String> passedOver = new ArrayList<>(RunScope.of(run).selectedNodes(run.input("nodes")));
         passedOver.removeAll(going);
         Outcome outcome = drawn.stream()
-                .filter(wait -> !wasOverridden(context.runId(), wait))
-                .map(wait -> poll(context, wait, passedOver))
+                .filter(wait -> !wasOverridden(run, wait))
+                .map(wait -> poll(run, wait, passedOver))
                 .filter(polled -> !(polled instanceof Outcome.Done))
                 .findFirst()
                 .orElseGet(Outcome::done);
         if (!(outcome instanceof Outcome.Again)) {
-            waits.end(context, WAIT);
+            Waits.end(run, WAIT);
         }
         return outcome instanceof Outcome.Failed failed
                 ? new Outcome.Failed(
@@ -99,23 +86,23 @@ public final class RepeatedWaits {
     }
 
     /** Whether two people have decided to continue past this wait. That covers its repetitions too. */
-    private boolean wasOverridden(String runId, DrawnAction wait) {
+    private boolean wasOverridden(Run run, DrawnAction wait) {
         List<String> calls = wait.path().subList(0, wait.path().size() - 1);
-        return decisions.findByRun(runId).stream()
+        return run.decisions().all().stream()
                 .filter(decision -> decision.isConfirmed(Decision.PROCEED) || decision.isConfirmed(Decision.SKIP))
-                .anyMatch(
-                        decision -> steps.callsToTask(runId, decision.taskId()).equals(calls));
+                .anyMatch(decision ->
+                        steps.callsToTask(run.id(), decision.taskId()).equals(calls));
     }
 
-    private Outcome poll(StepContext context, DrawnAction wait, List<String> passedOver) {
+    private Outcome poll(Run run, DrawnAction wait, List<String> passedOver) {
         try {
             return sampler.sample(
-                    context.with(wait.inputs()),
+                    run.with(wait.inputs()),
                     passedOver,
                     (unit, left, rows, sentence, isHopeless) -> left == 0
                             ? Outcome.done()
                             : unfinished(
-                                    context,
+                                    run,
                                     wait,
                                     sentence.isEmpty()
                                             ? "Left: %d %s.".formatted(left, Naming.unit(left, unit))
@@ -126,19 +113,19 @@ public final class RepeatedWaits {
         }
     }
 
-    private Outcome unfinished(StepContext context, DrawnAction wait, String sentence, boolean isHopeless) {
+    private Outcome unfinished(Run run, DrawnAction wait, String sentence, boolean isHopeless) {
         if (isHopeless) {
             return Outcome.failed(Failure.of(StepFailureReason.DRAIN_FAILED, wait.name(), sentence));
         }
-        Duration limit = Waits.limit(context);
-        if (context.waited().compareTo(limit) >= 0) {
+        Duration limit = Waits.limit(run);
+        if (run.waited().compareTo(limit) >= 0) {
             return Outcome.failed(Failure.of(
                     StepFailureReason.TIMED_OUT,
                     wait.name(),
                     "Before the reboot, the wait has not ended within %s. %s"
                             .formatted(Durations.text(limit), sentence)));
         }
-        waits.show(context, WAIT, List.of(sentence.replaceFirst("\\.$", "")));
-        return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+        Waits.show(run, WAIT, List.of(sentence.replaceFirst("\\.$", "")));
+        return Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));
     }
 }

@@ -7,8 +7,8 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
 import org.springframework.stereotype.Component;
@@ -151,7 +151,7 @@ public final class RunCommand implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        return command.run(context, SharedSteps.RUN_COMMAND, name -> name);
+    public Outcome run(Run run) {
+        return command.run(run, SharedSteps.RUN_COMMAND, name -> name);
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.steps.drawn;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
@@ -10,10 +11,10 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Script;
 import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.lock.Memo;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.ScriptText;
-import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,36 +29,32 @@ import org.jspecify.annotations.Nullable;
 /** Sends the commands of a diagram in one round of a step, whether they name a script or not. Thread-safe. */
 public final class RunScripts {
 
+    /** The node that answered a script after others had not, and is asked first from then on. */
+    private static final Memo<String> LAST_TO_ANSWER = new Memo<>("lastToAnswer", new TypeReference<>() {}, "");
+
     /** With this exit code a script says "not here, and I changed nothing". It is EX_UNAVAILABLE of sysexits.h. */
     static final int NOT_HERE = 69;
 
     private static final int MAX_TIMEOUTS = 2;
 
-    private final StepContext context;
+    private final Run run;
     private final ScriptFiles scripts;
     private final Supplier<Map<String, String>> environment;
-    private final RunValues values;
     private final String stepName;
 
     /** Read from the database when the first script needs it. */
     private @Nullable Map<String, String> shared;
 
-    RunScripts(
-            StepContext context,
-            ScriptFiles scripts,
-            Supplier<Map<String, String>> environment,
-            RunValues values,
-            String stepName) {
-        this.context = context;
+    RunScripts(Run run, ScriptFiles scripts, Supplier<Map<String, String>> environment, String stepName) {
+        this.run = run;
         this.scripts = scripts;
         this.environment = environment;
-        this.values = values;
         this.stepName = stepName;
     }
 
     /** Returns a runner that attaches the script to each command that begins with a script's name. */
     public CommandRunner runner() {
-        return context.runner().sendingThrough(this::runWithScript);
+        return run.runner().sendingThrough(this::runWithScript);
     }
 
     /**
@@ -70,7 +67,7 @@ public final class RunScripts {
     public Map<Target, CommandResult> firstAnswer(
             String line, List<Target> nodes, Function<Target, CommandResult> ask, Predicate<CommandResult> isAnswer) {
         boolean isScript = scripts.calledBy(line).isPresent();
-        String preferred = isScript ? values.lastToAnswer(context.runId()) : "";
+        String preferred = isScript ? run.memory().get(LAST_TO_ANSWER) : "";
         List<Target> inOrder = nodes.stream()
                 .sorted(Comparator.comparing(node -> !node.node().equals(preferred)))
                 .toList();
@@ -79,7 +76,7 @@ public final class RunScripts {
             CommandResult result = unlessDeclined(line, ask.apply(node));
             if (!isDeclined(result) && isAnswer.test(result)) {
                 if (isScript && !results.isEmpty()) {
-                    values.saveLastToAnswer(context.runId(), node.node());
+                    run.memory().set(LAST_TO_ANSWER, node.node());
                 }
                 return Map.of(node, result);
             }
@@ -122,7 +119,7 @@ public final class RunScripts {
                 .map(script -> withTimeoutOf(script, command.withScript(call(script, target))))
                 .orElse(command);
         boolean isUndescribed = whole.purpose().text().isEmpty();
-        return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
+        return run.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
     }
 
     /** Returns the timeout that the script of a line asks for; zero if there is none. */
@@ -136,7 +133,7 @@ public final class RunScripts {
 
     /** A read-only command gets as long as its script asks for, if that is longer. A change is polled, so its step keeps the time. */
     private Command withTimeoutOf(Script script, Command command) {
-        Duration asked = context.runner().probeTimeouts().scale(timeoutOf(script));
+        Duration asked = run.runner().probeTimeouts().scale(timeoutOf(script));
         return !command.kind().isChange() && asked.compareTo(command.deadline()) > 0
                 ? command.withDeadline(asked)
                 : command;

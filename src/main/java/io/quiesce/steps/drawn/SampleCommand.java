@@ -16,24 +16,23 @@ import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.remote.hosts.CheckOutput;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
-import io.quiesce.steps.support.Absence;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.Failures;
-import io.quiesce.steps.support.Participants;
+import io.quiesce.steps.support.Placeholders;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.RunWarnings;
 import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
@@ -136,40 +135,24 @@ final class SampleCommand implements Step {
     private static final String SKIPPING = "The run continues without knowing whether anything is left to wait for.";
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
-    private final ChosenNodes nodes;
-    private final RunValues values;
     private final Drains drains;
     private final DeployedScripts deployed;
-    private final DrawnChanges changes;
     private final FailedDrains failedDrains;
-    private final Participants participants;
     private final RunWarnings warnings;
 
-    SampleCommand(
-            ChosenNodes nodes,
-            RunValues values,
-            Drains drains,
-            DeployedScripts deployed,
-            DrawnChanges changes,
-            FailedDrains failedDrains,
-            Participants participants,
-            RunWarnings warnings) {
-        this.changes = changes;
-        this.nodes = nodes;
-        this.values = values;
+    SampleCommand(Drains drains, DeployedScripts deployed, FailedDrains failedDrains, RunWarnings warnings) {
         this.drains = drains;
         this.deployed = deployed;
         this.failedDrains = failedDrains;
-        this.participants = participants;
         this.warnings = warnings;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        return sample(context, changes.nodesToPassOver(context), (unit, left, rows, sentence, isHopeless) -> {
-            Outcome polled = drains.recordPoll(context, unit, left, rows, sentence, isHopeless);
-            if (isHopeless && failedDrains.deferToReboot(context)) {
-                context.note("The drain has failed, so the reboot is held back. " + sentence);
+    public Outcome run(Run run) {
+        return sample(run, DrawnChanges.nodesToPassOver(run), (unit, left, rows, sentence, isHopeless) -> {
+            Outcome polled = drains.recordPoll(run, unit, left, rows, sentence, isHopeless);
+            if (isHopeless && failedDrains.deferToReboot(run)) {
+                run.note("The drain has failed, so the reboot is held back. " + sentence);
                 return Outcome.done(Map.of("drained", true));
             }
             return polled;
@@ -183,20 +166,18 @@ final class SampleCommand implements Step {
     }
 
     /** @param passedOver nodes that count as skipped */
-    Outcome sample(StepContext context, Collection<String> passedOver, Verdict verdict) {
-        RunScope scope = RunScope.of(context);
-        List<Target> remaining = nodes.select(context, scope);
+    Outcome sample(Run run, Collection<String> passedOver, Verdict verdict) {
+        RunScope scope = RunScope.of(run);
+        List<Target> remaining = ChosenNodes.select(run, scope);
         List<Target> chosen = remaining.isEmpty()
-                ? scope.remainingOrLost(
-                        context.input("nodes"),
-                        participants.forRun(context.runId()).absentFor(Absence.LOST))
+                ? scope.remainingOrLost(run.input("nodes"), run.participants().absentFor(Absence.LOST))
                 : remaining;
-        String line = specOf(context).command();
+        String line = specOf(run).command();
         if (chosen.isEmpty()) {
             throw refusal(line, "All nodes that could answer were left out when the run was started.");
         }
-        Map<String, List<String>> placeholders = values.placeholders(scope);
-        RunScripts scripts = deployed.forStep(context);
+        Map<String, List<String>> placeholders = Placeholders.read(scope, run.memory());
+        RunScripts scripts = deployed.forStep(run);
         Function<Target, CommandResult> ask =
                 target -> scripts.runner().runProbe(target, command(line, target, placeholders));
         CommandInputs.valueFault(line, scope, placeholders).ifPresent(fault -> {
@@ -204,15 +185,15 @@ final class SampleCommand implements Step {
         });
         // a line that cannot be filled in is refused here, and not in the threads that ask the nodes
         chosen.forEach(target -> command(line, target, placeholders));
-        Poll poll = new Poll(context, new CheckOutput(PHASE_NAME, scope.cluster()), placeholders);
-        Set<String> skipped = participants.forRun(context.runId()).absentFor(Absence.NOT_UP);
+        Poll poll = new Poll(run, new CheckOutput(PHASE_NAME, scope.cluster()), placeholders);
+        Set<String> skipped = run.participants().absentFor(Absence.NOT_UP);
         skipped.addAll(passedOver);
         if (poll.asksEvery() && !chosen.isEmpty()) {
             List<Target> targets = SkippedHosts.without(skipped, chosen);
             if (targets.isEmpty()) {
                 return verdict.decide(poll.unit(), 0, List.of(), "", false);
             }
-            context.fanOut().runOnEach(targets, ask).forEach(poll::add);
+            run.nodes(targets).ask(ask).forEach(poll::add);
         } else {
             scripts.firstAnswer(line, SkippedHosts.candidates(skipped, chosen), ask, poll::isAnswer)
                     .forEach(poll::add);
@@ -220,8 +201,8 @@ final class SampleCommand implements Step {
         return poll.outcome(verdict);
     }
 
-    private static CommandSpec specOf(StepContext context) {
-        return CommandSpec.of(SharedSteps.SAMPLE_COMMAND, context.inputs());
+    private static CommandSpec specOf(Run run) {
+        return CommandSpec.of(SharedSteps.SAMPLE_COMMAND, run.inputs());
     }
 
     private static Command command(String line, Target target, Map<String, List<String>> placeholders) {
@@ -242,7 +223,7 @@ final class SampleCommand implements Step {
     /** Collects the answers of one poll. */
     private final class Poll {
 
-        private final StepContext context;
+        private final Run run;
         private final CheckOutput checkOutput;
         private final Map<String, List<String>> placeholders;
         private final Map<Target, CheckResult> checked = new TreeMap<>();
@@ -250,22 +231,22 @@ final class SampleCommand implements Step {
         private final Map<Target, String> silent = new TreeMap<>();
         private final Map<Target, String> withErrorOutput = new TreeMap<>();
 
-        Poll(StepContext context, CheckOutput checkOutput, Map<String, List<String>> placeholders) {
-            this.context = context;
+        Poll(Run run, CheckOutput checkOutput, Map<String, List<String>> placeholders) {
+            this.run = run;
             this.checkOutput = checkOutput;
             this.placeholders = placeholders;
         }
 
         private boolean awaitsCheck() {
-            return AwaitedCheck.FORM.equals(context.inputs().get("left"));
+            return AwaitedCheck.FORM.equals(run.inputs().get("left"));
         }
 
         String unit() {
-            return context.inputs().getOrDefault("unit", "things");
+            return run.inputs().getOrDefault("unit", "things");
         }
 
         boolean asksEvery() {
-            return specOf(context).asksEveryNode();
+            return specOf(run).asksEveryNode();
         }
 
         /** An unreadable answer counts, so that {@link #add} reports it. */
@@ -281,7 +262,7 @@ final class SampleCommand implements Step {
         }
 
         private Optional<OutstandingWork> work(Exited exited) {
-            return OutstandingWork.of(context.inputs().getOrDefault("left", AnswerFormat.CODE), line(), exited);
+            return OutstandingWork.of(run.inputs().getOrDefault("left", AnswerFormat.CODE), line(), exited);
         }
 
         void add(Target target, CommandResult result) {
@@ -297,7 +278,7 @@ final class SampleCommand implements Step {
             if (check.status() == CheckStatus.UNKNOWN) {
                 silent.put(target, check.sentence().replaceFirst("\\.$", ""));
             } else {
-                checked.put(target, warnings.find(context).tolerate(line(), check));
+                checked.put(target, warnings.find(run).tolerate(line(), check));
             }
         }
 
@@ -309,8 +290,7 @@ final class SampleCommand implements Step {
             }
             left.put(target, work.get());
             Exited exited = (Exited) result;
-            if (!exited.err().text().isBlank()
-                    && !HARMLESS.equals(context.inputs().get("errorOutput"))) {
+            if (!exited.err().text().isBlank() && !HARMLESS.equals(run.inputs().get("errorOutput"))) {
                 withErrorOutput.put(
                         target,
                         "it says that nothing is left, but printed the error '%s'".formatted(Reading.lastLine(exited)));
@@ -331,7 +311,7 @@ final class SampleCommand implements Step {
                 return Outcome.transientFailure(failure(NO_ANSWER, silent));
             }
             if (awaitsCheck()) {
-                changes.checked(context, checked.values(), asksEvery());
+                DrawnChanges.checked(run, checked.values(), asksEvery());
                 AwaitedCheck check = new AwaitedCheck(List.copyOf(checked.values()), asksEvery());
                 return verdict.decide(unit(), check.left(), check.rows(), check.sentence(), check.isHopeless());
             }
@@ -366,7 +346,7 @@ final class SampleCommand implements Step {
         }
 
         private String line() {
-            return specOf(context).command();
+            return specOf(run).command();
         }
     }
 }

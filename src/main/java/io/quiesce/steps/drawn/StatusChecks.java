@@ -6,10 +6,10 @@ import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.ChangeProperties;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAction;
@@ -33,26 +33,23 @@ public final class StatusChecks {
     private final RunbookVersions versions;
     private final CheckRunner runner;
     private final DeployedScripts scripts;
-    private final DrawnChanges changes;
-    private final CheckResults results;
     private final RunWarnings warnings;
     private final RecentReadings recent;
+    private final Memos memos;
 
     StatusChecks(
             RunbookVersions versions,
             CheckRunner runner,
             DeployedScripts scripts,
-            DrawnChanges changes,
-            CheckResults results,
             RunWarnings warnings,
-            RecentReadings recent) {
+            RecentReadings recent,
+            Memos memos) {
         this.versions = versions;
         this.runner = runner;
         this.scripts = scripts;
-        this.changes = changes;
-        this.results = results;
         this.warnings = warnings;
         this.recent = recent;
+        this.memos = memos;
     }
 
     /**
@@ -60,9 +57,8 @@ public final class StatusChecks {
      * @param absent the nodes that cannot answer for the cluster
      * @param closesChanges whether a good result closes the open changes that its check clears
      */
-    public List<CheckResult> run(
-            StepContext context, Collection<String> nodes, Collection<String> absent, boolean closesChanges) {
-        RunScope scope = RunScope.of(context);
+    public List<CheckResult> run(Run run, Collection<String> nodes, Collection<String> absent, boolean closesChanges) {
+        RunScope scope = RunScope.of(run);
         List<CheckResult> found = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (DrawnAction action : checksOf(scope.cluster())) {
@@ -71,20 +67,20 @@ public final class StatusChecks {
                     ? action.name()
                     : "%s (%s)".formatted(action.name(), String.join("/", action.path()));
             try {
-                CheckDefinition order = CheckInputs.read(context.with(action.inputs()));
+                CheckDefinition order = CheckInputs.read(run.with(action.inputs()));
                 List<String> asked = scope.remainingNodes(order.nodes()).stream()
                         .filter(node -> order.asksEvery() ? nodes.contains(node) : !absent.contains(node))
                         .toList();
                 RecordedCheck check = runner.run(
-                        context,
+                        run,
                         action.element(),
                         name,
                         order,
                         scope.targets(asked),
-                        scripts.forStep(recent.forChecks(context), action.scripts()));
+                        scripts.forStep(recent.forChecks(run), action.scripts()));
                 if (closesChanges) {
-                    changes.checked(
-                            context.with(ChangeProperties.clearsAsInput(action.properties())),
+                    DrawnChanges.checked(
+                            run.with(ChangeProperties.clearsAsInput(action.properties())),
                             check.results(),
                             order.asksEvery());
                 }
@@ -99,7 +95,7 @@ public final class StatusChecks {
     /** Returns the results of those status checks that a run has made among its pre-flight checks. */
     public List<CheckResult> findInPlan(String runId, Cluster cluster) {
         List<DrawnAction> actions = checksOf(cluster);
-        return results.findChecks(runId).stream()
+        return memos.forRun(runId).checks().all().stream()
                 .filter(check -> actions.stream()
                         .anyMatch(action ->
                                 action.input("command").equals(check.order().command())))
@@ -112,9 +108,9 @@ public final class StatusChecks {
      *
      * @param unawaited results whose passing objects are only noted too
      */
-    public Set<String> onlyNoted(StepContext context, List<CheckResult> unawaited) {
-        Cluster cluster = context.cluster();
-        WarningKinds kinds = warnings.find(context);
+    public Set<String> onlyNoted(Run run, List<CheckResult> unawaited) {
+        Cluster cluster = run.cluster();
+        WarningKinds kinds = warnings.find(run);
         Set<String> names = new HashSet<>(kinds.tolerated());
         unawaited.stream()
                 .flatMap(result -> result.objectNames().stream())

@@ -4,7 +4,6 @@ import static io.quiesce.core.facts.CheckStatus.OK;
 import static io.quiesce.core.facts.CheckStatus.WARNING;
 
 import io.quiesce.core.command.Reading;
-import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckReport;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Naming;
@@ -12,12 +11,11 @@ import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.StoppedApplications;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,50 +42,38 @@ import org.springframework.stereotype.Component;
 @Component
 final class CheckApplications implements Step {
 
-    private final StoppedApplications stopped;
-    private final AbsentHosts absent;
-    private final CheckResults results;
-
-    CheckApplications(StoppedApplications stopped, AbsentHosts absent, CheckResults results) {
-        this.stopped = stopped;
-        this.absent = absent;
-        this.results = results;
-    }
-
     @Override
-    public Outcome run(StepContext context) {
-        Cluster cluster = context.cluster();
-        boolean all = "all".equals(context.inputs().get("which"));
+    public Outcome run(Run run) {
+        Cluster cluster = run.cluster();
+        boolean all = "all".equals(run.inputs().get("which"));
 
-        Remedy restart = new Remedy(RestartRemedy.runbookId(context), null);
+        Remedy restart = new Remedy(RestartRemedy.runbookId(run), null);
         List<CheckResult> found = new ArrayList<>();
         for (Application application : cluster.applications()) {
-            List<String> halted = stopped.nodesToStart(cluster.name(), application.name());
+            List<String> halted = StoppedApplications.nodesToStart(run, application.name());
             List<String> stoppedOn = cluster.nodeNames().stream()
                     .filter(application::mayRunOn)
                     .filter(halted::contains)
                     .toList();
             if (all || !stoppedOn.isEmpty()) {
                 found.add(ApplicationResult.evaluate(
-                        cluster.name(), application.name(), stoppedOn, ask(context, application), restart));
+                        cluster.name(), application.name(), stoppedOn, ask(run, application), restart));
             }
         }
-        results.save(context.runId(), found);
+        run.memory().checks().save(found, run.now());
         return Outcome.done();
     }
 
-    private Map<String, Reading<Boolean>> ask(StepContext context, Application application) {
-        List<String> hosts =
-                absent.answering(context).stream().filter(application::mayRunOn).toList();
+    private Map<String, Reading<Boolean>> ask(Run run, Application application) {
+        List<String> hosts = AbsentHosts.answering(run).stream()
+                .filter(application::mayRunOn)
+                .toList();
         Map<String, Reading<Boolean>> answers = new HashMap<>();
-        if (!hosts.isEmpty()) {
-            Applications applications = new Applications(context.runner());
-            context.fanOut()
-                    .runOnEach(
-                            Target.listOf(context.cluster().name(), hosts),
-                            host -> applications.isRunning(host, application))
-                    .forEach((host, answer) -> answers.put(host.node(), answer));
-        }
+        Applications applications = new Applications(run.runner());
+        run.nodesNamed(hosts)
+                .ifAny()
+                .ask(host -> applications.isRunning(host, application))
+                .forEach((host, answer) -> answers.put(host.node(), answer));
         return answers;
     }
 

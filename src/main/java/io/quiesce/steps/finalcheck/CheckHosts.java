@@ -6,12 +6,11 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
@@ -55,58 +54,48 @@ final class CheckHosts implements Step {
 
     private final PresenceProbe probe;
     private final SeenNodes seen;
-    private final AbsentHosts absent;
-    private final CheckResults results;
     private final OpenChangeProbe openChanges;
-    private final RebootCensus reboots;
 
     CheckHosts(
             @Qualifier("everywhere") FanOut everywhere,
             Inventory inventory,
             SeenNodes seen,
-            AbsentHosts absent,
-            CheckResults results,
-            OpenChangeProbe openChanges,
-            RebootCensus reboots) {
+            OpenChangeProbe openChanges) {
         this.openChanges = openChanges;
         // no listener: this step stores the states itself, because it is stricter about "off" than the probe
         this.probe = new PresenceProbe(everywhere, inventory, (target, presence) -> {});
         this.seen = seen;
-        this.absent = absent;
-        this.results = results;
-        this.reboots = reboots;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Cluster cluster = context.cluster();
+    public Outcome run(Run run) {
+        Cluster cluster = run.cluster();
         Set<String> shutDown = seen.findShutDown(cluster.name());
-        List<String> serving =
-                RunScope.of(context).selectedNodes(context.inputs().getOrDefault("serving", ""));
+        List<String> serving = RunScope.of(run).selectedNodes(run.inputs().getOrDefault("serving", ""));
         HostResults hosts = new HostResults(
                 cluster.name(),
-                sightings(context),
+                sightings(run),
                 shutDown,
                 serving.isEmpty() ? cluster.nodeNames() : serving,
-                RestartRemedy.runbookId(context),
-                context.inputs().getOrDefault("startNode", ""));
+                RestartRemedy.runbookId(run),
+                run.inputs().getOrDefault("startNode", ""));
         // Answering hosts were stored when they answered. Storing them again could overwrite a shutdown that another
         // run has recorded since.
         Stream.concat(hosts.off().stream(), hosts.silent().stream())
                 .forEach(host -> seen.saw(new Target(cluster.name(), host), hosts.presence(host)));
-        absent.save(context.runId(), hosts.off(), hosts.silent());
+        AbsentHosts.save(run, hosts.off(), hosts.silent());
         if (hosts.isShutDownAsPlanned()) {
-            absent.saveShutDown(context.runId(), hosts.off());
+            AbsentHosts.saveShutDown(run, hosts.off());
         }
-        results.save(context.runId(), hosts.all());
-        openChanges.refresh(context, absent.answering(context));
-        reboots.take(context, absent.answering(context));
+        run.memory().checks().save(hosts.all(), run.now());
+        openChanges.refresh(run, AbsentHosts.answering(run));
+        RebootCensus.take(run, AbsentHosts.answering(run));
         return Outcome.done(Map.of("hostsAnswer", hosts.anyServingHostAnswers()));
     }
 
     /** Probes all hosts, and retries where an open connection failed. The first command after a reboot does that. */
-    private Map<String, Sighting> sightings(StepContext context) {
-        Map<Target, Sighting> first = probe.ask(RunScope.allTargets(context.cluster()), context.runner());
+    private Map<String, Sighting> sightings(Run run) {
+        Map<Target, Sighting> first = probe.ask(RunScope.allTargets(run.cluster()), run.runner());
         Map<String, Sighting> sightings = new HashMap<>();
         first.forEach((target, sighting) -> sightings.put(target.node(), sighting));
         List<Target> cutOff = first.entrySet().stream()
@@ -114,7 +103,7 @@ final class CheckHosts implements Step {
                 .map(Map.Entry::getKey)
                 .toList();
         if (!cutOff.isEmpty()) {
-            probe.ask(cutOff, context.runner()).forEach((target, sighting) -> sightings.put(target.node(), sighting));
+            probe.ask(cutOff, run.runner()).forEach((target, sighting) -> sightings.put(target.node(), sighting));
         }
         return sightings;
     }

@@ -110,7 +110,8 @@ final class EndCheck implements ResultCheck {
     /** After an abandoned phase, a run may end with warnings, or go on by an exception that its approver accepted. */
     private Optional<String> checkAnswers(ClusterLock lock, String definitionId, boolean admitsGaps) {
         return decisions
-                .findLatest(lock.runId(), decision -> GIVING_UP.contains(decision.choice()) || decision.is("approve"))
+                .forRun(lock.runId())
+                .findLatest(decision -> GIVING_UP.contains(decision.choice()) || decision.is("approve"))
                 .filter(last -> !last.is("approve"))
                 .filter(last -> !(last.is("abandon") && (admitsGaps || mayIgnoreAbandonment(definitionId))))
                 .map(last -> "%s chose to %s it".formatted(last.person(), last.choice()));

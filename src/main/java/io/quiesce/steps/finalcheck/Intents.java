@@ -3,17 +3,13 @@ package io.quiesce.steps.finalcheck;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.run.finalcheck.FinalCheckRecord;
 import io.quiesce.run.finalcheck.Intent;
 import io.quiesce.run.finalcheck.Services.Instance;
 import io.quiesce.run.finalcheck.Snapshot;
-import io.quiesce.run.plan.Plans;
-import io.quiesce.run.step.OpenChanges;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.steps.support.Participants;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,62 +21,43 @@ import org.springframework.stereotype.Component;
 final class Intents {
 
     private final SnapshotProbe probe;
-    private final Plans plans;
-    private final Decisions decisions;
-    private final OpenChanges changes;
     private final SeenNodes seen;
-    private final Participants participants;
 
-    Intents(
-            SnapshotProbe probe,
-            Plans plans,
-            Decisions decisions,
-            OpenChanges changes,
-            SeenNodes seen,
-            Participants participants) {
+    Intents(SnapshotProbe probe, SeenNodes seen) {
         this.probe = probe;
-        this.plans = plans;
-        this.decisions = decisions;
-        this.changes = changes;
         this.seen = seen;
-        this.participants = participants;
     }
 
-    Intent find(StepContext context, FinalCheckRecord run, Snapshot before, Snapshot after) {
-        Cluster cluster = context.cluster();
+    Intent find(Run run, FinalCheckRecord record, Snapshot before, Snapshot after) {
+        Cluster cluster = run.cluster();
         Intent ofStack = probe.stackOf(cluster)
                 .map(stack -> stack.intent(
-                        context,
-                        run.purpose(),
-                        plans.find(run.runId()).orElseThrow().findings(),
-                        after))
+                        run, record.purpose(), run.findPlan().orElseThrow().findings(), after))
                 .orElse(Intent.NONE);
         Set<String> nodes = new HashSet<>(ofStack.nodes());
         Set<String> names = new HashSet<>(ofStack.names());
         Set<Instance> instances = new HashSet<>(ofStack.instances());
 
-        Stream.concat(
-                        participants.forRun(context.runId()).leftOut().stream(),
-                        decisions.objects(run.runId(), Decision::skipsWork).stream())
+        Stream.concat(run.participants().leftOut().stream(), run.decisions().objects(Decision::skipsWork).stream())
                 .forEach(name -> (cluster.node(name).isPresent() ? nodes : names).add(name));
-        run.reviewed().forEach(row -> instances.add(new Instance(row.name(), row.node())));
+        record.reviewed().forEach(row -> instances.add(new Instance(row.name(), row.node())));
         instances.addAll(removedApplications(cluster, before));
 
-        if (run.purpose() == RunPurpose.TAKE_OUT) {
-            nodes.addAll(run.nodes());
+        if (record.purpose() == RunPurpose.TAKE_OUT) {
+            nodes.addAll(record.nodes());
         }
         // other approved runs may have shut down more nodes since the run that this one undoes
-        if (run.purpose() == RunPurpose.BRING_BACK) {
+        if (record.purpose() == RunPurpose.BRING_BACK) {
             seen.findShutDown(cluster.name()).stream()
-                    .filter(node -> !run.nodes().contains(node))
+                    .filter(node -> !record.nodes().contains(node))
                     .forEach(nodes::add);
         }
-        for (OpenChange change : changes.findByCluster(cluster.name())) {
+        for (OpenChange change : run.openChanges().all()) {
             if (!change.node().isEmpty()
-                    && !run.nodes().contains(change.node())
+                    && !record.nodes().contains(change.node())
                     && !change.is(OpenChange.FAILED_PATCH)) {
                 instances.add(new Instance(change.name(), change.node()));
-                if (run.purpose() == RunPurpose.BRING_BACK) {
+                if (record.purpose() == RunPurpose.BRING_BACK) {
                     nodes.add(change.node());
                 }
             }

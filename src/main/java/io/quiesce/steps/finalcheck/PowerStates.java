@@ -9,14 +9,15 @@ import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.lock.Memos;
+import io.quiesce.run.step.Absence;
+import io.quiesce.run.step.Participants;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.machines.ShutdownNodes;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.RunParticipants;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StackSupport;
+import io.quiesce.steps.support.StoredAbsences;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -35,23 +36,23 @@ final class PowerStates {
     private static final int MAX_NAMED = 5;
 
     private final SeenNodes seen;
-    private final RunValues values;
+    private final Memos memos;
     private final List<StackSupport> stacks;
-    private final Participants participants;
+    private final StoredAbsences participants;
     private final ShutdownNodes shutdownNodes;
     private final OutstandingItems outstandingItems;
     private final Transcript transcript;
 
     PowerStates(
             SeenNodes seen,
-            RunValues values,
+            Memos memos,
             List<StackSupport> stacks,
-            Participants participants,
+            StoredAbsences participants,
             ShutdownNodes shutdownNodes,
             OutstandingItems outstandingItems,
             Transcript transcript) {
         this.seen = seen;
-        this.values = values;
+        this.memos = memos;
         this.stacks = stacks;
         this.participants = participants;
         this.shutdownNodes = shutdownNodes;
@@ -64,7 +65,7 @@ final class PowerStates {
         ClusterLock lock = scope.lock();
         List<String> on = nodesOf(scope);
         on.removeAll(findOff(lock));
-        RunParticipants absent = participants.forRun(lock.runId());
+        Participants absent = participants.forRun(lock.runId());
         note(lock, take(on, absent.leftOut()::contains), "left out of this run");
         note(lock, take(on, absent.absentFor(Absence.KEPT_ON)::contains), "kept on by the plan");
         if (on.isEmpty()) {
@@ -106,7 +107,7 @@ final class PowerStates {
     }
 
     private Set<String> findOff(ClusterLock lock) {
-        Set<String> off = new HashSet<>(values.off(lock.runId()));
+        Set<String> off = new HashSet<>(memos.forRun(lock.runId()).get(NodeMemos.OFF));
         stacks.forEach(stack -> off.addAll(stack.nodesSwitchedOff(lock.runId())));
         // a node that was off already counts only if this run has looked at it
         Instant begun = lock.takenAt().truncatedTo(ChronoUnit.MILLIS);

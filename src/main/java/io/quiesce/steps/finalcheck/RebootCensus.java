@@ -4,33 +4,27 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.DueReboots;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.lock.Memo;
+import io.quiesce.run.lock.Memory;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.power.RebootNeeded;
-import io.quiesce.steps.support.RunValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.springframework.stereotype.Component;
 
-/** Finds out in a status run which hosts need a reboot. Thread-safe. */
-@Component
+/** Finds out in a status run which hosts need a reboot. */
 public final class RebootCensus {
 
-    /** Keys in {@link RunValues}. Their spaces keep them apart from placeholder names. */
-    private static final String ASKED = "hosts with a needed line";
+    private static final Memo<List<String>> ASKED = Memo.ofNames("hosts with a needed line");
 
-    private static final String NEEDED = "hosts that need a reboot";
-    private static final String ANSWERED = "hosts that know if they need a reboot";
+    private static final Memo<List<String>> NEEDED = Memo.ofNames("hosts that need a reboot");
+    private static final Memo<List<String>> ANSWERED = Memo.ofNames("hosts that know if they need a reboot");
 
-    private final RunValues values;
+    private RebootCensus() {}
 
-    RebootCensus(RunValues values) {
-        this.values = values;
-    }
-
-    void take(StepContext context, List<String> answering) {
-        Cluster cluster = context.cluster();
+    static void take(Run run, List<String> answering) {
+        Cluster cluster = run.cluster();
         List<String> asked = cluster.nodes().stream()
                 .filter(node -> node.reboot().needed().isPresent())
                 .map(Node::name)
@@ -40,28 +34,30 @@ public final class RebootCensus {
         }
         Map<String, Boolean> answers = new TreeMap<>();
         RebootNeeded.probe(
-                        context,
+                        run,
                         Target.listOf(
                                 cluster.name(),
                                 asked.stream().filter(answering::contains).toList()))
                 .forEach((target, answer) ->
                         answer.asOptional().ifPresent(need -> answers.put(target.node(), need.isNeeded())));
-        values.save(
-                context.runId(),
-                NEEDED,
-                asked.stream().filter(host -> answers.getOrDefault(host, false)).toList());
-        values.save(context.runId(), ANSWERED, List.copyOf(answers.keySet()));
-        values.save(context.runId(), ASKED, asked);
+        run.memory()
+                .set(
+                        NEEDED,
+                        asked.stream()
+                                .filter(host -> answers.getOrDefault(host, false))
+                                .toList());
+        run.memory().set(ANSWERED, List.copyOf(answers.keySet()));
+        run.memory().set(ASKED, asked);
     }
 
     /** Returns empty if the run has asked no host. */
-    public Optional<DueReboots> findByRun(String runId) {
-        List<String> asked = values.find(runId, ASKED);
-        List<String> answered = values.find(runId, ANSWERED);
+    public static Optional<DueReboots> find(Memory memory) {
+        List<String> asked = memory.get(ASKED);
+        List<String> answered = memory.get(ANSWERED);
         return asked.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new DueReboots(
-                        values.find(runId, NEEDED),
+                        memory.get(NEEDED),
                         asked.stream().filter(host -> !answered.contains(host)).toList()));
     }
 }

@@ -2,7 +2,7 @@ package io.quiesce.steps.finalcheck;
 
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 
 /** The input that names the runbook which brings a whole cluster back. */
 @Described.Part(
@@ -23,8 +23,8 @@ final class RestartRemedy {
 
     private RestartRemedy() {}
 
-    static String runbookId(StepContext context) {
-        String given = context.inputs().getOrDefault("restart", "");
-        return given.isEmpty() ? context.cluster().stack().id() + "-restart" : given;
+    static String runbookId(Run run) {
+        String given = run.inputs().getOrDefault("restart", "");
+        return given.isEmpty() ? run.cluster().stack().id() + "-restart" : given;
     }
 }

@@ -14,9 +14,8 @@ import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
-import io.quiesce.run.step.OpenChanges;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.drawn.StatusChecks;
 import java.util.Comparator;
 import java.util.List;
@@ -38,20 +37,17 @@ final class SeriesBaseline {
     private final ChildRuns children;
     private final SeriesStore store;
     private final StatusChecks checks;
-    private final OpenChanges changes;
 
-    SeriesBaseline(
-            FinalChecks records, ChildRuns children, SeriesStore store, StatusChecks checks, OpenChanges changes) {
+    SeriesBaseline(FinalChecks records, ChildRuns children, SeriesStore store, StatusChecks checks) {
         this.records = records;
         this.children = children;
         this.store = store;
         this.checks = checks;
-        this.changes = changes;
     }
 
     /** Returns the nodes of the series' latest turn that has succeeded. */
-    List<String> nodesDoneLast(String runId) {
-        return findSeries(runId).flatMap(series -> store.find(series.runId())).stream()
+    List<String> nodesDoneLast(Run run) {
+        return findSeries(run.id()).flatMap(series -> store.find(series.runId())).stream()
                 .flatMap(series -> series.turns(TurnState.DONE).stream())
                 .max(Comparator.comparing(
                         turn -> Objects.requireNonNull(turn.child()).startedAt()))
@@ -63,18 +59,18 @@ final class SeriesBaseline {
      * Returns what has been lost since the plan of the run's series, and has not been reported yet. Before the first
      * turn that is not the series' doing, so it is only noted.
      */
-    List<Compared> findLosses(StepContext context, Snapshot now, Set<String> scope) {
-        FinalCheckRecord series = findSeries(context.runId()).orElse(null);
+    List<Compared> findLosses(Run run, Snapshot now, Set<String> scope) {
+        FinalCheckRecord series = findSeries(run.id()).orElse(null);
         Snapshot planned = series == null ? null : series.before();
         if (series == null || planned == null) {
             return List.of();
         }
         List<ChildRun> earlier = children.findByParent(series.runId()).stream()
-                .filter(child -> !child.planOnly() && !child.id().equals(context.runId()))
+                .filter(child -> !child.planOnly() && !child.id().equals(run.id()))
                 .toList();
         boolean isFirst = earlier.isEmpty();
         return EarlierDifferences.losses(
-                        planned, now, scope, intent(series.runId(), context), checks.onlyNoted(context, now.checks()))
+                        planned, now, scope, intent(series.runId(), run), checks.onlyNoted(run, now.checks()))
                 .stream()
                 .filter(row -> series.known().stream().noneMatch(known -> EarlierDifferences.isSame(known, row)))
                 .map(row -> isFirst ? EarlierDifferences.asNote(row) : row)
@@ -97,14 +93,14 @@ final class SeriesBaseline {
      * A series does not answer for the nodes of a run that has failed, since a person has decided about those. Nor does
      * it for those of a runbook that is not meant to bring them back.
      */
-    Intent intent(String seriesId, StepContext context) {
+    Intent intent(String seriesId, Run run) {
         Set<String> nodes = store.find(seriesId).stream()
                 .flatMap(series -> series.turns().stream())
                 .filter(this::mayStayOut)
                 .flatMap(turn -> turn.turn().nodes().stream())
                 .collect(Collectors.toSet());
         // such a run may have left a service group offline, which belongs to no node
-        Set<String> names = changes.findOnNodes(context.lock().cluster(), nodes).stream()
+        Set<String> names = run.openChanges().onNodes(nodes).stream()
                 .filter(change -> !change.is(OpenChange.APPLICATION))
                 .map(OpenChange::name)
                 .collect(Collectors.toSet());

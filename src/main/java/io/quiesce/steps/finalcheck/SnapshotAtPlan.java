@@ -18,15 +18,12 @@ import io.quiesce.run.finalcheck.FinalCheckRecord;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.finalcheck.Services;
 import io.quiesce.run.finalcheck.Snapshot;
-import io.quiesce.run.lock.Battery;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.PreflightListener;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.drawn.StatusChecks;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunScope;
@@ -60,11 +57,8 @@ final class SnapshotAtPlan implements PreflightListener {
     private final StatusChecks checks;
     private final ReadOnlyRuns readOnly;
     private final SeenNodes seen;
-    private final Battery battery;
     private final SeriesBaseline series;
-    private final OpenChanges changes;
     private final Plans plans;
-    private final CheckResults results;
 
     SnapshotAtPlan(
             FinalChecks records,
@@ -72,77 +66,70 @@ final class SnapshotAtPlan implements PreflightListener {
             StatusChecks checks,
             ReadOnlyRuns readOnly,
             SeenNodes seen,
-            Battery battery,
             SeriesBaseline series,
-            OpenChanges changes,
-            Plans plans,
-            CheckResults results) {
+            Plans plans) {
         this.records = records;
         this.probe = probe;
         this.checks = checks;
         this.readOnly = readOnly;
         this.seen = seen;
-        this.battery = battery;
         this.series = series;
-        this.changes = changes;
         this.plans = plans;
-        this.results = results;
     }
 
     @Override
-    public void afterPreflight(StepContext context, PreflightStep preflight) {
-        String runId = context.runId();
-        RunPurpose purpose = readOnly.contains(runId) ? RunPurpose.OTHER : preflight.purpose(runId);
+    public void afterPreflight(Run run, PreflightStep preflight) {
+        RunPurpose purpose = readOnly.contains(run.id()) ? RunPurpose.OTHER : preflight.purpose(run.id());
         if (purpose == RunPurpose.OTHER) {
             return;
         }
-        Cluster cluster = context.cluster();
-        List<String> own = Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
+        Cluster cluster = run.cluster();
+        List<String> own = Optional.ofNullable(run.lock().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn)
                 .orElse(cluster.nodeNames());
-        List<String> scope = scope(context, purpose, own);
-        Snapshot now = take(context, purpose, scope);
-        FinalCheckRecord run = new FinalCheckRecord(runId, purpose, own, now, List.of(), null);
+        List<String> scope = scope(run, purpose, own);
+        Snapshot now = take(run, purpose, scope);
+        FinalCheckRecord record = new FinalCheckRecord(run.id(), purpose, own, now, List.of(), null);
         if (purpose == RunPurpose.REBOOT) {
-            run = run.withKnown(series.findLosses(context, now, Set.copyOf(scope)));
+            record = record.withKnown(series.findLosses(run, now, Set.copyOf(scope)));
         } else if (purpose == RunPurpose.BRING_BACK) {
-            run = comparedWithOrigin(context, run, now);
+            record = comparedWithOrigin(run, record, now);
         }
-        records.save(run);
-        addToPlan(context, run.known());
+        records.save(record);
+        addToPlan(run, record.known());
     }
 
-    private List<String> scope(StepContext context, RunPurpose purpose, List<String> own) {
-        Set<String> nodes = new LinkedHashSet<>(probe.scope(context.cluster(), own));
+    private List<String> scope(Run run, RunPurpose purpose, List<String> own) {
+        Set<String> nodes = new LinkedHashSet<>(probe.scope(run.cluster(), own));
         if (purpose == RunPurpose.REBOOT) {
-            nodes.addAll(series.nodesDoneLast(context.runId()));
+            nodes.addAll(series.nodesDoneLast(run));
         }
         return List.copyOf(nodes);
     }
 
-    private FinalCheckRecord comparedWithOrigin(StepContext context, FinalCheckRecord run, Snapshot now) {
-        String cluster = context.lock().cluster();
-        List<OpenChange> open = changes.findByCluster(cluster);
-        boolean isAnythingLeft = !now.hosts().containsAll(run.nodes())
+    private FinalCheckRecord comparedWithOrigin(Run run, FinalCheckRecord record, Snapshot now) {
+        String cluster = run.clusterName();
+        List<OpenChange> open = run.openChanges().all();
+        boolean isAnythingLeft = !now.hosts().containsAll(record.nodes())
                 || open.stream()
-                        .anyMatch(
-                                change -> change.node().isEmpty() || run.nodes().contains(change.node()));
-        return records.findUndoneBy(run, cluster)
-                .map(origin -> isAnythingLeft || isRecent(origin, context.now())
-                        ? run.withKnown(EarlierDifferences.stoppedByOthers(origin, now, open))
-                        : run.withoutOrigin())
-                .orElse(run);
+                        .anyMatch(change ->
+                                change.node().isEmpty() || record.nodes().contains(change.node()));
+        return records.findUndoneBy(record, cluster)
+                .map(origin -> isAnythingLeft || isRecent(origin, run.now())
+                        ? record.withKnown(EarlierDifferences.stoppedByOthers(origin, now, open))
+                        : record.withoutOrigin())
+                .orElse(record);
     }
 
-    private boolean isRecent(FinalCheckRecord run, Instant now) {
-        return plans.find(run.runId())
+    private boolean isRecent(FinalCheckRecord record, Instant now) {
+        return plans.find(record.runId())
                 .filter(plan -> plan.madeAt().plus(BASELINE_LIFE).isAfter(now))
                 .isPresent();
     }
 
     /** A loss is a warning, which the approval of a series does not cover. Another check may have named it already. */
-    private void addToPlan(StepContext context, List<Compared> rows) {
-        List<CheckResult> others = results.findChecks(context.runId()).stream()
+    private void addToPlan(Run run, List<Compared> rows) {
+        List<CheckResult> others = run.memory().checks().all().stream()
                 .filter(check -> !check.id().startsWith(ID))
                 .flatMap(check -> check.results().stream())
                 .toList();
@@ -151,19 +138,20 @@ final class SnapshotAtPlan implements PreflightListener {
                 .toList();
         List<Compared> noted =
                 rows.stream().filter(row -> !row.verdict().warns()).toList();
-        results.replace(
-                context.runId(),
-                ID,
-                Stream.of(
-                                check(
-                                        context,
-                                        "Lost during the series",
-                                        FindingSeverity.NEEDS_CONSENT,
-                                        lost,
-                                        "Find out whether a patch or a reboot is the cause, before the next node goes."),
-                                check(context, "Off, not by Quiesce", FindingSeverity.INFORMS, noted, null))
-                        .flatMap(Optional::stream)
-                        .toList());
+        run.memory()
+                .checks()
+                .replace(
+                        ID,
+                        Stream.of(
+                                        check(
+                                                run,
+                                                "Lost during the series",
+                                                FindingSeverity.NEEDS_CONSENT,
+                                                lost,
+                                                "Find out whether a patch or a reboot is the cause, before the next node goes."),
+                                        check(run, "Off, not by Quiesce", FindingSeverity.INFORMS, noted, null))
+                                .flatMap(Optional::stream)
+                                .toList());
     }
 
     private static boolean names(CheckResult result, Compared loss) {
@@ -173,14 +161,14 @@ final class SnapshotAtPlan implements PreflightListener {
     }
 
     private static Optional<RecordedCheck> check(
-            StepContext context, String name, FindingSeverity effect, List<Compared> rows, @Nullable String advice) {
+            Run run, String name, FindingSeverity effect, List<Compared> rows, @Nullable String advice) {
         if (rows.isEmpty()) {
             return Optional.empty();
         }
         List<String> losses = rows.stream().map(Compared::problem).distinct().toList();
         CheckResult result = new CheckResult(
                 name,
-                context.lock().cluster(),
+                run.clusterName(),
                 CheckStatus.WARNING,
                 Finding.abridged(StringUtils.capitalize(Naming.firstFew(losses, MAX_NAMED)) + "."),
                 losses.stream().map(loss -> new CheckResult.Item(loss, "")).toList(),
@@ -189,29 +177,28 @@ final class SnapshotAtPlan implements PreflightListener {
                 advice,
                 "");
         CheckDefinition definition = new CheckDefinition("", false, "", Duration.ZERO, true, effect);
-        return Optional.of(new RecordedCheck(ID + name, name, definition, "", context.now(), List.of(result)));
+        return Optional.of(new RecordedCheck(ID + name, name, definition, "", run.now(), List.of(result)));
     }
 
-    private Snapshot take(StepContext context, RunPurpose purpose, List<String> scope) {
-        Cluster cluster = context.cluster();
+    private Snapshot take(Run run, RunPurpose purpose, List<String> scope) {
+        Cluster cluster = run.cluster();
         // skip the nodes that have just failed to answer the pre-flight checks
         Set<String> absent = seen.findAll().stream()
                 .filter(last -> last.target().cluster().equals(cluster.name()) && last.presence() != NodePresence.UP)
                 .map(last -> last.target().node())
                 .collect(Collectors.toSet());
-        LeaveOut leftOut = RunScope.of(context).leaveOut();
+        LeaveOut leftOut = RunScope.of(run).leaveOut();
         List<String> present = scope.stream()
                 .filter(node -> !absent.contains(node) && !leftOut.has(node))
                 .toList();
         // a shutdown on battery has no time to spare; its restart compares with the hosts and the checks of its plan
-        if (purpose == RunPurpose.SHUT_DOWN
-                && battery.onBatterySince(cluster.name()).isPresent()) {
+        if (purpose == RunPurpose.SHUT_DOWN && run.power().onBatterySince().isPresent()) {
             return new Snapshot(List.of(SnapshotProbe.hosts(present)), List.of());
         }
-        Snapshot services = probe.take(context, present);
+        Snapshot services = probe.take(run, present);
         // omit the checks, or the problems that this run should repair would be excused as pre-existing
         return purpose == RunPurpose.BRING_BACK
                 ? new Snapshot(services.services(), List.of())
-                : services.plus(new Snapshot(List.of(), checks.run(context, services.hosts(), absent, false)));
+                : services.plus(new Snapshot(List.of(), checks.run(run, services.hosts(), absent, false)));
     }
 }

@@ -9,7 +9,7 @@ import io.quiesce.run.finalcheck.Services;
 import io.quiesce.run.finalcheck.Services.Instance;
 import io.quiesce.run.finalcheck.Services.Placement;
 import io.quiesce.run.finalcheck.Snapshot;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.applications.ApplicationInstances;
 import io.quiesce.steps.disruption.Neighbours;
 import io.quiesce.steps.support.PresenceProbe;
@@ -72,10 +72,10 @@ final class SnapshotProbe {
     }
 
     /** Returns the hosts that answer, their applications, and what a stack in Java has in service on them. */
-    Snapshot take(StepContext context, List<String> nodes) {
-        RunScope scope = RunScope.of(context);
+    Snapshot take(Run run, List<String> nodes) {
+        RunScope scope = RunScope.of(run);
         List<Target> targets = scope.leaveOut().remainingTargets(scope.targets(nodes));
-        StepContext sharing = recent.forHosts(context);
+        Run sharing = recent.forHosts(run);
         // a host that answers about an application needs no probe of whether it answers
         Set<String> asked = targets.stream().map(Target::node).collect(Collectors.toSet());
         scope.remainingApplications().stream()
@@ -92,7 +92,7 @@ final class SnapshotProbe {
         return new Snapshot(List.of(hosts(answering), applications(sharing, scope, answering)), List.of())
                 .plus(stackOf(scope.cluster())
                         .filter(any -> !answering.isEmpty())
-                        .map(stack -> stack.take(context, answering))
+                        .map(stack -> stack.take(run, answering))
                         .orElse(Snapshot.EMPTY));
     }
 
@@ -105,11 +105,11 @@ final class SnapshotProbe {
                 Map.of());
     }
 
-    private static Services applications(StepContext context, RunScope scope, List<String> answering) {
+    private static Services applications(Run run, RunScope scope, List<String> answering) {
         List<Instance> running = new ArrayList<>();
         Map<String, String> unread = new HashMap<>();
         for (Application application : scope.remainingApplications()) {
-            ApplicationInstances copies = ApplicationInstances.probe(context, application, answering::contains);
+            ApplicationInstances copies = ApplicationInstances.probe(run, application, answering::contains);
             copies.running().forEach(node -> running.add(new Instance(application.name(), node)));
             copies.unknown().forEach((target, why) -> unread.put(target.node(), why));
         }

@@ -4,8 +4,8 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.finalcheck.Intent;
 import io.quiesce.run.finalcheck.Snapshot;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import java.util.List;
 
 /** What a stack in Java adds to the final check. A stack of scripts needs only its status runbook. */
@@ -18,12 +18,12 @@ public interface StackSnapshots {
      *
      * @param answering at least one node
      */
-    Snapshot take(StepContext context, List<String> answering);
+    Snapshot take(Run run, List<String> answering);
 
     /**
      * Returns the differences that only this stack knows to be intended. Asks no host.
      *
      * @param findings those of the approved plan
      */
-    Intent intent(StepContext context, RunPurpose purpose, List<Finding> findings, Snapshot after);
+    Intent intent(Run run, RunPurpose purpose, List<Finding> findings, Snapshot after);
 }

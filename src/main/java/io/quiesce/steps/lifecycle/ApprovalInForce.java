@@ -10,19 +10,16 @@ import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.ChangeEntries;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.RebootCommands;
 import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.gate.ApprovalTerm;
 import io.quiesce.run.gate.CommandGate;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.machines.RebootDetector;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.StepFailureReason;
@@ -58,31 +55,22 @@ final class ApprovalInForce implements ApprovalTerm {
 
     private final Downtimes downtimes;
     private final StartWindow window;
-    private final Battery battery;
     private final ClusterLocks locks;
-    private final Transcript transcript;
     private final ChangeEntries entries;
-    private final Decisions decisions;
     private final PresenceProbe presence;
     private final RebootDetector reboots;
 
     ApprovalInForce(
             Downtimes downtimes,
             StartWindow window,
-            Battery battery,
             ClusterLocks locks,
-            Transcript transcript,
             ChangeEntries entries,
-            Decisions decisions,
             PresenceProbe presence,
             RebootDetector reboots) {
         this.downtimes = downtimes;
         this.window = window;
-        this.battery = battery;
         this.locks = locks;
-        this.transcript = transcript;
         this.entries = entries;
-        this.decisions = decisions;
         this.presence = presence;
         this.reboots = reboots;
     }
@@ -95,84 +83,81 @@ final class ApprovalInForce implements ApprovalTerm {
     }
 
     @Override
-    public Outcome runWithin(StepContext context, Step step, Function<StepContext, Outcome> round) {
+    public Outcome runWithin(Run run, Step step, Function<Run, Outcome> round) {
         Described described = step.getClass().getAnnotation(Described.class);
         // before the round, because a step records a change as in effect before it sends it
         if (described != null
-                && (described.changes() != NodeScope.NONE || context.round() > 0)
-                && window.endIfMissed(context)) {
+                && (described.changes() != NodeScope.NONE || run.round() > 0)
+                && window.endIfMissed(run)) {
             return Outcome.again(Duration.ofSeconds(1));
         }
         AtomicReference<@Nullable Ended> refusal = new AtomicReference<>();
-        Supplier<Optional<Ended>> beforePowerOff = SingletonSupplier.of(() -> findEndOfPowerFailure(context));
-        Outcome outcome = round.apply(context.with(context.runner().sendingThrough((target, command) -> {
-            Optional<Ended> ended = findEnd(context, target, command, beforePowerOff);
+        Supplier<Optional<Ended>> beforePowerOff = SingletonSupplier.of(() -> findEndOfPowerFailure(run));
+        Outcome outcome = round.apply(run.with(run.runner().sendingThrough((target, command) -> {
+            Optional<Ended> ended = findEnd(run, target, command, beforePowerOff);
             if (ended.isEmpty()) {
-                return context.runner().run(target, command);
+                return run.runner().run(target, command);
             }
             refusal.set(ended.get());
             return new NotStarted(Reason.BUSY, ended.get().sentence() + " A person must answer first");
         })));
         Ended ended = refusal.get();
         // a step that cannot ask reports the change as not sent, and its diagram asks about that
-        if (ended == null || !Step.canAsk(described) || isCollecting(context, outcome)) {
+        if (ended == null || !Step.canAsk(described) || isCollecting(run, outcome)) {
             return outcome;
         }
-        return Outcome.failed(question(context, ended));
+        return Outcome.failed(question(run, ended));
     }
 
-    private Optional<Ended> findEnd(
-            StepContext context, Target target, Command command, Supplier<Optional<Ended>> beforePowerOff) {
+    private Optional<Ended> findEnd(Run run, Target target, Command command, Supplier<Optional<Ended>> beforePowerOff) {
         if (!CommandGate.isChange(command)) {
             return Optional.empty();
         }
         return downtimes
-                .findHolding(context.runId())
+                .findHolding(run.id())
                 .map(downtime -> new Ended(StepFailureReason.DOWNTIME, downtime.until(), downtime.sentence()))
                 .or(() -> RebootCommands.takesNodeDown(command) ? beforePowerOff.get() : Optional.empty())
-                .filter(any -> !isPoll(context, target, command));
+                .filter(any -> !isPoll(run, target, command));
     }
 
     /** A cluster that is partly off finishes. */
-    private Optional<Ended> findEndOfPowerFailure(StepContext context) {
-        String runId = context.runId();
-        return battery.findEndOfFailure(runId, context.lock().cluster())
+    private Optional<Ended> findEndOfPowerFailure(Run run) {
+        return run.power()
+                .findEndOfFailure()
                 .map(end -> new Ended(
                         StepFailureReason.POWER_IS_BACK,
                         end,
                         "This shutdown was approved in advance for a power failure, which ended at %s."
                                 .formatted(TimeFormat.text(end))))
-                .filter(any -> !locks.isApprovedByPerson(runId)
-                        && transcript.powerOffRequests(runId).isEmpty())
-                .filter(ended -> !decisions
-                        .objects(runId, decision -> decision.is(Decision.RETRY))
+                .filter(any -> !locks.isApprovedByPerson(run.id())
+                        && run.transcript().powerOffRequests().isEmpty())
+                .filter(ended -> !run.decisions()
+                        .objects(decision -> decision.is(Decision.RETRY))
                         .contains(ended.object()));
     }
 
     /** The engine may have stopped before the node confirmed a launch. Then only the node knows. */
-    private boolean isPoll(StepContext context, Target target, Command change) {
-        String id = context.jobId(target, change);
+    private boolean isPoll(Run run, Target target, Command change) {
+        String id = run.jobId(target, change);
         return ChangeEntries.isFollowed(change)
                 && (entries.isLaunched(id)
                         || (entries.isUnconfirmed(id)
-                                && context.runner()
-                                                .run(target, change.withId(id).arrivalProbe())
-                                        instanceof Exited found
+                                && run.runner().run(target, change.withId(id).arrivalProbe()) instanceof Exited found
                                 && found.ok()));
     }
 
-    private boolean isCollecting(StepContext context, Outcome outcome) {
-        return outcome instanceof Outcome.Again && entries.hasRunning(context.workId());
+    private boolean isCollecting(Run run, Outcome outcome) {
+        return outcome instanceof Outcome.Again && entries.hasRunning(run.workId());
     }
 
-    private Failure question(StepContext context, Ended ended) {
-        Optional<Failure> rebooted = reboots.findUnexpected(context);
+    private Failure question(Run run, Ended ended) {
+        Optional<Failure> rebooted = reboots.findUnexpected(run);
         List<String> objects = new ArrayList<>(List.of(ended.object()));
         rebooted.ifPresent(failure -> objects.addAll(failure.objects()));
         String text = "%s %s%s"
                 .formatted(
                         ended.sentence(),
-                        describeHosts(context),
+                        describeHosts(run),
                         rebooted.map(failure -> " Rebooted since the plan was made: %s.".formatted(failure.node()))
                                 .orElse(""));
         return Failure.of(ended.reason(), "Check the approval", text)
@@ -180,11 +165,10 @@ final class ApprovalInForce implements ApprovalTerm {
                 .withSkipMeaning("Nothing can be skipped here.");
     }
 
-    private String describeHosts(StepContext context) {
-        List<Target> hosts =
-                Target.listOf(context.lock().cluster(), context.cluster().nodeNames());
+    private String describeHosts(Run run) {
+        List<Target> hosts = Target.listOf(run.clusterName(), run.cluster().nodeNames());
         Map<String, List<String>> byState = new TreeMap<>();
-        presence.ask(hosts, context.runner())
+        presence.ask(hosts, run.runner())
                 .forEach((host, seen) -> byState.computeIfAbsent(
                                 seen.answers() ? "Answering now" : seen.isProvedOff() ? "Off" : "Silent",
                                 any -> new ArrayList<>())

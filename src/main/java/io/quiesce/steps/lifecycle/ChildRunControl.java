@@ -4,21 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.PlannedChild;
 import io.quiesce.run.lock.ReadOnlyRuns;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.runbooks.RunAborts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.camunda.spin.plugin.variable.SpinValues;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -33,8 +31,7 @@ public final class ChildRunControl {
     private final ReadOnlyRuns readOnlyRuns;
     private final ClusterLocks locks;
     private final Transcript transcript;
-    private final Decisions decisions;
-    private final ObjectProvider<RunAborts> aborts;
+    private final RunAborts aborts;
 
     ChildRunControl(
             ChildRuns children,
@@ -42,65 +39,63 @@ public final class ChildRunControl {
             ReadOnlyRuns readOnlyRuns,
             ClusterLocks locks,
             Transcript transcript,
-            Decisions decisions,
-            ObjectProvider<RunAborts> aborts) {
+            RunAborts aborts) {
         this.children = children;
         this.starts = starts;
         this.readOnlyRuns = readOnlyRuns;
         this.locks = locks;
         this.transcript = transcript;
-        this.decisions = decisions;
         this.aborts = aborts;
     }
 
     /** @param variables the start variables, with cluster and reason; texts, lists of texts, and booleans */
-    public ChildRun plan(StepContext context, String turn, String runbook, Map<String, ?> variables) {
-        return once(context, turn, () -> {
+    public ChildRun plan(Run run, String turn, String runbook, Map<String, ?> variables) {
+        return once(run, turn, () -> {
             String stored = Json.write(variables);
-            children.announce(context.runId(), turn, stored, null);
-            starts.planOnly(runbook, valuesOf(stored), context.lock().person());
+            children.announce(run.id(), turn, stored, null);
+            starts.planOnly(runbook, valuesOf(stored), run.lock().person());
         });
     }
 
     /** Starts the runbook of a plan-only child for real, with the same variables, under the parent's lock. */
-    public ChildRun start(StepContext context, String turn, PlannedChild planned) {
-        return once(context, turn, () -> {
+    public ChildRun start(Run run, String turn, PlannedChild planned) {
+        return once(run, turn, () -> {
             String runbook = children.find(planned.runId())
-                    .filter(child -> child.parentId().equals(context.runId()))
+                    .filter(child -> child.parentId().equals(run.id()))
                     .flatMap(child -> readOnlyRuns.find(child.id()))
                     .orElseThrow(() -> new IllegalStateException(
-                            "%s is no plan-only child of the run %s".formatted(planned.runId(), context.runId())))
+                            "%s is no plan-only child of the run %s".formatted(planned.runId(), run.id())))
                     .lock()
                     .runbook();
-            start(context, turn, runbook, children.variables(planned.runId()), planned);
+            start(run, turn, runbook, children.variables(planned.runId()), planned);
         });
     }
 
     /**
      * Starts a runbook under the parent's lock, although the parent has no plan for it. The child needs an approval.
      */
-    public ChildRun startUnplanned(StepContext context, String turn, String runbook, Map<String, ?> variables) {
-        return once(context, turn, () -> start(context, turn, runbook, Json.write(variables), PlannedChild.NONE));
+    public ChildRun startUnplanned(Run run, String turn, String runbook, Map<String, ?> variables) {
+        return once(run, turn, () -> start(run, turn, runbook, Json.write(variables), PlannedChild.NONE));
     }
 
-    private void start(StepContext context, String turn, String runbook, String variables, PlannedChild planned) {
-        children.announce(context.runId(), turn, variables, planned);
-        starts.start(runbook, valuesOf(variables), context.lock().person());
+    private void start(Run run, String turn, String runbook, String variables, PlannedChild planned) {
+        children.announce(run.id(), turn, variables, planned);
+        starts.start(runbook, valuesOf(variables), run.lock().person());
     }
 
-    private ChildRun once(StepContext context, String turn, Runnable start) {
-        if (children.findByTurn(context.runId(), turn).isEmpty()) {
+    private ChildRun once(Run run, String turn, Runnable start) {
+        if (children.findByTurn(run.id(), turn).isEmpty()) {
             transcript.write(() -> {
                 start.run();
                 // rolls the start back, inside the step's transaction, unless the child has claimed its turn
-                started(context, turn);
+                started(run, turn);
             });
         }
-        return started(context, turn);
+        return started(run, turn);
     }
 
-    private ChildRun started(StepContext context, String turn) {
-        return children.findByTurn(context.runId(), turn)
+    private ChildRun started(Run run, String turn) {
+        return children.findByTurn(run.id(), turn)
                 .orElseThrow(() ->
                         new IllegalStateException("the runbook of %s does not begin with its lock".formatted(turn)));
     }
@@ -124,17 +119,17 @@ public final class ChildRunControl {
      *
      * @return the children that are not over yet
      */
-    List<ChildRun> abortAll(StepContext context) {
-        locks.stopLending(context.runId());
-        List<ChildRun> active = children.findByParent(context.runId()).stream()
+    List<ChildRun> abortAll(Run run) {
+        locks.stopLending(run.id());
+        List<ChildRun> active = children.findByParent(run.id()).stream()
                 .filter(child -> !child.planOnly() && child.endedAt() == null)
                 .toList();
         if (!active.isEmpty()) {
-            String person = decisions
-                    .findLatest(context.runId(), decision -> decision.is("abort"))
+            String person = run.decisions()
+                    .findLatest(decision -> decision.is("abort"))
                     .map(Decision::person)
                     .orElse(Starter.QUIESCE);
-            active.forEach(child -> aborts.getObject().tryToAbort(child.id(), person, "Its series was stopped."));
+            active.forEach(child -> aborts.tryToAbort(child.id(), person, "Its series was stopped."));
         }
         return active;
     }

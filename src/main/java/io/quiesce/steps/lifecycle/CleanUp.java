@@ -4,12 +4,11 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Origin;
-import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.PresenceProbe;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.steps.support.StackSupport;
 import java.time.Instant;
@@ -30,59 +29,52 @@ import org.springframework.stereotype.Component;
 @Component
 final class CleanUp {
 
-    private final Transcript transcript;
     private final PresenceProbe presenceProbe;
     private final DrainSettings settings;
     private final FanOut everywhere;
     private final List<StackSupport> stacks;
-    private final RunValues records;
     private final OpenChangeProbe openChanges;
 
     CleanUp(
-            Transcript transcript,
             PresenceProbe presenceProbe,
             DrainSettings settings,
             @Qualifier("everywhere") FanOut everywhere,
             List<StackSupport> stacks,
-            RunValues records,
             OpenChangeProbe openChanges) {
         this.openChanges = openChanges;
-        this.transcript = transcript;
         this.presenceProbe = presenceProbe;
         this.settings = settings;
         this.everywhere = everywhere;
         this.stacks = stacks;
-        this.records = records;
     }
 
-    CleanUpReport run(StepContext context) {
+    CleanUpReport run(Run run) {
         CleanUpReport report = new CleanUpReport();
-        Instant overdueBefore = context.now().minus(settings.downWithin());
-        for (ProcessStop stop : stopProcesses(context)) {
+        Instant overdueBefore = run.now().minus(settings.downWithin());
+        for (ProcessStop stop : stopProcesses(run)) {
             report.add(stop, stop.verdict(overdueBefore));
         }
-        stacks.forEach(stack -> report.add(stack.cleanUp(context)));
+        stacks.forEach(stack -> report.add(stack.cleanUp(run)));
         return report;
     }
 
-    private List<ProcessStop> stopProcesses(StepContext context) {
-        String runId = context.runId();
-        List<Target> targets = new ArrayList<>(nodesThatMayBeOn(runId));
+    private List<ProcessStop> stopProcesses(Run run) {
+        List<Target> targets = new ArrayList<>(nodesThatMayBeOn(run));
         // the run of a site only probes the nodes of its clusters, so it has no jobs there
-        targets.removeIf(target -> !target.cluster().equals(context.lock().cluster()));
+        targets.removeIf(target -> !target.cluster().equals(run.clusterName()));
         // stopping the run's jobs would kill the patch, and no other job can run alongside a patch
-        targets.removeIf(target -> openChanges.hasOwnPatch(context, target));
+        targets.removeIf(target -> openChanges.hasOwnPatch(run, target));
         if (targets.isEmpty()) {
             return List.of();
         }
-        Map<String, Instant> askedToGoOff = transcript.powerOffRequests(runId);
-        Set<Target> unended = transcript.findNodesWithOpenJobs(runId);
+        Map<String, Instant> askedToGoOff = run.transcript().powerOffRequests();
+        Set<Target> unended = run.transcript().findNodesWithOpenJobs();
         Map<Target, CommandResult> results =
-                everywhere.runOnEach(targets, target -> context.runner().stop(target, Origin.runPrefix(runId)));
+                everywhere.runOnEach(targets, target -> run.runner().stop(target, Origin.runPrefix(run.id())));
         // a silent node may be powered off
         Map<Target, CommandResult> silent = new HashMap<>(results);
         silent.values().removeIf(result -> !Sighting.mayBeOff(result));
-        Map<Target, Sighting> seen = silent.isEmpty() ? Map.of() : presenceProbe.ask(silent.keySet(), context.runner());
+        Map<Target, Sighting> seen = silent.isEmpty() ? Map.of() : presenceProbe.ask(silent.keySet(), run.runner());
         List<ProcessStop> stops = new ArrayList<>();
         results.forEach((target, result) -> {
             Instant asked = askedToGoOff.get(target.node());
@@ -91,10 +83,10 @@ final class CleanUp {
         return stops;
     }
 
-    private List<Target> nodesThatMayBeOn(String runId) {
-        Set<String> off = new HashSet<>(records.off(runId));
-        stacks.forEach(stack -> off.addAll(stack.nodesSwitchedOff(runId)));
-        return transcript.targets(runId).stream()
+    private List<Target> nodesThatMayBeOn(Run run) {
+        Set<String> off = new HashSet<>(run.memory().get(NodeMemos.OFF));
+        stacks.forEach(stack -> off.addAll(stack.nodesSwitchedOff(run.id())));
+        return run.transcript().targets().stream()
                 .filter(target -> !off.contains(target.node()))
                 .toList();
     }

@@ -6,8 +6,8 @@ import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.StackSupport;
 import java.util.List;
 import java.util.Optional;
@@ -56,63 +56,61 @@ final class CleanUpDeletedRun implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String runId = context.runId();
+    public Outcome run(Run run) {
         Optional<String> noWayBack = stacks.stream()
-                .flatMap(stack -> stack.pointOfNoReturnOf(runId).stream())
+                .flatMap(stack -> stack.pointOfNoReturnOf(run.id()).stream())
                 .findFirst();
-        if (aborted.find(runId)
+        if (aborted.find(run.id())
                 .filter(abort -> abort.person().equals(Starter.UPGRADE))
                 .isPresent()) {
-            return endUntouched(context, noWayBack);
+            return endUntouched(run, noWayBack);
         }
         if (noWayBack.isPresent()) {
-            locks.keepAsEffectUnknown(runId);
+            locks.keepAsEffectUnknown(run.id());
             String kept = ": nothing was stopped, and the cluster stays locked until an administrator has checked it.";
-            context.note(noWayBack.get() + kept);
+            run.note(noWayBack.get() + kept);
             return Outcome.done();
         }
-        if (context.round() == 0) {
-            context.note("Quiesce is stopping its remote commands and removing what it created.");
+        if (run.round() == 0) {
+            run.note("Quiesce is stopping its remote commands and removing what it created.");
         }
-        Outcome outcome = cleanUp.run(context);
-        outstandingItems.onRunEnded(runId);
+        Outcome outcome = cleanUp.run(run);
+        outstandingItems.onRunEnded(run.id());
         if (outcome instanceof Outcome.Done) {
-            reportNodeStates.run(context);
-            stillInEffect.onRunEnded(runId);
-            if (!locks.isEffectUnknown(runId)) {
-                locks.release(runId);
+            reportNodeStates.run(run);
+            stillInEffect.onRunEnded(run.id());
+            if (!locks.isEffectUnknown(run.id())) {
+                locks.release(run.id());
             }
         }
         return outcome;
     }
 
     /** Records what the run has left, and sends nothing. */
-    private Outcome endUntouched(StepContext context, Optional<String> noWayBack) {
-        String runId = context.runId();
-        if (!children.abortAll(context).isEmpty()) {
+    private Outcome endUntouched(Run run, Optional<String> noWayBack) {
+        if (!children.abortAll(run).isEmpty()) {
             return Outcome.again(CleanUpRun.PAUSE);
         }
-        outstandingItems.onRunEnded(runId);
-        stillInEffect.onRunEnded(runId);
-        Optional<String> doubt = noWayBack.or(() -> findDoubt(context.lock()));
+        outstandingItems.onRunEnded(run.id());
+        stillInEffect.onRunEnded(run.id());
+        Optional<String> doubt = noWayBack.or(() -> findDoubt(run.lock()));
         if (doubt.isPresent()) {
-            locks.keepAsEffectUnknown(runId);
-            context.note(doubt.get() + ": the cluster stays locked until an administrator has checked it.");
+            locks.keepAsEffectUnknown(run.id());
+            run.note(doubt.get() + ": the cluster stays locked until an administrator has checked it.");
         } else {
-            locks.release(runId);
+            locks.release(run.id());
         }
         return Outcome.done();
     }
 
     private Optional<String> findDoubt(ClusterLock lock) {
         String runId = lock.runId();
-        if (transcript.pointOfNoReturn(runId).isPresent()
-                || !transcript.powerOffRequests(runId).isEmpty()) {
+        if (transcript.forRun(runId).pointOfNoReturn().isPresent()
+                || !transcript.forRun(runId).powerOffRequests().isEmpty()) {
             return Optional.of("The run was past its point of no return");
         }
         Set<String> busy = new TreeSet<>(stillInEffect.findBusyNodes(lock));
-        transcript.findNodesWithOpenJobs(runId).forEach(target -> busy.add(target.node()));
+        transcript.forRun(runId).findNodesWithOpenJobs().forEach(target -> busy.add(target.node()));
         return busy.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Commands of this run on %s may still be running".formatted(String.join(", ", busy)));

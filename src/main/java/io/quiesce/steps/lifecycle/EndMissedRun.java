@@ -5,8 +5,8 @@ import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.time.Duration;
 import java.util.Optional;
 import org.camunda.bpm.engine.ProcessEngineException;
@@ -25,13 +25,13 @@ final class EndMissedRun implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Optional<WaitingRun> early = timed.findWaiting(context.runId()).filter(run -> !run.isMissed(context.now()));
+    public Outcome run(Run run) {
+        Optional<WaitingRun> early = timed.findWaiting(run.id()).filter(waiting -> !waiting.isMissed(run.now()));
         if (early.isPresent()) {
-            return Outcome.again(Duration.between(context.now(), early.get().missedAt()));
+            return Outcome.again(Duration.between(run.now(), early.get().missedAt()));
         }
         try {
-            timed.endAsMissed(context.runId(), this::why);
+            timed.endAsMissed(run.id(), this::why);
             return Outcome.done();
         } catch (ProcessEngineException e) {
             if (TransientErrors.isRace(e)) {
@@ -41,14 +41,14 @@ final class EndMissedRun implements Step {
         }
     }
 
-    private String why(WaitingRun run) {
-        String late = StartWindow.tooLate(run.missedAt());
-        if (plans.find(run.lock().runId()).map(StoredPlan::approvedBy).isEmpty()) {
+    private String why(WaitingRun waiting) {
+        String late = StartWindow.tooLate(waiting.missedAt());
+        if (plans.find(waiting.lock().runId()).map(StoredPlan::approvedBy).isEmpty()) {
             return late
-                    + (run.hasLock()
+                    + (waiting.hasLock()
                             ? " Its plan had changed, and nobody approved the new one."
                             : " Nobody approved its plan.");
         }
-        return (late + " " + run.obstacle()).strip();
+        return (late + " " + waiting.obstacle()).strip();
     }
 }

@@ -6,12 +6,11 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.database.DatabaseTrouble;
 import io.quiesce.record.transcript.DecisionScope;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.SupersededException;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.questions.TaskQuestion;
 import io.quiesce.runbooks.questions.TaskQuestions;
 import java.util.List;
@@ -40,7 +39,6 @@ final class FailureQuestions {
     private final TaskService tasks;
     private final FormService forms;
     private final IdentityService identity;
-    private final Decisions decisions;
     private final StepFailures failures;
 
     FailureQuestions(
@@ -48,25 +46,23 @@ final class FailureQuestions {
             TaskService tasks,
             FormService forms,
             IdentityService identity,
-            Decisions decisions,
             StepFailures failures) {
         this.questions = questions;
         this.tasks = tasks;
         this.forms = forms;
         this.identity = identity;
-        this.decisions = decisions;
         this.failures = failures;
     }
 
     /** Runs a round of a step that may answer a question. If that fails, the question simply stays open. */
-    static Outcome orLeaveToPerson(StepContext context, Supplier<Outcome> round) {
+    static Outcome orLeaveToPerson(Run run, Supplier<Outcome> round) {
         try {
             return round.get();
         } catch (RuntimeException e) {
             if (e instanceof SupersededException || DatabaseTrouble.explain(e).isPresent()) {
                 throw e;
             }
-            log.warn("run {}: a person has to answer, since Quiesce could not: {}", context.runId(), e.toString());
+            log.warn("run {}: a person has to answer, since Quiesce could not: {}", run.id(), e.toString());
             return Outcome.done();
         }
     }
@@ -85,11 +81,11 @@ final class FailureQuestions {
     }
 
     /** Counts the automatic retries of the step that this failure came from. */
-    long automaticRetries(String runId, Failure failure) {
-        String step = failures.findScope(runId, Json.treeOf(failure))
+    long automaticRetries(Run run, Failure failure) {
+        String step = failures.findScope(run.id(), Json.treeOf(failure))
                 .map(DecisionScope::step)
                 .orElse("");
-        return decisions.findByRun(runId).stream()
+        return run.decisions().all().stream()
                 .filter(decision -> decision.is(RETRY) && decision.person().equals(ITSELF))
                 .filter(decision -> decision.step().equals(step))
                 .count();

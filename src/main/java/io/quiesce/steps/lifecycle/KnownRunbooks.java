@@ -8,8 +8,8 @@ import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
+import io.quiesce.steps.support.JavaStack;
 import io.quiesce.steps.support.LeaveOut;
-import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StartSetting;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Knows the original runbooks of each stack, and their start variables. A user's copy, whose id extends the original's,
- * takes the same variables. In a stack without a {@link StackSupport}, every runbook counts as an original and takes
+ * takes the same variables. In a stack without a {@link JavaStack}, every runbook counts as an original and takes
  * the default variables.
  */
 @Component
@@ -43,9 +43,9 @@ public final class KnownRunbooks implements Originals {
     private final Map<String, Map<String, StartSetting>> settings = new TreeMap<>();
     private final List<Stack> supported;
 
-    public KnownRunbooks(List<StackSupport> stacks, Inventory inventory) {
+    public KnownRunbooks(List<JavaStack> stacks, Inventory inventory) {
         stacks.forEach(stack -> settings.putAll(stack.runbooks()));
-        this.supported = stacks.stream().map(StackSupport::stack).toList();
+        this.supported = stacks.stream().map(JavaStack::stack).toList();
         this.inventory = inventory;
     }
 

@@ -8,11 +8,11 @@ import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Messenger;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunbookMessage;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.steps.support.Placeholders;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -50,27 +50,25 @@ import org.springframework.stereotype.Component;
 @Component
 final class NotifyPeople implements Step {
 
-    private final RunValues values;
     private final Messenger messenger;
     private final ReadOnlyRuns readOnly;
 
-    NotifyPeople(RunValues values, Messenger messenger, ReadOnlyRuns readOnly) {
-        this.values = values;
+    NotifyPeople(Messenger messenger, ReadOnlyRuns readOnly) {
         this.messenger = messenger;
         this.readOnly = readOnly;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        if (readOnly.contains(context.runId())) {
-            context.note("Nobody was notified, because this run is read-only.");
+    public Outcome run(Run run) {
+        if (readOnly.contains(run.id())) {
+            run.note("Nobody was notified, because this run is read-only.");
             return Outcome.done();
         }
-        RunScope scope = RunScope.of(context);
+        RunScope scope = RunScope.of(run);
         ClusterLock lock = scope.lock();
-        List<String> groups = List.of(context.input("groups").strip().split(" *, *"));
-        String text = FilledLine.of(context.input("text")).asText(values.placeholders(scope));
-        String id = "message-" + context.workId();
+        List<String> groups = List.of(run.input("groups").strip().split(" *, *"));
+        String text = FilledLine.of(run.input("text")).asText(Placeholders.read(scope, run.memory()));
+        String id = "message-" + run.workId();
         messenger.enqueue(
                 new RunbookMessage(id, lock.runId(), lock.cluster(), lock.person(), lock.reason(), groups, text));
         return Outcome.done();

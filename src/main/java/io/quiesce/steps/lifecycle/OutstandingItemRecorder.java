@@ -10,19 +10,19 @@ import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.series.TurnProgress;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Step;
 import io.quiesce.runbooks.RunEndListener;
 import io.quiesce.steps.applications.HaltApplications;
 import io.quiesce.steps.applications.StartApplications;
 import io.quiesce.steps.drawn.ActByCommand;
 import io.quiesce.steps.drawn.RunCommand;
-import io.quiesce.steps.power.ShutDownHosts;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.StackSupport;
+import io.quiesce.steps.support.StoredAbsences;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -49,25 +49,25 @@ final class OutstandingItemRecorder implements RunEndListener {
 
     private final List<StackSupport> stacks;
     private final Decisions decisions;
-    private final RunValues records;
+    private final Memos memos;
     private final OutstandingItems outstandingItems;
     private final ChildRuns children;
     private final ClusterLocks locks;
-    private final Participants participants;
+    private final StoredAbsences participants;
     private final FinalChecks finalChecks;
 
     OutstandingItemRecorder(
             List<StackSupport> stacks,
             Decisions decisions,
-            RunValues records,
+            Memos memos,
             OutstandingItems outstandingItems,
             ChildRuns children,
             ClusterLocks locks,
-            Participants participants,
+            StoredAbsences participants,
             FinalChecks finalChecks) {
         this.stacks = stacks;
         this.decisions = decisions;
-        this.records = records;
+        this.memos = memos;
         this.outstandingItems = outstandingItems;
         this.children = children;
         this.locks = locks;
@@ -146,8 +146,8 @@ final class OutstandingItemRecorder implements RunEndListener {
      */
     private Set<String> stayOn(String runId) {
         Set<String> on = participants.forRun(runId).absentFor(Absence.SKIPPED_AT_SHUTDOWN);
-        on.addAll(records.find(runId, ShutDownHosts.KEPT_ON));
-        on.removeAll(records.off(runId));
+        on.addAll(memos.forRun(runId).get(NodeMemos.KEPT_ON));
+        on.removeAll(memos.forRun(runId).get(NodeMemos.OFF));
         on.addAll(outstandingItems.findObjects(runId, OutstandingKind.NODES_ON));
         return on;
     }

@@ -1,7 +1,7 @@
 package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.StepKind;
-import io.quiesce.record.transcript.Transcript.ChangeLine;
+import io.quiesce.record.transcript.RunTranscript.ChangeLine;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.RowMark;

@@ -5,12 +5,11 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.OutstandingItems;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.OpenChangeProbe;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
@@ -37,7 +36,6 @@ final class ReportNodeStates implements Step {
 
     private final ClusterLocks locks;
     private final Inventory inventory;
-    private final Transcript transcript;
     private final PresenceProbe presenceProbe;
     private final List<StackSupport> stacks;
     private final OutstandingItems outstandingItems;
@@ -46,7 +44,6 @@ final class ReportNodeStates implements Step {
     ReportNodeStates(
             ClusterLocks locks,
             Inventory inventory,
-            Transcript transcript,
             PresenceProbe presenceProbe,
             List<StackSupport> stacks,
             OutstandingItems outstandingItems,
@@ -54,50 +51,47 @@ final class ReportNodeStates implements Step {
         this.openChanges = openChanges;
         this.locks = locks;
         this.inventory = inventory;
-        this.transcript = transcript;
         this.presenceProbe = presenceProbe;
         this.stacks = stacks;
         this.outstandingItems = outstandingItems;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String runId = context.runId();
-        Map<Target, Sighting> seen = probe(context);
+    public Outcome run(Run run) {
+        Map<Target, Sighting> seen = probe(run);
         Map<String, String> states = new TreeMap<>();
-        for (Target target : transcript.targets(runId)) {
+        for (Target target : run.transcript().targets()) {
             states.put(target.node(), "no longer in the inventory, so its state was not checked");
         }
         seen.forEach((target, sighting) -> states.put(target.node(), sighting.state()));
-        states.forEach((node, state) -> context.note(node + " is " + state));
+        states.forEach((node, state) -> run.note(node + " is " + state));
         Map<String, NodePresence> presences = new TreeMap<>();
         seen.forEach((target, sighting) -> presences.put(target.node(), presence(sighting)));
-        saveOutstandingItems(context, presences);
+        saveOutstandingItems(run, presences);
         if (!presences.isEmpty()) {
-            openChanges.refresh(context, nodesThatAre(NodePresence.UP, presences));
+            openChanges.refresh(run, nodesThatAre(NodePresence.UP, presences));
         }
-        Set<String> asked = transcript.powerOffRequests(runId).keySet();
+        Set<String> asked = run.transcript().powerOffRequests().keySet();
         boolean mayBeOff = presences.entrySet().stream()
                 .anyMatch(node -> asked.contains(node.getKey()) && node.getValue() != NodePresence.UP);
         return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
     }
 
-    private void saveOutstandingItems(StepContext context, Map<String, NodePresence> presences) {
-        outstandingItems.save(context.runId(), OutstandingKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
-        outstandingItems.save(
-                context.runId(), OutstandingKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
+    private void saveOutstandingItems(Run run, Map<String, NodePresence> presences) {
+        outstandingItems.save(run.id(), OutstandingKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
+        outstandingItems.save(run.id(), OutstandingKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
         List<String> guestsOff = new ArrayList<>();
-        stacks.forEach(stack -> guestsOff.addAll(stack.findGuestsThatAreOff(context, presences)));
-        outstandingItems.save(context.runId(), OutstandingKind.MACHINES_OFF, guestsOff);
+        stacks.forEach(stack -> guestsOff.addAll(stack.findGuestsThatAreOff(run, presences)));
+        outstandingItems.save(run.id(), OutstandingKind.MACHINES_OFF, guestsOff);
     }
 
     /** Returns an empty map if the run never took the cluster lock, or if its cluster has left the inventory. */
-    private Map<Target, Sighting> probe(StepContext context) {
-        List<Target> targets = locks.findHeldByRun(context.runId())
+    private Map<Target, Sighting> probe(Run run) {
+        List<Target> targets = locks.findHeldByRun(run.id())
                 .flatMap(lock -> inventory.cluster(lock.cluster()))
                 .map(RunScope::allTargets)
                 .orElse(List.of());
-        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, context.runner());
+        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, run.runner());
     }
 
     /** Counts a node as up only if it answers. A node that has power may hang or be shutting down. */

@@ -9,8 +9,8 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
@@ -56,32 +56,32 @@ final class RetryOnceMended implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        return FailureQuestions.orLeaveToPerson(context, () -> probe(context));
+    public Outcome run(Run run) {
+        return FailureQuestions.orLeaveToPerson(run, () -> probe(run));
     }
 
-    private Outcome probe(StepContext context) {
-        String task = context.input("task");
-        Failure failure = Json.read("a failure", context.input("failure"), Failure.class);
-        Optional<ClusterLock> lock = locks.findHeldByRun(context.runId());
-        Duration waited = context.waited();
+    private Outcome probe(Run run) {
+        String task = run.input("task");
+        Failure failure = Json.read("a failure", run.input("failure"), Failure.class);
+        Optional<ClusterLock> lock = locks.findHeldByRun(run.id());
+        Duration waited = run.waited();
         if (lock.isEmpty()
                 || waited.compareTo(MAX_WAIT) > 0
                 || !questions.offers(task, Decision.RETRY)
-                || questions.automaticRetries(context.runId(), failure) >= MAX_RETRIES) {
+                || questions.automaticRetries(run, failure) >= MAX_RETRIES) {
             return Outcome.done();
         }
-        if (context.round() == 0 || questions.isClaimed(task)) {
+        if (run.round() == 0 || questions.isClaimed(task)) {
             return Outcome.again(settings.lookEvery());
         }
-        return retryIfFixed(context, task, failure, lock.get().cluster());
+        return retryIfFixed(run, task, failure, lock.get().cluster());
     }
 
-    private Outcome retryIfFixed(StepContext context, String task, Failure failure, String cluster) {
+    private Outcome retryIfFixed(Run run, String task, Failure failure, String cluster) {
         List<Target> nodes = Stream.concat(failure.silent().stream(), failure.notDown().stream())
                 .map(node -> new Target(cluster, node))
                 .toList();
-        Collection<Sighting> seen = presenceProbe.ask(nodes, context.runner()).values();
+        Collection<Sighting> seen = presenceProbe.ask(nodes, run.runner()).values();
         boolean cannotProveOff = !failure.notDown().isEmpty() && seen.stream().anyMatch(Sighting::isDownByNetworkAlone);
         if (cannotProveOff || seen.stream().anyMatch(Sighting::isLockedOut)) {
             // a BMC may lock the account after repeated failed logins

@@ -4,9 +4,9 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;
-import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.Memo;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.plan.PlanChanges;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
@@ -17,17 +17,15 @@ import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.PassingWait;
-import io.quiesce.steps.support.RunValues;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
@@ -41,8 +39,8 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RetryOncePassed implements Step {
 
-    /** A key in {@link RunValues}, of the series if there is one. Its spaces keep it apart from placeholder names. */
-    private static final String RETRIED = "nodes that were retried after a passing condition";
+    /** Kept by the series, if there is one. */
+    private static final Memo<List<String>> RETRIED = Memo.ofNames("nodes that were retried after a passing condition");
 
     private static final String REJECT = "reject";
 
@@ -53,10 +51,8 @@ public final class RetryOncePassed implements Step {
     private final MayStop mayStop;
     private final PassingWait passingWait;
     private final Plans plans;
-    private final ChildRuns children;
     private final SeriesStore store;
-    private final Battery battery;
-    private final RunValues values;
+    private final Memos memos;
     private final Transcript transcript;
     private final DrainSettings settings;
     private final StartWindow window;
@@ -66,10 +62,8 @@ public final class RetryOncePassed implements Step {
             MayStop mayStop,
             PassingWait passingWait,
             Plans plans,
-            ChildRuns children,
             SeriesStore store,
-            Battery battery,
-            RunValues values,
+            Memos memos,
             Transcript transcript,
             DrainSettings settings,
             StartWindow window) {
@@ -77,10 +71,8 @@ public final class RetryOncePassed implements Step {
         this.mayStop = mayStop;
         this.passingWait = passingWait;
         this.plans = plans;
-        this.children = children;
         this.store = store;
-        this.battery = battery;
-        this.values = values;
+        this.memos = memos;
         this.transcript = transcript;
         this.settings = settings;
         this.window = window;
@@ -96,64 +88,60 @@ public final class RetryOncePassed implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        return FailureQuestions.orLeaveToPerson(context, () -> watch(context));
+    public Outcome run(Run run) {
+        return FailureQuestions.orLeaveToPerson(run, () -> watch(run));
     }
 
-    private Outcome watch(StepContext context) {
-        String task = context.input("task");
-        String owner = children.find(context.runId()).map(ChildRun::parentId).orElse(context.runId());
+    private Outcome watch(Run run) {
+        String task = run.input("task");
+        String owner = run.asChild().map(ChildRun::parentId).orElse(run.id());
         Optional<Series> series = store.find(owner);
-        Watched watched =
-                (context.inputs().containsKey("failure") ? failure(context, series) : plan(context)).orElse(null);
-        List<String> retried = values.find(owner, RETRIED);
+        Watched watched = (run.inputs().containsKey("failure") ? failure(run, series) : plan(run)).orElse(null);
+        List<String> retried = memos.forRun(owner).get(RETRIED);
         if (watched == null
                 || series.filter(Series::coversSite).isPresent()
                 || !Collections.disjoint(retried, watched.nodes())
-                || isTooLate(context, series)
+                || isTooLate(run, series)
                 || !questions.offers(task, watched.answer())) {
             return Outcome.done();
         }
-        if (context.round() == 0
-                || mustStay(context, task, series)
-                || !mayStop.hasPassed(context, watched.nodes(), watched.approved())
-                || mustStay(context, task, store.find(owner))) {
+        if (run.round() == 0
+                || mustStay(run, task, series)
+                || !mayStop.hasPassed(run, watched.nodes(), watched.approved())
+                || mustStay(run, task, store.find(owner))) {
             return Outcome.again(settings.lookEvery());
         }
         transcript.write(() -> {
-            values.save(
-                    owner,
-                    RETRIED,
-                    Stream.concat(retried.stream(), watched.nodes().stream()).toList());
+            memos.forRun(owner).add(RETRIED, watched.nodes());
             questions.answer(task, watched.answer(), watched.comment());
         });
         return Outcome.done();
     }
 
     /** The question of a series is about its failed turn. */
-    private Optional<Watched> failure(StepContext context, Optional<Series> series) {
-        Failure failure = Json.read("a failure", context.input("failure"), Failure.class);
-        String planned = series.filter(own -> own.runId().equals(context.runId()))
+    private Optional<Watched> failure(Run run, Optional<Series> series) {
+        Failure failure = Json.read("a failure", run.input("failure"), Failure.class);
+        String planned = series.filter(own -> own.runId().equals(run.id()))
                 .flatMap(own -> own.first(TurnState.FAILED))
                 .map(TurnProgress::child)
                 .map(ChildRun::id)
-                .orElse(context.runId());
+                .orElse(run.id());
         return plans.find(planned)
                 .map(plan -> new Watched(
                         failure.passing(), plan, Decision.RETRY, "The cause has passed. All checks are repeated."));
     }
 
-    private Optional<Watched> plan(StepContext context) {
-        StoredPlan own = plans.find(context.runId()).orElseThrow();
-        List<String> nodes = Optional.ofNullable(context.lock().settings().get(NodeSelector.NODE))
+    private Optional<Watched> plan(Run run) {
+        StoredPlan own = run.findPlan().orElseThrow();
+        List<String> nodes = Optional.ofNullable(run.lock().settings().get(NodeSelector.NODE))
                 .map(NodeSelector::namesIn)
                 .orElse(List.of());
-        return children.find(context.runId())
+        return run.asChild()
                 .map(ChildRun::planned)
                 .flatMap(planned -> plans.find(planned.runId()))
                 .filter(approved -> !nodes.isEmpty()
                         && !passingWait
-                                .passingObstacles(context, own.document().checks())
+                                .passingObstacles(run, own.document().checks())
                                 .isEmpty()
                         && PlanChanges.newFindings(approved.findings(), own.findings())
                                 .isEmpty())
@@ -161,15 +149,15 @@ public final class RetryOncePassed implements Step {
                         nodes, approved, REJECT, "The cause has passed. The series makes a new plan for this turn."));
     }
 
-    private boolean isTooLate(StepContext context, Optional<Series> series) {
-        return (series.isPresent() ? series.map(Series::pace).map(Pace::notAfter) : window.findEnd(context.runId()))
-                .map(context.now()::isAfter)
-                .orElseGet(() -> context.waited().compareTo(MAX_WAIT) > 0);
+    private boolean isTooLate(Run run, Optional<Series> series) {
+        return (series.isPresent() ? series.map(Series::pace).map(Pace::notAfter) : window.findEnd(run))
+                .map(run.now()::isAfter)
+                .orElseGet(() -> run.waited().compareTo(MAX_WAIT) > 0);
     }
 
-    private boolean mustStay(StepContext context, String task, Optional<Series> series) {
+    private boolean mustStay(Run run, String task, Optional<Series> series) {
         return questions.isClaimed(task)
                 || series.map(Series::pauseRequestedBy).isPresent()
-                || battery.onBatterySince(context.lock().cluster()).isPresent();
+                || run.power().onBatterySince().isPresent();
     }
 }

@@ -2,7 +2,6 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLocks;
@@ -10,7 +9,7 @@ import io.quiesce.run.lock.Hold;
 import io.quiesce.run.lock.Holds;
 import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.time.Instant;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -26,7 +25,6 @@ final class StartWindow {
     private final ChildRuns children;
     private final SeriesStore series;
     private final Holds holds;
-    private final Battery battery;
     private final Transcript transcript;
     private final TimedStart timed;
 
@@ -35,43 +33,40 @@ final class StartWindow {
             ChildRuns children,
             SeriesStore series,
             Holds holds,
-            Battery battery,
             Transcript transcript,
             TimedStart timed) {
         this.locks = locks;
         this.children = children;
         this.series = series;
         this.holds = holds;
-        this.battery = battery;
         this.transcript = transcript;
         this.timed = timed;
     }
 
     /** Returns whether the run must not go on. If its end has lost a race, the next call tries again. */
-    boolean endIfMissed(StepContext context) {
-        String runId = context.runId();
-        if (transcript.hasSentChange(runId) || locks.findHeldByRun(runId).isEmpty()) {
+    boolean endIfMissed(Run run) {
+        if (run.transcript().hasSentChange() || locks.findHeldByRun(run.id()).isEmpty()) {
             return false;
         }
-        String rootId = children.find(runId).map(ChildRun::parentId).orElse(runId);
-        Optional<Instant> passed = locks.findLatestStart(rootId).filter(context.now()::isAfter);
-        if (rootId.equals(runId) && passed.isEmpty()) {
+        String rootId = run.asChild().map(ChildRun::parentId).orElse(run.id());
+        Optional<Instant> passed = locks.findLatestStart(rootId).filter(run.now()::isAfter);
+        if (rootId.equals(run.id()) && passed.isEmpty()) {
             return false;
         }
         Optional<Series> rolling = series.find(rootId).filter(its -> !its.coversSite());
         Optional<String> why = rolling.isPresent()
-                ? rolling.filter(any -> !rootId.equals(runId)).flatMap(its -> whyTurnMayNotBegin(its, context.now()))
+                ? rolling.filter(any -> !rootId.equals(run.id())).flatMap(its -> whyTurnMayNotBegin(its, run.now()))
                 : passed.filter(any -> !hasBegun(rootId)).map(StartWindow::tooLate);
-        if (why.isEmpty() || battery.isBatteryShutdown(runId)) {
+        if (why.isEmpty() || run.power().isBatteryShutdown()) {
             return false;
         }
-        timed.endAsMissed(rolling.isPresent() ? runId : rootId, why.get(), rolling.isEmpty());
+        timed.endAsMissed(rolling.isPresent() ? run.id() : rootId, why.get(), rolling.isEmpty());
         return true;
     }
 
     /** Returns the time after which this run will be ended, unless it changes something before. */
-    Optional<Instant> findEnd(String runId) {
-        return locks.findLatestStart(runId).filter(any -> !transcript.hasSentChange(runId));
+    Optional<Instant> findEnd(Run run) {
+        return locks.findLatestStart(run.id()).filter(any -> !run.transcript().hasSentChange());
     }
 
     private Optional<String> whyTurnMayNotBegin(Series rolling, Instant now) {
@@ -84,7 +79,9 @@ final class StartWindow {
     }
 
     private boolean hasBegun(String rootId) {
-        return children.findByParent(rootId).stream().map(ChildRun::id).anyMatch(transcript::hasSentChange);
+        return children.findByParent(rootId).stream()
+                .map(ChildRun::id)
+                .anyMatch(id -> transcript.forRun(id).hasSentChange());
     }
 
     static String tooLate(Instant latestStart) {

@@ -88,7 +88,7 @@ final class StillInEffect implements RunEndListener {
         if (unended.isEmpty()) {
             return;
         }
-        Set<String> shutDown = transcript.powerOffRequests(runId).keySet();
+        Set<String> shutDown = transcript.forRun(runId).powerOffRequests().keySet();
         List<NodeReboot> rebooted = reboots.findByRuns(List.of(runId));
         unended.stream()
                 .filter(command -> !shutDown.contains(command.node()))

@@ -6,10 +6,12 @@ import io.quiesce.record.audit.AuditEvent;
 import io.quiesce.record.audit.AuditKind;
 import io.quiesce.record.audit.AuditLog;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.lock.WaitingRun;
@@ -18,21 +20,19 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.steps.support.LeaveOut;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.Placeholders;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Validates the start and takes the cluster lock. A runbook that another one calls uses the caller's lock. */
@@ -144,9 +144,9 @@ final class TakeLease implements JavaDelegate {
 
     private final StartCheck check;
     private final ClusterLocks locks;
-    private final RunValues values;
+    private final Memos memos;
     private final Transcript transcript;
-    private final ObjectProvider<IdentityService> identity;
+    private final Engine engine;
     private final Clock clock;
     private final ReadOnlyRuns readOnlyRuns;
     private final ChildRuns children;
@@ -160,9 +160,9 @@ final class TakeLease implements JavaDelegate {
     TakeLease(
             StartCheck check,
             ClusterLocks locks,
-            RunValues values,
+            Memos memos,
             Transcript transcript,
-            ObjectProvider<IdentityService> identity,
+            Engine engine,
             Clock clock,
             ReadOnlyRuns readOnlyRuns,
             ChildRuns children,
@@ -174,9 +174,9 @@ final class TakeLease implements JavaDelegate {
             TimedStart timed) {
         this.check = check;
         this.locks = locks;
-        this.values = values;
+        this.memos = memos;
         this.transcript = transcript;
-        this.identity = identity;
+        this.engine = engine;
         this.clock = clock;
         this.readOnlyRuns = readOnlyRuns;
         this.children = children;
@@ -206,7 +206,7 @@ final class TakeLease implements JavaDelegate {
                 start.readOnly().isPresent(),
                 Respondent.current(execution.getProcessEngineServices()));
         take(execution, definition, start.variables(), start.readOnly(), start.window());
-        values.saveStartFields(runId, start.furtherFields());
+        Placeholders.saveStartFields(memos.forRun(runId), start.furtherFields());
     }
 
     /**
@@ -297,7 +297,7 @@ final class TakeLease implements JavaDelegate {
     }
 
     private String person() {
-        Authentication authentication = identity.getObject().getCurrentAuthentication();
+        Authentication authentication = engine.identity().getCurrentAuthentication();
         return authentication == null || authentication.getUserId() == null ? "" : authentication.getUserId();
     }
 }

@@ -7,19 +7,19 @@ import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.RecordedAbort;
-import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.Downtimes;
 import io.quiesce.run.execution.Work;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.step.Messenger;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunbookMessage;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runbooks.questions.Approvers;
 import io.quiesce.steps.planning.LateStart;
@@ -46,11 +46,11 @@ final class TimedStart implements LateStart {
     private final EventsWhileWaiting events;
     private final Inventory inventory;
     private final Approvers approvers;
-    private final RunMemos memos;
+    private final Memos memos;
     private final Transcript transcript;
     private final Messenger messenger;
     private final ObjectProvider<Work> work;
-    private final ObjectProvider<UndrawnAbort> aborts;
+    private final UndrawnAbort aborts;
     private final TransactionTemplate transaction;
     private final ClusterLocks locks;
     private final Downtimes downtimes;
@@ -61,11 +61,11 @@ final class TimedStart implements LateStart {
             EventsWhileWaiting events,
             Inventory inventory,
             Approvers approvers,
-            RunMemos memos,
+            Memos memos,
             Transcript transcript,
             Messenger messenger,
             ObjectProvider<Work> work,
-            ObjectProvider<UndrawnAbort> aborts,
+            UndrawnAbort aborts,
             TransactionTemplate transaction,
             ClusterLocks locks,
             Downtimes downtimes) {
@@ -96,24 +96,23 @@ final class TimedStart implements LateStart {
     }
 
     @Override
-    public boolean asksAgainNow(StepContext context, WaitingRun run) {
-        return !run.isMissed(context.now())
-                && downtimes.findHolding(context.runId()).isPresent();
+    public boolean asksAgainNow(Run run, WaitingRun timed) {
+        return !timed.isMissed(run.now()) && downtimes.findHolding(run.id()).isPresent();
     }
 
     @Override
-    public Optional<Outcome> awaitLock(StepContext context, WaitingRun run) {
-        Instant now = context.now();
-        if (now.isBefore(run.notBefore())) {
-            return Optional.of(Outcome.again(Duration.between(now, run.notBefore())));
+    public Optional<Outcome> awaitLock(Run run, WaitingRun timed) {
+        Instant now = run.now();
+        if (now.isBefore(timed.notBefore())) {
+            return Optional.of(Outcome.again(Duration.between(now, timed.notBefore())));
         }
         // a run that has missed its window keeps waiting until EndMissedRun ends it
-        boolean mayGoOn = !run.isMissed(now) && (run.hasLock() || tryToLock(run, now));
+        boolean mayGoOn = !timed.isMissed(now) && (timed.hasLock() || tryToLock(timed, now));
         return mayGoOn ? Optional.empty() : Optional.of(Outcome.again(RETRY));
     }
 
-    private boolean tryToLock(WaitingRun run, Instant now) {
-        String runId = run.lock().runId();
+    private boolean tryToLock(WaitingRun timed, Instant now) {
+        String runId = timed.lock().runId();
         Optional<String> lapsed = approvers.whyApprovalHasLapsed(runId);
         if (lapsed.isPresent()) {
             endAsMissed(runId, any -> lapsed.get());
@@ -123,11 +122,11 @@ final class TimedStart implements LateStart {
             return Boolean.TRUE.equals(transaction.execute(status -> lockIfStillWaiting(runId, now)));
         } catch (RequestRefused refused) {
             String why = String.valueOf(refused.getMessage());
-            if (!Finding.abridged(why).equals(run.obstacle())) {
+            if (!Finding.abridged(why).equals(timed.obstacle())) {
                 waiting.saveObstacle(runId, why);
                 transcript.note(
                         runId,
-                        "The run waits until %s at the latest. %s".formatted(TimeFormat.text(run.missedAt()), why));
+                        "The run waits until %s at the latest. %s".formatted(TimeFormat.text(timed.missedAt()), why));
             }
             return false;
         }
@@ -135,7 +134,7 @@ final class TimedStart implements LateStart {
 
     private boolean lockIfStillWaiting(String runId, Instant now) {
         Optional<WaitingRun> current = waiting.findForUpdate(runId);
-        current.filter(run -> !run.hasLock()).map(WaitingRun::lock).ifPresent(started -> {
+        current.filter(timed -> !timed.hasLock()).map(WaitingRun::lock).ifPresent(started -> {
             if (inventory.clusterOrSite(started.cluster()).isEmpty()) {
                 throw RequestRefused.notNow("The inventory no longer has %s.".formatted(started.cluster()));
             }
@@ -157,22 +156,22 @@ final class TimedStart implements LateStart {
     }
 
     @Override
-    public List<PlanChange> eventsSinceStart(WaitingRun run) {
-        return events.find(run);
+    public List<PlanChange> eventsSinceStart(WaitingRun timed) {
+        return events.find(timed);
     }
 
     @Override
-    public void begin(WaitingRun run) {
+    public void begin(WaitingRun timed) {
         transcript.write(() -> {
-            locks.saveLatestStart(run.lock().runId(), run.missedAt());
-            waiting.remove(run.lock().runId());
+            locks.saveLatestStart(timed.lock().runId(), timed.missedAt());
+            waiting.remove(timed.lock().runId());
         });
     }
 
     /** Ends the run and tells people, unless it has begun or ended meanwhile. */
     void endAsMissed(String runId, Function<WaitingRun, String> why) {
         transaction.executeWithoutResult(
-                status -> waiting.findForUpdate(runId).ifPresent(run -> end(run.lock(), why.apply(run), true)));
+                status -> waiting.findForUpdate(runId).ifPresent(timed -> end(timed.lock(), why.apply(timed), true)));
     }
 
     /** Ends a run that holds its lock. Does nothing if the run has ended, or if it moves at this very moment. */
@@ -197,6 +196,6 @@ final class TimedStart implements LateStart {
             messenger.enqueue(new RunbookMessage(
                     "missed-" + runId, runId, lock.cluster(), lock.person(), lock.reason(), NOTIFIED, text));
         }
-        aborts.getObject().abort(runId, new RecordedAbort(Starter.SCHEDULE, reason));
+        aborts.abort(runId, new RecordedAbort(Starter.SCHEDULE, reason));
     }
 }

@@ -11,7 +11,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnState;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Originals;
@@ -21,7 +21,6 @@ import io.quiesce.steps.support.BatteryCode;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +42,6 @@ public final class BatteryPlans implements IndependentShutdown {
     private final OpenChangeProbe openChanges;
     private final LeftOutHosts leftOut;
     private final DeployedDiagram diagrams;
-    private final Clock clock;
 
     BatteryPlans(
             Battery battery,
@@ -53,8 +51,7 @@ public final class BatteryPlans implements IndependentShutdown {
             PresenceProbe presence,
             OpenChangeProbe openChanges,
             LeftOutHosts leftOut,
-            DeployedDiagram diagrams,
-            Clock clock) {
+            DeployedDiagram diagrams) {
         this.battery = battery;
         this.locks = locks;
         this.plans = plans;
@@ -63,41 +60,39 @@ public final class BatteryPlans implements IndependentShutdown {
         this.openChanges = openChanges;
         this.leftOut = leftOut;
         this.diagrams = diagrams;
-        this.clock = clock;
     }
 
     /**
      * Under the {@code go-on} policy, leaves out the nodes that do not answer or are still being patched, unless that
      * would be all of them. Call it before the pre-flight checks read what is left out.
      */
-    public void leaveOutAbsent(StepContext context) {
-        if (!battery.leavesOutAbsent(context.runId())
-                || plans.find(context.runId()).isPresent()) {
+    public void leaveOutAbsent(Run run) {
+        if (!run.power().leavesOutAbsent() || run.findPlan().isPresent()) {
             return;
         }
-        RunScope scope = RunScope.of(context);
+        RunScope scope = RunScope.of(run);
         List<Target> nodes = RunScope.allTargets(scope.cluster());
         Set<String> absent = new TreeSet<>();
         // at first, a node whose sshd throttles us blocks the plan instead; the plan is remade every minute
         boolean awaitsThrottled = battery.onBatterySince(scope.cluster().name())
-                .filter(failed -> clock.instant().isBefore(failed.plus(Sighting.THROTTLE_TIMEOUT)))
+                .filter(failed -> run.now().isBefore(failed.plus(Sighting.THROTTLE_TIMEOUT)))
                 .isPresent();
-        presence.silentNodes(nodes, context.runner()).forEach((target, seen) -> {
+        presence.silentNodes(nodes, run.runner()).forEach((target, seen) -> {
             if (!(awaitsThrottled && seen.isThrottled())) {
                 absent.add(target.node());
             }
         });
         List<Target> answering =
                 nodes.stream().filter(target -> !absent.contains(target.node())).toList();
-        openChanges.runningPatches(context, answering).forEach(patch -> absent.add(patch.subject()));
+        openChanges.runningPatches(run, answering).forEach(patch -> absent.add(patch.subject()));
         if (absent.size() == nodes.size()) {
             return;
         }
-        if (!battery.isShutdownPreview(context.runId())) {
-            leftOut.save(context.runId(), scope.cluster().name(), absent);
+        if (!run.power().isShutdownPreview()) {
+            leftOut.save(run, scope.cluster().name(), absent);
         }
         if (!absent.isEmpty()) {
-            context.note("Left out, as was approved in advance: %s.".formatted(String.join(", ", absent)));
+            run.note("Left out, as was approved in advance: %s.".formatted(String.join(", ", absent)));
             absent.addAll(scope.leaveOut().names());
             locks.leaveOut(scope.lock(), absent);
         }
@@ -107,17 +102,17 @@ public final class BatteryPlans implements IndependentShutdown {
      * Checks whether the hosts have booted since the power failure was reported. Call it once the boot ids are stored,
      * so that any later boot stops the run before its next change.
      */
-    void checkBoots(StepContext context, Collection<Target> answering) {
-        battery.checkBoots(context.runId(), List.copyOf(answering), context.runner());
+    void checkBoots(Run run, Collection<Target> answering) {
+        battery.checkBoots(run.id(), List.copyOf(answering), run.runner());
     }
 
     /** Only for plain hosts. In another stack, an idle host may provide storage to an application that still runs. */
     @Override
-    public boolean appliesTo(StepContext context) {
-        if (!context.cluster().stack().id().equals(PLAIN_HOSTS) || !battery.hasGoOnPolicy(context.runId())) {
+    public boolean appliesTo(Run run) {
+        if (!run.cluster().stack().id().equals(PLAIN_HOSTS) || !run.power().hasGoOnPolicy()) {
             return false;
         }
-        List<DrawnAction> actions = diagrams.readForRun(context.runId()).actions().stream()
+        List<DrawnAction> actions = diagrams.readForRun(run.id()).actions().stream()
                 .dropWhile(action -> !action.bean().equals(SharedSteps.HALT_APPLICATIONS))
                 .toList();
         return actions.size() > 1

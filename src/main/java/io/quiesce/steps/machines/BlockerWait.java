@@ -7,7 +7,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.Blocker;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
@@ -33,11 +33,9 @@ public final class BlockerWait {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     private final DrainSettings settings;
-    private final Waits waits;
 
-    public BlockerWait(DrainSettings settings, Waits waits) {
+    public BlockerWait(DrainSettings settings) {
         this.settings = settings;
-        this.waits = waits;
     }
 
     /**
@@ -45,41 +43,38 @@ public final class BlockerWait {
      * power-off check for blockers themselves, and a package manager takes its own lock.
      */
     public Map<Target, String> busy(
-            StepContext context,
-            Collection<Target> targets,
-            BiFunction<Target, CommandRunner, Reading<List<Blocker>>> probe) {
+            Run run, Collection<Target> targets, BiFunction<Target, CommandRunner, Reading<List<Blocker>>> probe) {
         Map<Target, String> busy = new TreeMap<>();
-        if (!targets.isEmpty()) {
-            context.fanOut()
-                    .runOnEach(targets, target -> probe.apply(target, context.runner()))
-                    .forEach((target, reading) -> reading.asOptional()
-                            .filter(blockers -> !blockers.isEmpty())
-                            .ifPresent(blockers -> busy.put(target, Blocker.text(blockers))));
-        }
-        if (context.round() == 0) {
-            busy.forEach((target, text) -> context.note("Waiting for %s: %s.".formatted(target.node(), text)));
+        run.nodes(targets)
+                .ifAny()
+                .ask(target -> probe.apply(target, run.runner()))
+                .forEach((target, reading) -> reading.asOptional()
+                        .filter(blockers -> !blockers.isEmpty())
+                        .ifPresent(blockers -> busy.put(target, Blocker.text(blockers))));
+        if (run.round() == 0) {
+            busy.forEach((target, text) -> run.note("Waiting for %s: %s.".formatted(target.node(), text)));
         }
         return busy;
     }
 
     /** Returns how the step goes on: it polls, and fails once the time is up. Empty if no node is busy. */
-    public Optional<Outcome> outcome(StepContext context, String step, Map<Target, String> busy, String skipping) {
+    public Optional<Outcome> outcome(Run run, String step, Map<Target, String> busy, String skipping) {
         boolean isWaiting =
-                busy.keySet().stream().anyMatch(target -> context.waited().compareTo(timeout(context, target)) < 0);
-        waits.showNodes(context, "hosts", isWaiting ? busy : Map.of());
+                busy.keySet().stream().anyMatch(target -> run.waited().compareTo(timeout(run, target)) < 0);
+        Waits.showNodes(run, "hosts", isWaiting ? busy : Map.of());
         if (busy.isEmpty()) {
             return Optional.empty();
         }
         if (isWaiting) {
-            return Optional.of(Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE)));
+            return Optional.of(Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE)));
         }
         return Optional.of(Outcome.failed(Failures.onNodes(NODE_BUSY, step, busy, skipping)
                 .withSentence(
                         "Quiesce does not interrupt that. Let it finish, or end it yourself. A retry waits again.")));
     }
 
-    private Duration timeout(StepContext context, Target target) {
+    private Duration timeout(Run run, Target target) {
         return Collections.min(List.of(
-                settings.stuckAfter(), context.cluster().rebootOf(target.node()).patchTimeout()));
+                settings.stuckAfter(), run.cluster().rebootOf(target.node()).patchTimeout()));
     }
 }

@@ -6,12 +6,12 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.remote.power.SystemUuid;
 import io.quiesce.run.lock.BmcIdentities;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.VerifiedBmc;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.machines.PowerChange.ObservedPower;
 import io.quiesce.steps.support.RunScope;
 import java.util.Collection;
@@ -31,14 +31,12 @@ public final class BmcVerifier {
     private final BmcIdentities bmcs;
     private final Inventory inventory;
     private final ClusterLocks locks;
-    private final Transcript transcript;
 
-    BmcVerifier(BmcProbe bmcProbe, BmcIdentities bmcs, Inventory inventory, ClusterLocks locks, Transcript transcript) {
+    BmcVerifier(BmcProbe bmcProbe, BmcIdentities bmcs, Inventory inventory, ClusterLocks locks) {
         this.bmcProbe = bmcProbe;
         this.bmcs = bmcs;
         this.inventory = inventory;
         this.locks = locks;
-        this.transcript = transcript;
     }
 
     /** Stores the identities of the nodes, so that their BMCs can be verified when the nodes are silent. */
@@ -92,51 +90,50 @@ public final class BmcVerifier {
      * Stores the power state of all nodes before a run switches one, to see later which BMC follows that node. Stores
      * nothing if several nodes are switched, the BMC is already proved, or another run holds a cluster lock.
      */
-    public void beforeChange(String runId, Collection<Target> switched, CommandRunner runner) {
-        bmcs.savePowerBefore(runId, Map.of());
+    public void beforeChange(Run run, Collection<Target> switched) {
+        bmcs.savePowerBefore(run.id(), Map.of());
         if (switched.size() != 1 || locks.findAll().size() > 1) {
             return;
         }
         Target target = switched.iterator().next();
-        if (!hasBmc(target) || isProved(target, runner)) {
+        if (!hasBmc(target) || isProved(target, run.runner())) {
             return;
         }
         Map<String, String> power = new TreeMap<>();
-        PowerChange.byNode(probe(target.cluster(), runner)).forEach((node, state) -> power.put(node, state.name()));
-        bmcs.savePowerBefore(runId, power);
+        PowerChange.byNode(probe(target.cluster(), run.runner()))
+                .forEach((node, state) -> power.put(node, state.name()));
+        bmcs.savePowerBefore(run.id(), power);
     }
 
     /** Probes again after a node has gone off. Records the proof if the change proves its BMC. */
-    public void wentOff(String runId, Target target, CommandRunner runner) {
-        proveByChange(runId, target, ObservedPower.ON, runner);
+    public void wentOff(Run run, Target target) {
+        proveByChange(run, target, ObservedPower.ON);
     }
 
     /** Probes again after a node has come up. Records the proof if the change proves its BMC. */
-    public void cameUp(String runId, Target target, CommandRunner runner) {
-        proveByChange(runId, target, ObservedPower.OFF, runner);
+    public void cameUp(Run run, Target target) {
+        proveByChange(run, target, ObservedPower.OFF);
     }
 
-    private void proveByChange(String runId, Target target, ObservedPower was, CommandRunner runner) {
+    private void proveByChange(Run run, Target target, ObservedPower was) {
         Map<String, ObservedPower> before = new TreeMap<>();
-        bmcs.findPowerBefore(runId).forEach((node, state) -> before.put(node, ObservedPower.valueOf(state)));
+        bmcs.findPowerBefore(run.id()).forEach((node, state) -> before.put(node, ObservedPower.valueOf(state)));
         if (before.get(target.node()) != was) {
             return;
         }
-        bmcs.savePowerBefore(runId, Map.of());
-        List<BmcObservation> now = probe(target.cluster(), runner);
+        bmcs.savePowerBefore(run.id(), Map.of());
+        List<BmcObservation> now = probe(target.cluster(), run.runner());
         if (locks.findAll().size() <= 1 && PowerChange.proves(target, before, PowerChange.byNode(now))) {
-            now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(runId, node));
+            now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(run, node));
         }
     }
 
-    private void keepProof(String runId, BmcObservation node) {
+    private void keepProof(Run run, BmcObservation node) {
         Target target = node.node();
         String uuid = node.bmcUuid().map(SystemUuid::text).orElse("");
         bmcs.saveProof(target.cluster(), target.node(), new VerifiedBmc(node.bmcAddress(), uuid));
-        transcript.note(
-                runId,
-                "%s: the BMC at %s is verified, since its power state changed with this node alone"
-                        .formatted(target.node(), node.bmcAddress()));
+        run.note("%s: the BMC at %s is verified, since its power state changed with this node alone"
+                .formatted(target.node(), node.bmcAddress()));
     }
 
     private boolean isProved(Target target, CommandRunner runner) {

@@ -8,7 +8,7 @@ import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.remote.hosts.Identity;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
 import io.quiesce.runbooks.rules.model.DrawnAction;
@@ -17,7 +17,6 @@ import io.quiesce.steps.applications.RunningApplications;
 import io.quiesce.steps.machines.HostProbe.InspectedHost;
 import io.quiesce.steps.machines.SeriesReadings.Readings;
 import io.quiesce.steps.support.ApplicationFindings;
-import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.PresenceProbe;
@@ -45,15 +44,11 @@ public final class HostCheck {
     /** A larger clock offset needs consent. Services may fail if the clock jumps far after a restart. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(5);
 
-    private final ChosenNodes nodes;
     private final DeployedDiagram diagrams;
     private final DiagramFindings diagramFindings;
-    private final HostProbe probe;
-    private final HostTools tools;
     private final RunMachines machines;
     private final BmcVerifier bmcs;
     private final EngineHost engineHost;
-    private final RunningApplications applications;
     private final PresenceProbe presenceProbe;
     private final PlannedReboots reboots;
     private final NeededSecrets secrets;
@@ -66,15 +61,11 @@ public final class HostCheck {
     private final RunWarnings warnings;
 
     HostCheck(
-            ChosenNodes nodes,
             DeployedDiagram diagrams,
             DiagramFindings diagramFindings,
-            HostProbe probe,
-            HostTools tools,
             RunMachines machines,
             BmcVerifier bmcs,
             EngineHost engineHost,
-            RunningApplications applications,
             PresenceProbe presenceProbe,
             PlannedReboots reboots,
             NeededSecrets secrets,
@@ -87,15 +78,11 @@ public final class HostCheck {
             RunWarnings warnings) {
         this.seenNodes = seenNodes;
         this.openChanges = openChanges;
-        this.nodes = nodes;
         this.diagrams = diagrams;
         this.diagramFindings = diagramFindings;
-        this.probe = probe;
-        this.tools = tools;
         this.machines = machines;
         this.bmcs = bmcs;
         this.engineHost = engineHost;
-        this.applications = applications;
         this.presenceProbe = presenceProbe;
         this.reboots = reboots;
         this.secrets = secrets;
@@ -113,8 +100,8 @@ public final class HostCheck {
      * @param goingOff the nodes that the stack's own steps shut down
      */
     public List<Finding> addTo(
-            List<Finding> ofStack, StepContext context, Collection<String> answering, Collection<String> goingOff) {
-        return sorted(ofStack, check(context, answering, goingOff, goingOff, false, Map.of()));
+            List<Finding> ofStack, Run run, Collection<String> answering, Collection<String> goingOff) {
+        return sorted(ofStack, check(run, answering, goingOff, goingOff, false, Map.of()));
     }
 
     /**
@@ -125,11 +112,11 @@ public final class HostCheck {
      */
     public List<Finding> addTo(
             List<Finding> ofStack,
-            StepContext context,
+            Run run,
             Collection<String> answering,
             Collection<String> leaving,
             Map<String, String> linesOfStack) {
-        return sorted(ofStack, check(context, answering, List.of(), leaving, false, linesOfStack));
+        return sorted(ofStack, check(run, answering, List.of(), leaving, false, linesOfStack));
     }
 
     private static List<Finding> sorted(List<Finding> ofStack, List<Finding> ofHosts) {
@@ -140,34 +127,33 @@ public final class HostCheck {
      * Checks the nodes of the cluster, for a runbook that has no probes of a stack. A runbook that reboots but shuts
      * nothing down checks only {@link PlannedReboots#nodesToCheck}.
      */
-    public List<Finding> checkAllNodes(StepContext context, boolean mayBeOff) {
+    public List<Finding> checkAllNodes(Run run, boolean mayBeOff) {
         List<String> all =
-                PlannedReboots.nodesToCheck(diagrams.readForRun(context.runId()).actions(), RunScope.of(context));
-        return check(context, all, List.of(), List.of(), mayBeOff, Map.of()).stream()
+                PlannedReboots.nodesToCheck(diagrams.readForRun(run.id()).actions(), RunScope.of(run));
+        return check(run, all, List.of(), List.of(), mayBeOff, Map.of()).stream()
                 .sorted()
                 .toList();
     }
 
     private List<Finding> check(
-            StepContext context,
+            Run run,
             Collection<String> probed,
             Collection<String> goingOff,
             Collection<String> leaving,
             boolean mayBeOff,
             Map<String, String> linesOfStack) {
-        String runId = context.runId();
-        CommandRunner runner = context.runner();
-        RunScope scope = RunScope.of(context);
-        List<DrawnAction> actions = diagrams.readForRun(runId).actions();
-        List<Finding> findings = new ArrayList<>(diagramFindings.findByRun(runId));
-        findings.addAll(secrets.findings(runId, scope.cluster(), actions, linesOfStack));
+        CommandRunner runner = run.runner();
+        RunScope scope = RunScope.of(run);
+        List<DrawnAction> actions = diagrams.readForRun(run.id()).actions();
+        List<Finding> findings = new ArrayList<>(diagramFindings.findByRun(run.id()));
+        findings.addAll(secrets.findings(run, scope.cluster(), actions, linesOfStack));
         Map<Target, InspectedHost> up = new TreeMap<>();
         Set<String> rebooting = PlannedReboots.nodesOf(SharedSteps.REBOOT_HOSTS, actions, scope);
         Set<String> going = goingOff(actions, scope);
         goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
         NeededPrograms programs = new NeededPrograms(actions, scope);
-        Readings readings = shared.forStep(context);
-        probe.inspect(scope.targets(List.copyOf(probed)), programs.byNode(), going, rebooting, runner, readings)
+        Readings readings = shared.forStep(run);
+        HostProbe.inspect(run, scope.targets(List.copyOf(probed)), programs.byNode(), going, rebooting, readings)
                 .forEach((target, reading) -> {
                     reading.asOptional().ifPresent(host -> up.put(target, host));
                     if (!scope.leaveOut().has(target.node())) {
@@ -182,28 +168,26 @@ public final class HostCheck {
                 ? Finding.informs(finding.subject(), HostCode.SHUT_DOWN)
                 : finding);
         findings.addAll(machines.saveAndLock(
-                runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
-        battery.checkBoots(context, up.keySet());
-        findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner, readings));
+                run, scope, up.values().stream().map(InspectedHost::seen).toList()));
+        battery.checkBoots(run, up.keySet());
+        findings.addAll(HostTools.lacking(run, scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), readings));
         List<String> answering = up.keySet().stream().map(Target::node).toList();
-        recent.noteAnswering(context, up.keySet());
-        findings.addAll(applications.findings(
-                scope,
-                RunningApplications.nodes(actions, scope, answering),
-                recent.forHosts(context).runner()));
+        recent.noteAnswering(run, up.keySet());
+        findings.addAll(RunningApplications.findings(
+                recent.forHosts(run), scope, RunningApplications.nodes(actions, scope, answering)));
         up.forEach((target, host) -> {
             if (host.mayNotShutDown()) {
                 findings.add(battery.withoutPrivilege(scope, target.node()));
             }
         });
         findings.addAll(beforeOff(scope, going, rebooting, up.values(), runner));
-        findings.addAll(reboots.findings(context, scope, actions, up));
+        findings.addAll(reboots.findings(run, scope, actions, up));
         findings.addAll(leftOut(scope, runner));
         findings.addAll(battery.lastShutdownFindings(scope.lock()));
         going.addAll(rebooting);
-        findings.addAll(openChanges.findings(context, answering, going));
-        findings.addAll(mayStop.preflight(context, findings, leaving));
-        findings.addAll(warnings.findingsForPlan(context));
+        findings.addAll(openChanges.findings(run, answering, going));
+        findings.addAll(mayStop.preflight(run, findings, leaving));
+        findings.addAll(warnings.findingsForPlan(run));
         return ApplicationFindings.joined(findings);
     }
 

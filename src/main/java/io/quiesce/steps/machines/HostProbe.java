@@ -2,9 +2,7 @@ package io.quiesce.steps.machines;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandLine;
-import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.ExpectedMachine;
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
@@ -16,8 +14,8 @@ import io.quiesce.remote.hosts.Identity;
 import io.quiesce.remote.hosts.PowerOff;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.SeenMachine;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.machines.SeriesReadings.Readings;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -27,12 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.springframework.stereotype.Component;
 
 /** Reads the identity, the boot id, the clock and the missing programs of hosts of any stack. */
 @Sends(value = "date +%s, uname -n", source = "POSIX; date +%s is GNU coreutils 9.1, date(1)", seen = "9.1")
 @Sends(value = "cat /proc/sys/kernel/random/boot_id", source = "Linux man-pages 6.03, random(4)", seen = "6.1")
-@Component
 final class HostProbe {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -46,14 +42,6 @@ final class HostProbe {
             section clock date +%s
             lacks() { for name; do command -v "$name" >/dev/null || echo "$name"; done; }
             """;
-
-    private final FanOut fanOut;
-    private final Clock clock;
-
-    HostProbe(FanOut fanOut, Clock clock) {
-        this.fanOut = fanOut;
-        this.clock = clock;
-    }
 
     /**
      * A host that answered.
@@ -80,37 +68,36 @@ final class HostProbe {
         }
     }
 
+    private HostProbe() {}
+
     /**
      * @param programs the required programs, by node name
      * @param goingOff the nodes that the run shuts down
      */
-    Map<Target, Reading<InspectedHost>> inspect(
+    static Map<Target, Reading<InspectedHost>> inspect(
+            Run run,
             Collection<Target> targets,
             Map<String, Set<String>> programs,
             Set<String> goingOff,
             Set<String> rebooting,
-            CommandRunner runner,
             Readings readings) {
-        return targets.isEmpty()
-                ? Map.of()
-                : fanOut.runOnEach(targets, target -> {
-                    Set<String> needed = programs.getOrDefault(target.node(), Set.of());
-                    String script = script(needed, goingOff.contains(target.node()), rebooting.contains(target.node()));
-                    return readings.get(
-                            List.of(WHAT, target, script),
-                            () -> Reading.readable(() -> inspect(target, script, runner)));
-                });
+        return run.nodes(targets).ifAny().ask(target -> {
+            Set<String> needed = programs.getOrDefault(target.node(), Set.of());
+            String script = script(needed, goingOff.contains(target.node()), rebooting.contains(target.node()));
+            return readings.get(
+                    List.of(WHAT, target, script), () -> Reading.readable(() -> inspect(run, target, script)));
+        });
     }
 
-    private Reading<InspectedHost> inspect(Target target, String script, CommandRunner runner) {
-        Instant before = Instant.now(clock);
+    private static Reading<InspectedHost> inspect(Run run, Target target, String script) {
+        Instant before = run.now();
         return Reading.of(
-                runner.runProbe(
-                        target,
-                        Command.readOnly("look-at-host", script, DEADLINE)
-                                .describedAs("Check the host's identity, clock and programs")),
-                exited -> new Reading.Read<>(
-                        parse(target.node(), Sections.read(WHAT, exited), before, Instant.now(clock))));
+                run.runner()
+                        .runProbe(
+                                target,
+                                Command.readOnly("look-at-host", script, DEADLINE)
+                                        .describedAs("Check the host's identity, clock and programs")),
+                exited -> new Reading.Read<>(parse(target.node(), Sections.read(WHAT, exited), before, run.now())));
     }
 
     static String script(Set<String> programs, boolean goesOff, boolean reboots) {

@@ -2,26 +2,24 @@ package io.quiesce.steps.machines;
 
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandRunner;
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
 import io.quiesce.core.command.Sends;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.machines.SeriesReadings.Readings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import org.springframework.stereotype.Component;
 
 /**
  * Checks that each node has the programs that detached jobs need, a suitable {@code ps} and disk space for job
  * directories. Without this early check, a run would fail halfway.
  */
 @Sends(value = "ps axeww -o pid=,ppid=,sid=,stat=,command=", source = "procps 4.0, ps(1)", seen = "4.0")
-@Component
 public final class HostTools {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -53,20 +51,15 @@ public final class HostTools {
             section room room
             """;
 
-    private final FanOut fanOut;
-
-    HostTools(FanOut fanOut) {
-        this.fanOut = fanOut;
-    }
+    private HostTools() {}
 
     /** Returns a finding with a remedy for each unmet requirement. Other probes report the silent nodes. */
-    List<Finding> lacking(Collection<Target> nodes, CommandRunner runner, Readings readings) {
+    static List<Finding> lacking(Run run, Collection<Target> nodes, Readings readings) {
         List<Finding> findings = new ArrayList<>();
-        if (!nodes.isEmpty()) {
-            fanOut.runOnEach(
-                            nodes, target -> readings.get(List.of(WHAT, target), () -> probe(target, runner, script())))
-                    .forEach((target, reading) -> reading.asOptional().ifPresent(findings::addAll));
-        }
+        run.nodes(nodes)
+                .ifAny()
+                .ask(target -> readings.get(List.of(WHAT, target), () -> probe(target, run.runner(), script())))
+                .forEach((target, reading) -> reading.asOptional().ifPresent(findings::addAll));
         return findings;
     }
 

@@ -12,20 +12,22 @@ import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.LeftOutRows;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.NodeBoots;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.series.SeriesStore;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Failure;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
+import io.quiesce.run.step.Run;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.steps.support.StoredAbsences;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,12 +51,12 @@ public final class LeftOutHosts {
     private final ChildRuns children;
     private final SeriesStore series;
     private final NodeBoots boots;
-    private final RunValues values;
+    private final Memos memos;
     private final StepFailures failures;
     private final SeenNodes seen;
     private final Transcript transcript;
     private final List<StackSupport> stacks;
-    private final Participants participants;
+    private final StoredAbsences participants;
 
     LeftOutHosts(
             LeftOutRows rows,
@@ -64,12 +66,12 @@ public final class LeftOutHosts {
             ChildRuns children,
             SeriesStore series,
             NodeBoots boots,
-            RunValues values,
+            Memos memos,
             StepFailures failures,
             SeenNodes seen,
             Transcript transcript,
             List<StackSupport> stacks,
-            Participants participants) {
+            StoredAbsences participants) {
         this.rows = rows;
         this.inventory = inventory;
         this.locks = locks;
@@ -77,7 +79,7 @@ public final class LeftOutHosts {
         this.children = children;
         this.series = series;
         this.boots = boots;
-        this.values = values;
+        this.memos = memos;
         this.failures = failures;
         this.seen = seen;
         this.transcript = transcript;
@@ -86,11 +88,11 @@ public final class LeftOutHosts {
     }
 
     /** Stores the nodes that a shutdown begins without, in place of earlier ones. Omits those that were shut down. */
-    public void save(String runId, String cluster, Collection<String> nodes) {
+    public void save(Run run, String cluster, Collection<String> nodes) {
         Set<String> shutDown = seen.findShutDown(cluster);
         transcript.write(() -> {
             rows.clear(cluster);
-            nodes.stream().filter(node -> !shutDown.contains(node)).forEach(node -> rows.add(runId, cluster, node));
+            nodes.stream().filter(node -> !shutDown.contains(node)).forEach(node -> rows.add(run.id(), cluster, node));
         });
     }
 
@@ -108,7 +110,7 @@ public final class LeftOutHosts {
                 Set<String> all = participants.forRun(lock.runId()).leftOut();
                 all.addAll(nodes);
                 locks.leaveOut(lock, all);
-                values.addLost(lock.runId(), nodes);
+                memos.forRun(lock.runId()).add(NodeMemos.LOST, nodes);
                 nodes.forEach(node -> {
                     boots.forget(lock.runId(), node);
                     rows.add(lock.runId(), lock.cluster(), node);
@@ -180,7 +182,8 @@ public final class LeftOutHosts {
 
     /** Returns the hosts that were told to shut down, whose silence is expected. Omits those where that wait failed. */
     private Set<String> awaited(String runId) {
-        Set<String> nodes = new HashSet<>(transcript.powerOffRequests(runId).keySet());
+        Set<String> nodes =
+                new HashSet<>(transcript.forRun(runId).powerOffRequests().keySet());
         failures.findLatest(runId).ifPresent(step -> step.failure().notDown().forEach(nodes::remove));
 
         return nodes;

@@ -7,6 +7,7 @@ import io.quiesce.inventory.SecretSource;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.remote.secrets.SecretUnavailableException;
 import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.planning.DrawnActions;
 import java.util.ArrayList;
@@ -31,9 +32,9 @@ final class NeededSecrets {
     }
 
     /** @param linesOfStack the inventory's lines that the stack's own steps send, by the name to show for them */
-    List<Finding> findings(String runId, Cluster cluster, List<DrawnAction> actions, Map<String, String> linesOfStack) {
+    List<Finding> findings(Run run, Cluster cluster, List<DrawnAction> actions, Map<String, String> linesOfStack) {
         Map<String, Set<String>> users = new TreeMap<>();
-        for (DrawnRow row : drawn.rowsOf(runId)) {
+        for (DrawnRow row : drawn.rowsOf(run.id())) {
             Optional<DrawnAction> action = actions.stream()
                     .filter(one -> one.path().equals(row.details().path()))
                     .findFirst();

@@ -8,7 +8,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.lock.NodeReboots.Baseline;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,27 +27,25 @@ final class PlannedPatches {
         this.stackPackages = stackPackages;
     }
 
-    List<Finding> findings(StepContext context, List<Target> targets) {
-        List<String> packages = stackPackages.findPatterns(context);
+    List<Finding> findings(Run run, List<Target> targets) {
+        List<String> packages = stackPackages.findPatterns(run);
         List<Finding> findings = new ArrayList<>();
         List<Target> automatic = targets.stream()
-                .filter(target ->
-                        context.cluster().rebootOf(target.node()).patch().equals(Optional.of(AUTO)))
+                .filter(target -> run.cluster().rebootOf(target.node()).patch().equals(Optional.of(AUTO)))
                 .toList();
-        if (!automatic.isEmpty()) {
-            context.fanOut()
-                    .runOnEach(automatic, target -> Patch.preview(target, packages, context.runner()))
-                    .forEach((target, preview) -> findings.addAll(previewFindings(target.node(), preview)));
-        }
+        run.nodes(automatic)
+                .ifAny()
+                .ask(target -> Patch.preview(target, packages, run.runner()))
+                .forEach((target, preview) -> findings.addAll(previewFindings(target.node(), preview)));
         if (!packages.isEmpty() && !targets.isEmpty()) {
-            context.fanOut()
-                    .runOnEach(targets, target -> Patch.installed(target, packages, context.runner()))
+            run.nodes(targets)
+                    .ask(target -> Patch.installed(target, packages, run.runner()))
                     .forEach((target, installed) -> {
                         if (installed instanceof Reading.NotRead<List<String>> unknown) {
                             findings.add(Finding.blocks(target.node(), PatchCode.PACKAGES_UNKNOWN, unknown.why()));
                         } else {
                             reboots.saveBaseline(
-                                    context.runId(), target.node(), Baseline.STACK_PACKAGES, installed.orElseThrow());
+                                    run.id(), target.node(), Baseline.STACK_PACKAGES, installed.orElseThrow());
                         }
                     });
         }

@@ -12,7 +12,7 @@ import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.lock.NodeReboots.Baseline;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.machines.HostProbe.InspectedHost;
 import io.quiesce.steps.support.RebootOption;
@@ -76,8 +76,7 @@ final class PlannedReboots {
     }
 
     /** @param answering the nodes that have answered the host check, which reports the others */
-    List<Finding> findings(
-            StepContext context, RunScope scope, List<DrawnAction> actions, Map<Target, InspectedHost> answering) {
+    List<Finding> findings(Run run, RunScope scope, List<DrawnAction> actions, Map<Target, InspectedHost> answering) {
         List<Finding> findings = new ArrayList<>();
         for (RebootOption option : RebootOption.values()) {
             if (option.isOn(scope.lock().settings())) {
@@ -92,35 +91,34 @@ final class PlannedReboots {
                         .toList();
         List<Target> targets = targetsOf.apply(SharedSteps.REBOOT_HOSTS);
         answering.forEach((target, host) ->
-                host.boot().ifPresent(boot -> findings.addAll(keep(context.runId(), target.node(), boot))));
-        if (!targets.isEmpty()) {
-            context.fanOut()
-                    .runOnEach(targets, target -> aboutNeed(context, scope, target))
-                    .values()
-                    .forEach(findings::addAll);
-        }
+                host.boot().ifPresent(boot -> findings.addAll(keep(run, target.node(), boot))));
+        run.nodes(targets)
+                .ifAny()
+                .ask(target -> aboutNeed(run, scope, target))
+                .values()
+                .forEach(findings::addAll);
         if (RebootOption.PATCH.isOn(scope.lock().settings())) {
-            findings.addAll(patches.findings(context, targetsOf.apply(SharedSteps.PATCH_HOSTS)));
+            findings.addAll(patches.findings(run, targetsOf.apply(SharedSteps.PATCH_HOSTS)));
         }
         return findings;
     }
 
-    private static List<Finding> aboutNeed(StepContext context, RunScope scope, Target target) {
+    private static List<Finding> aboutNeed(Run run, RunScope scope, Target target) {
         return scope.cluster()
                 .rebootOf(target.node())
                 .needed()
                 .filter(line -> RebootOption.ONLY_IF_NEEDED.isOn(scope.lock().settings()))
-                .map(line -> PatchCode.aboutNeed(target.node(), line, RebootNeed.ask(target, line, context.runner())))
+                .map(line -> PatchCode.aboutNeed(target.node(), line, RebootNeed.ask(target, line, run.runner())))
                 .orElse(List.of());
     }
 
-    private List<Finding> keep(String runId, String node, Reading<Boot> reading) {
+    private List<Finding> keep(Run run, String node, Reading<Boot> reading) {
         if (reading instanceof Reading.NotRead<Boot> silent) {
             return List.of(Finding.blocks(node, HostCode.of(silent), silent.why()));
         }
         Boot boot = reading.orElseThrow();
-        reboots.saveIfAbsent(NodeReboot.planned(runId, node, boot.kernel(), boot.id()));
-        reboots.saveBaseline(runId, node, Baseline.FAILED_UNITS, boot.failedUnits());
+        reboots.saveIfAbsent(NodeReboot.planned(run.id(), node, boot.kernel(), boot.id()));
+        reboots.saveBaseline(run.id(), node, Baseline.FAILED_UNITS, boot.failedUnits());
         Stream<FindingCode> lacks = boot.lacks().stream().map(lack -> switch (lack) {
             case PROGRAM -> PatchCode.NO_REBOOT_PROGRAM;
             case PRIVILEGE -> PatchCode.MAY_NOT_REBOOT;

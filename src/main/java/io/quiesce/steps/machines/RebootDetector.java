@@ -14,7 +14,7 @@ import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.run.step.Failure;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,17 +103,17 @@ public final class RebootDetector {
     }
 
     /** Probes the nodes of the run. A retry with the failure's objects accepts the reboots. */
-    public Optional<Failure> findUnexpected(StepContext context) {
-        return Optional.of(unexpected(context.runId(), context.lock().cluster(), context.runner(), false))
+    public Optional<Failure> findUnexpected(Run run) {
+        return Optional.of(unexpected(run.id(), run.clusterName(), run.runner(), false))
                 .filter(rebooted -> !rebooted.isEmpty())
                 .map(RebootDetector::failure);
     }
 
     /** Whether one of these nodes has rebooted without the run's request, even if a person has accepted that. */
-    public boolean hasRebootedUnexpectedly(StepContext context, List<String> nodes) {
-        Stream<String> now = unexpected(context.runId(), context.lock().cluster(), context.runner(), false).stream()
+    public boolean hasRebootedUnexpectedly(Run run, List<String> nodes) {
+        Stream<String> now = unexpected(run.id(), run.clusterName(), run.runner(), false).stream()
                 .map(RebootDetector::object);
-        return Stream.concat(now, accepted(context.runId()).stream())
+        return Stream.concat(now, accepted(run.id()).stream())
                 .anyMatch(boot -> nodes.stream().anyMatch(node -> boot.startsWith(prefixOf(node))));
     }
 
@@ -133,28 +133,25 @@ public final class RebootDetector {
     }
 
     /** Accepts the node's next boot, whoever powers it on. For a node that the run switches on or waits for. */
-    public void awaitBoot(String runId, String node) {
-        boots.forget(runId, node);
+    public void awaitBoot(Run run, String node) {
+        boots.forget(run.id(), node);
     }
 
     /** Reads the boot of a node that has come up, so that a further reboot is noticed. */
-    public void cameUp(StepContext context, Target target) {
-        String runId = context.runId();
-        if (boots.find(runId, target.node()).map(KnownBoot::rebootRequested).orElse(true)) {
-            MachineProbe.read(target, context.runner())
-                    .asOptional()
-                    .ifPresent(seen -> isUnexpected(runId, seen, false));
+    public void cameUp(Run run, Target target) {
+        if (boots.find(run.id(), target.node()).map(KnownBoot::rebootRequested).orElse(true)) {
+            MachineProbe.read(target, run.runner()).asOptional().ifPresent(seen -> isUnexpected(run.id(), seen, false));
         }
     }
 
     /** Accepts the boot into which the run has rebooted a node, so that later changes pass. */
-    public void accept(String runId, SeenMachine seen) {
-        boots.replace(runId, seen);
-        boots.setRebootRequested(runId, seen.node(), false);
+    public void accept(Run run, SeenMachine seen) {
+        boots.replace(run.id(), seen);
+        boots.setRebootRequested(run.id(), seen.node(), false);
     }
 
     private Set<String> accepted(String runId) {
-        return decisions.objects(runId, decision -> decision.is(Decision.RETRY));
+        return decisions.forRun(runId).objects(decision -> decision.is(Decision.RETRY));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.quiesce.run.lock.NodeBoots;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.lock.SeenMachine;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,18 +37,18 @@ final class RunMachines {
      * plan relies on their staying as they are. A repeated check keeps the first boot ids: an approval that is carried
      * over must not accept a reboot.
      */
-    List<Finding> saveAndLock(String runId, RunScope scope, List<SeenMachine> seen) {
+    List<Finding> saveAndLock(Run run, RunScope scope, List<SeenMachine> seen) {
         String cluster = scope.cluster().name();
         List<SeenMachine> remaining =
                 seen.stream().filter(each -> !scope.leaveOut().has(each.node())).toList();
-        remaining.forEach(each -> boots.saveIfAbsent(runId, each));
+        remaining.forEach(each -> boots.saveIfAbsent(run.id(), each));
         List<NodeMachine> identities =
                 remaining.stream().map(SeenMachine::machine).toList();
-        machines.save(runId, cluster, identities);
-        machines.saveBoots(runId, remaining);
+        machines.save(run.id(), cluster, identities);
+        machines.saveBoots(run.id(), remaining);
         List<Finding> findings =
                 new ArrayList<>(MachineFindings.check(identities, allNodeNames(), machines.findLastApproved(cluster)));
-        Map<String, String> holders = locks.take(runId, seen);
+        Map<String, String> holders = locks.take(run.id(), seen);
         for (SeenMachine each : seen) {
             String holder = holders.get(each.node());
             if (holder != null) {

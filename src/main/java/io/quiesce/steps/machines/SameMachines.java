@@ -21,8 +21,8 @@ import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.applications.SentShutdowns;
 import java.util.Comparator;
@@ -76,15 +76,14 @@ final class SameMachines implements MachineCheck {
     }
 
     @Override
-    public CommandRunner guarded(StepContext context, Step step) {
-        return context.runner()
-                .sendingThrough(new Guarded(context, step.getClass().getAnnotation(Described.class))::run);
+    public CommandRunner guarded(Run run, Step step) {
+        return run.runner().sendingThrough(new Guarded(run, step.getClass().getAnnotation(Described.class))::run);
     }
 
     /** The runner of one round of a step, shared by the threads of its nodes. */
     private final class Guarded {
 
-        private final StepContext context;
+        private final Run run;
         private final String runId;
         private final CommandRunner runner;
         private final boolean canAsk;
@@ -100,10 +99,10 @@ final class SameMachines implements MachineCheck {
 
         private List<SeenMachine> rebooted = List.of();
 
-        Guarded(StepContext context, @Nullable Described described) {
-            this.context = context;
-            this.runId = context.runId();
-            this.runner = context.runner();
+        Guarded(Run run, @Nullable Described described) {
+            this.run = run;
+            this.runId = run.id();
+            this.runner = run.runner();
             this.canAsk = Step.canAsk(described);
             this.polls = described != null && described.polls();
         }
@@ -114,7 +113,7 @@ final class SameMachines implements MachineCheck {
             }
             // a request to go down is recorded with the boot that gets it, and its answer is settled against that boot
             boolean takesNodeDown = RebootCommands.takesNodeDown(command);
-            if (!takesNodeDown && entries.isLaunched(context.jobId(target, command))) {
+            if (!takesNodeDown && entries.isLaunched(run.jobId(target, command))) {
                 return poll(target, command);
             }
             begin(target);
@@ -211,14 +210,15 @@ final class SameMachines implements MachineCheck {
             if (!begun) {
                 checksBoots = canAsk && !plans.findApprovers(List.of(runId)).isEmpty();
                 isFirstChange = transcript
-                        .lastRequest(runId, context.step(), context.since())
+                        .forRun(runId)
+                        .lastRequest(run.step(), run.since())
                         .isEmpty();
                 if (checksBoots && (isFirstChange || polls)) {
                     unchecked.addAll(Target.listOf(target.cluster(), rebootDetector.watchedNodes(runId)));
                 }
                 if (polls) {
                     // the next attempt probes a node that has refused its poll; a silent one would only delay it
-                    Set<String> proved = transcript.findLastChanged(runId, context.step());
+                    Set<String> proved = transcript.forRun(runId).findLastChanged(run.step());
                     unchecked.removeIf(
                             other -> proved.contains(other.node()) || !(isFirstChange || seenNodes.isAnswering(other)));
                 }
@@ -275,7 +275,7 @@ final class SameMachines implements MachineCheck {
                 List<String> nodes = all.stream().map(SeenMachine::node).toList();
                 if (shutsDown
                         || isFirstChange
-                        || transcript.findNodesWithOpenJobs(runId).stream()
+                        || transcript.forRun(runId).findNodesWithOpenJobs().stream()
                                 .allMatch(busy -> nodes.contains(busy.node()))) {
                     rebooted = all;
                 }
@@ -295,7 +295,7 @@ final class SameMachines implements MachineCheck {
             boolean isNewRequest =
                     RebootCommands.takesNodeDown(command) && rebootDetector.request(runId, target.node());
             CommandResult result = command.kind() == Command.Kind.LAST_ACT || Reboot.isRequest(command)
-                    ? shutdowns.send(context, target, command, seen.bootId())
+                    ? shutdowns.send(run, target, command, seen.bootId())
                     : runner.run(target, command);
             if (isNewRequest && RebootCommands.hadNoEffect(result)) {
                 rebootDetector.withdrawRequest(runId, target.node());

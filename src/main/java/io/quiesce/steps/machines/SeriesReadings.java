@@ -1,9 +1,8 @@
 package io.quiesce.steps.machines;
 
 import io.quiesce.run.lock.ChildRun;
-import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.series.Series;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,12 +21,6 @@ public final class SeriesReadings {
     /** A small cache is enough: only series that are being planned need it, and evicted readings are taken again. */
     private final ConcurrentLruCache<List<String>, Readings> byPlanning =
             new ConcurrentLruCache<>(8, any -> new Readings());
-
-    private final ChildRuns children;
-
-    SeriesReadings(ChildRuns children) {
-        this.children = children;
-    }
 
     /** Each reading is taken by the first run that needs it; the others wait for it. */
     public static final class Readings {
@@ -54,8 +47,8 @@ public final class SeriesReadings {
         }
     }
 
-    public Readings forStep(StepContext context) {
-        return children.find(context.runId())
+    public Readings forStep(Run run) {
+        return run.asChild()
                 .filter(ChildRun::planOnly)
                 .map(child ->
                         byPlanning.get(List.of(child.parentId(), Series.planningOf(child.turn()), child.cluster())))

@@ -10,9 +10,8 @@ import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.NodeSelector.NodeSelection;
 import io.quiesce.inventory.Role;
 import io.quiesce.run.lock.ClusterLocks;
-import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAction;
@@ -39,15 +38,12 @@ public final class ShutdownNodes {
     private final RunbookVersions versions;
     private final PresenceProbe presence;
     private final ClusterLocks locks;
-    private final Plans plans;
 
-    ShutdownNodes(
-            Originals originals, RunbookVersions versions, PresenceProbe presence, ClusterLocks locks, Plans plans) {
+    ShutdownNodes(Originals originals, RunbookVersions versions, PresenceProbe presence, ClusterLocks locks) {
         this.originals = originals;
         this.versions = versions;
         this.presence = presence;
         this.locks = locks;
-        this.plans = plans;
     }
 
     /** Returns none if the stack has no shutdown. Other nodes, such as clients, stay on. */
@@ -92,8 +88,8 @@ public final class ShutdownNodes {
      *
      * @return whether any node was left out, so that the checks must be repeated
      */
-    public boolean leaveOutWhatIsOff(StepContext context, List<Finding> findings) {
-        RunScope scope = RunScope.of(context);
+    public boolean leaveOutWhatIsOff(Run run, List<Finding> findings) {
+        RunScope scope = RunScope.of(run);
         List<String> silent = findings.stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS
                         && HostCode.NO_ANSWER.id().equals(finding.code()))
@@ -101,11 +97,11 @@ public final class ShutdownNodes {
                 .toList();
         if (silent.isEmpty()
                 || !scope.lock().runbook().equals(scope.cluster().stack().shutdownRunbook())
-                || plans.find(context.runId()).isPresent()) {
+                || run.findPlan().isPresent()) {
             return false;
         }
         Set<String> names = new TreeSet<>(scope.leaveOut().names());
-        presence.ask(scope.targets(silent), context.runner()).forEach((target, seen) -> {
+        presence.ask(scope.targets(silent), run.runner()).forEach((target, seen) -> {
             if (seen.isProvedOff()) {
                 names.add(target.node());
             }

@@ -4,7 +4,7 @@ import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.List;
 
 /**
@@ -17,10 +17,10 @@ public interface CompositePreflight extends PreflightStep {
     String PART_CHECK = "part:";
 
     /** Whether an earlier round of this work item has begun the pre-flight checks. */
-    boolean isUnderWay(StepContext context);
+    boolean isUnderWay(Run run);
 
     /** Like {@link #run}, with the inputs that made the stored plan. */
-    Outcome repeat(StepContext context);
+    Outcome repeat(Run run);
 
     /** Returns the plan without the run ids and findings of its child plans. */
     PreflightResult withoutParts(PreflightResult plan);

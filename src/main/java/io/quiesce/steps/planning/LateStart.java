@@ -3,7 +3,7 @@ package io.quiesce.steps.planning;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,14 +16,14 @@ public interface LateStart {
     Optional<WaitingRun> findWaiting(String runId);
 
     /** Whether a downtime has ended the approval, so that the run asks for a new one without waiting for its time. */
-    boolean asksAgainNow(StepContext context, WaitingRun run);
+    boolean asksAgainNow(Run run, WaitingRun waiting);
 
     /** Takes the cluster lock if it is time. Returns empty once the run holds it, and otherwise the next round. */
-    Optional<Outcome> awaitLock(StepContext context, WaitingRun run);
+    Optional<Outcome> awaitLock(Run run, WaitingRun waiting);
 
     /** Returns the events during the wait that need a new approval even if the plan is unchanged. */
-    List<PlanChange> eventsSinceStart(WaitingRun run);
+    List<PlanChange> eventsSinceStart(WaitingRun waiting);
 
     /** Ends the waiting state, so that the run may send changes. */
-    void begin(WaitingRun run);
+    void begin(WaitingRun waiting);
 }

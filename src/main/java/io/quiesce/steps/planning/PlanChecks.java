@@ -1,13 +1,13 @@
 package io.quiesce.steps.planning;
 
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.plan.PlanCompletion;
 import io.quiesce.run.plan.PlanDocument;
-import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.plan.StoredView;
+import io.quiesce.run.step.PlanTypes;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -17,18 +17,18 @@ import org.springframework.stereotype.Component;
 final class PlanChecks implements PlanCompletion {
 
     private final Plans plans;
-    private final CheckResults results;
     private final PlanTypes types;
+    private final Memos memos;
 
-    PlanChecks(Plans plans, CheckResults results, PlanTypes types) {
+    PlanChecks(Plans plans, PlanTypes types, Memos memos) {
         this.plans = plans;
-        this.results = results;
         this.types = types;
+        this.memos = memos;
     }
 
     @Override
     public Optional<StoredView> complete(String runId) {
-        List<RecordedCheck> checks = results.findChecks(runId);
+        List<RecordedCheck> checks = memos.forRun(runId).checks().all();
         return checks.isEmpty()
                 ? Optional.empty()
                 : plans.find(runId).filter(plan -> plan.approvedBy() == null).map(plan -> add(checks, plan));

@@ -6,7 +6,6 @@ import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
 import io.quiesce.core.basics.Durations;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.AgreedPlan;
@@ -14,7 +13,6 @@ import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.plan.PlanChanges;
 import io.quiesce.run.plan.PlanCompletion;
 import io.quiesce.run.plan.PlanDocument;
-import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.plan.WholePlan;
@@ -22,10 +20,11 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanTypes;
 import io.quiesce.run.step.PreflightListener;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +55,6 @@ final class RenewOldPlan implements Step {
     private final RepeatedChecks checks;
     private final PlanCompletion completion;
     private final LateStart lateStart;
-    private final Battery battery;
     private final PreflightListener preflightListener;
 
     RenewOldPlan(
@@ -67,7 +65,6 @@ final class RenewOldPlan implements Step {
             RepeatedChecks checks,
             PlanCompletion completion,
             LateStart lateStart,
-            Battery battery,
             PreflightListener preflightListener) {
         this.plans = plans;
         this.machines = machines;
@@ -76,24 +73,23 @@ final class RenewOldPlan implements Step {
         this.checks = checks;
         this.completion = completion;
         this.lateStart = lateStart;
-        this.battery = battery;
         this.preflightListener = preflightListener;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Optional<WaitingRun> waiting = lateStart.findWaiting(context.runId());
+    public Outcome run(Run run) {
+        Optional<WaitingRun> waiting = lateStart.findWaiting(run.id());
         if (waiting.isEmpty()) {
-            return check(context, storedPlan(context.runId()), Optional.empty());
+            return check(run, storedPlan(run), Optional.empty());
         }
-        if (lateStart.asksAgainNow(context, waiting.get())) {
-            return check(context, storedPlan(context.runId()), waiting);
+        if (lateStart.asksAgainNow(run, waiting.get())) {
+            return check(run, storedPlan(run), waiting);
         }
-        return lateStart.awaitLock(context, waiting.get()).orElseGet(() -> {
-            StoredPlan plan = storedPlan(context.runId());
+        return lateStart.awaitLock(run, waiting.get()).orElseGet(() -> {
+            StoredPlan plan = storedPlan(run);
             boolean isSeenSinceLock = plan.approvedBy() != null
-                    && !plan.madeAt().isBefore(context.lock().takenAt());
-            Outcome outcome = check(context, plan, waiting.filter(any -> !isSeenSinceLock));
+                    && !plan.madeAt().isBefore(run.lock().takenAt());
+            Outcome outcome = check(run, plan, waiting.filter(any -> !isSeenSinceLock));
             if (outcome instanceof Outcome.Done) {
                 lateStart.begin(waiting.get());
             }
@@ -102,9 +98,9 @@ final class RenewOldPlan implements Step {
     }
 
     /** @param waited the run, if its plan was approved while it waited for its time */
-    private Outcome check(StepContext context, StoredPlan plan, Optional<WaitingRun> waited) {
+    private Outcome check(Run run, StoredPlan plan, Optional<WaitingRun> waited) {
         // the plan is unapproved if the engine was killed after the repeated checks, before this step ended
-        if (waited.isEmpty() && plan.approvedBy() != null && isFresh(plan, context.now())) {
+        if (waited.isEmpty() && plan.approvedBy() != null && isFresh(plan, run.now())) {
             return Outcome.done();
         }
         Optional<AgreedPlan> agreed = plan.lastAgreed();
@@ -112,20 +108,19 @@ final class RenewOldPlan implements Step {
             return Outcome.failed(failure(PLAN_NOT_APPROVED, "Nobody has approved a plan of this run."));
         }
         PreflightStep preflight = planTypes.findPreflightStep(plan).orElseThrow();
-        if (!(preflight instanceof CompositePreflight begun && begun.isUnderWay(context))) {
-            checks.repeat(context);
+        if (!(preflight instanceof CompositePreflight begun && begun.isUnderWay(run))) {
+            checks.repeat(run);
         }
-        Outcome outcome =
-                preflight instanceof CompositePreflight composed ? composed.repeat(context) : preflight.run(context);
+        Outcome outcome = preflight instanceof CompositePreflight composed ? composed.repeat(run) : preflight.run(run);
         if (outcome instanceof Outcome.Done preflightResult) {
-            preflightListener.afterPreflight(context, preflight);
-            return renew(context, agreed.get(), preflight, withChecks(context.runId(), preflightResult), waited);
+            preflightListener.afterPreflight(run, preflight);
+            return renew(run, agreed.get(), preflight, withChecks(run, preflightResult), waited);
         }
         return outcome instanceof Outcome.Again ? outcome : Outcome.again(Duration.ZERO);
     }
 
-    private StoredPlan storedPlan(String runId) {
-        return plans.find(runId).orElseThrow(() -> new IllegalStateException("the run " + runId + " has no plan"));
+    private StoredPlan storedPlan(Run run) {
+        return run.findPlan().orElseThrow(() -> new IllegalStateException("the run " + run.id() + " has no plan"));
     }
 
     private boolean isFresh(StoredPlan plan, Instant now) {
@@ -134,24 +129,23 @@ final class RenewOldPlan implements Step {
                 .allMatch(made -> Duration.between(made, now).compareTo(settings.freshFor()) < 0);
     }
 
-    private Outcome.Done withChecks(String runId, Outcome.Done preflightResult) {
+    private Outcome.Done withChecks(Run run, Outcome.Done preflightResult) {
         Map<String, Object> variables = new HashMap<>(preflightResult.variables());
         Map<String, Object> shown = new HashMap<>(preflightResult.shown());
-        completion.complete(runId).ifPresent(view -> {
+        completion.complete(run.id()).ifPresent(view -> {
             variables.put("planHash", view.hash());
-            shown.put("planView", view.forForm(runId));
+            shown.put("planView", view.forForm(run.id()));
         });
         return new Outcome.Done(variables, shown);
     }
 
     private Outcome renew(
-            StepContext context,
+            Run run,
             AgreedPlan agreed,
             PreflightStep preflight,
             Outcome.Done preflightResult,
             Optional<WaitingRun> waited) {
-        String runId = context.runId();
-        PlanDocument fresh = storedPlan(runId).document();
+        PlanDocument fresh = storedPlan(run).document();
         WholePlan now = fresh.work(preflight.planType());
         WholePlan before = agreed.document().work(preflight.planType());
         List<PlanChange> changes =
@@ -168,7 +162,7 @@ final class RenewOldPlan implements Step {
         } else {
             changes.addAll(rule.apply(before, now));
         }
-        if (battery.isBatteryShutdown(runId)) {
+        if (run.power().isBatteryShutdown()) {
             changes.removeAll(PlanChanges.notesOnBattery(now.findings()));
         }
         String verdict = verdict(
@@ -178,15 +172,15 @@ final class RenewOldPlan implements Step {
                         : "older than " + Durations.text(settings.freshFor()),
                 changes.size());
         if (changes.isEmpty()) {
-            plans.approve(runId, agreed.by());
-            machines.approve(runId);
+            plans.approve(run.id(), agreed.by());
+            machines.approve(run.id());
         }
-        context.note(verdict);
+        run.note(verdict);
         return changes.isEmpty()
                 ? preflightResult
                 : Outcome.failed(
                         failure(PLAN_OUTDATED, verdict),
-                        withChanges(runId, now.cluster(), preflightResult, agreed, changes));
+                        withChanges(run, now.cluster(), preflightResult, agreed, changes));
     }
 
     private static List<RecordedCheck> ownChecks(PlanDocument plan) {
@@ -210,12 +204,12 @@ final class RenewOldPlan implements Step {
 
     /** Stores the changes with the new plan, from where the next approval shows them. */
     private Outcome.Done withChanges(
-            String runId, String cluster, Outcome.Done preflightResult, AgreedPlan agreed, List<PlanChange> changes) {
-        StoredPlan plan = storedPlan(runId);
+            Run run, String cluster, Outcome.Done preflightResult, AgreedPlan agreed, List<PlanChange> changes) {
+        StoredPlan plan = storedPlan(run);
         PlanDocument document = plan.document().withView(view -> view.withChanges(agreed.by(), changes));
-        plans.save(runId, cluster, plan.hash(), document.text(), Objects.requireNonNull(plan.survey()));
+        plans.save(run.id(), cluster, plan.hash(), document.text(), Objects.requireNonNull(plan.survey()));
         Map<String, Object> shown = new HashMap<>(preflightResult.shown());
-        shown.put("planView", document.view().orElseThrow().forForm(runId));
+        shown.put("planView", document.view().orElseThrow().forForm(run.id()));
         return new Outcome.Done(preflightResult.variables(), shown);
     }
 }

@@ -9,7 +9,6 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.yaml.StackFile;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.RebootNeed;
 import io.quiesce.run.lock.NodeMachine;
@@ -18,7 +17,7 @@ import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.lock.NodeReboots.Baseline;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.steps.machines.MachineFindings;
 import io.quiesce.steps.support.RebootOption;
@@ -41,13 +40,11 @@ final class AfterBoot {
 
     private final NodeReboots reboots;
     private final NodeMachines machines;
-    private final Decisions decisions;
     private final DeployedDiagram diagrams;
 
-    AfterBoot(NodeReboots reboots, NodeMachines machines, Decisions decisions, DeployedDiagram diagrams) {
+    AfterBoot(NodeReboots reboots, NodeMachines machines, DeployedDiagram diagrams) {
         this.reboots = reboots;
         this.machines = machines;
-        this.decisions = decisions;
         this.diagrams = diagrams;
     }
 
@@ -56,38 +53,34 @@ final class AfterBoot {
      *
      * @param justRead the boots that the step has read in this round
      */
-    Optional<Outcome> check(StepContext context, String step, List<Target> chosen, Map<Target, Boot> justRead) {
-        String runId = context.runId();
+    Optional<Outcome> check(Run run, String step, List<Target> chosen, Map<Target, Boot> justRead) {
         List<Target> rebooted = chosen.stream()
                 .filter(target ->
-                        reboots.current(runId, target.node(), context.workId()).state() == NodeReboot.State.REBOOTED)
+                        reboots.current(run.id(), target.node(), run.workId()).state() == NodeReboot.State.REBOOTED)
                 .toList();
         if (rebooted.isEmpty()) {
             return Optional.empty();
         }
         NodeProblems unread = new NodeProblems();
-        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(decisions, runId);
-        context.fanOut()
-                .runOnEach(
-                        rebooted,
-                        target -> Optional.ofNullable(justRead.get(target))
-                                .<Reading<Boot>>map(Reading.Read::new)
-                                .orElseGet(() -> Boot.read(target, context.runner())))
+        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(run);
+        run.nodes(rebooted)
+                .ask(target -> Optional.ofNullable(justRead.get(target))
+                        .<Reading<Boot>>map(Reading.Read::new)
+                        .orElseGet(() -> Boot.read(target, run.runner())))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<Boot> silent) {
                         unread.add(target, NO_ANSWER, "it has rebooted, but does not answer now: " + silent.why());
                     } else {
-                        checkName(runId, target, reading.orElseThrow(), unexpectedChanges);
-                        checkUnits(context, target, reading.orElseThrow(), unexpectedChanges);
+                        checkName(run, target, reading.orElseThrow(), unexpectedChanges);
+                        checkUnits(run, target, reading.orElseThrow(), unexpectedChanges);
                     }
                 });
-        RebootNeeded.probe(context, rebooted)
-                .forEach((target, need) -> checkNeed(context, target, need, unexpectedChanges));
+        RebootNeeded.probe(run, rebooted).forEach((target, need) -> checkNeed(run, target, need, unexpectedChanges));
         return unread.outcome(step, UNCHECKED, failure -> failure).or(() -> unexpectedChanges.outcome(step, ACCEPTING));
     }
 
-    private void checkName(String runId, Target target, Boot boot, UnexpectedChanges unexpectedChanges) {
-        NodeMachine approved = machines.findApproved(runId).get(target.node());
+    private void checkName(Run run, Target target, Boot boot, UnexpectedChanges unexpectedChanges) {
+        NodeMachine approved = machines.findApproved(run.id()).get(target.node());
         NodeMachine found = new NodeMachine(target.node(), boot.machineId(), boot.name());
         if (approved == null || !approved.id().equals(found.id()) || MachineFindings.isSame(found, approved)) {
             return;
@@ -96,18 +89,17 @@ final class AfterBoot {
                         + " host key are the same")
                 .formatted(approved.name(), found.name());
         if (!unexpectedChanges.add(target, RENAMED, List.of("the name " + found.name()), open -> text)) {
-            machines.rename(runId, found);
+            machines.rename(run.id(), found);
         }
     }
 
     /** Leaves out the stack's own units. One may time out at boot, and the runbook then starts it and waits for it. */
-    private void checkUnits(StepContext context, Target target, Boot boot, UnexpectedChanges unexpectedChanges) {
-        String runId = context.runId();
-        StackFile stack = diagrams.readForRun(runId)
+    private void checkUnits(Run run, Target target, Boot boot, UnexpectedChanges unexpectedChanges) {
+        StackFile stack = diagrams.readForRun(run.id())
                 .runbook()
                 .stackFiles()
-                .file(context.cluster().stack().id());
-        reboots.findBaseline(runId, target.node(), Baseline.FAILED_UNITS)
+                .file(run.cluster().stack().id());
+        reboots.findBaseline(run.id(), target.node(), Baseline.FAILED_UNITS)
                 .ifPresent(before -> unexpectedChanges.add(
                         target,
                         UNITS_FAILED,
@@ -120,9 +112,9 @@ final class AfterBoot {
 
     /** Reports a node that still needs a reboot. An unknown answer counts only in a run with {@code onlyIfNeeded}. */
     private static void checkNeed(
-            StepContext context, Target target, Reading<RebootNeed> need, UnexpectedChanges unexpectedChanges) {
+            Run run, Target target, Reading<RebootNeed> need, UnexpectedChanges unexpectedChanges) {
         if (need instanceof Reading.NotRead<RebootNeed> unknown) {
-            if (RebootOption.ONLY_IF_NEEDED.isOn(context.lock().settings())) {
+            if (RebootOption.ONLY_IF_NEEDED.isOn(run.lock().settings())) {
                 unexpectedChanges.add(
                         target,
                         STILL_NEEDS_REBOOT,

@@ -7,10 +7,9 @@ import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.step.Described;
-import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.RebootOption;
 import java.util.List;
 import java.util.Map;
@@ -32,45 +31,43 @@ import org.springframework.stereotype.Component;
 final class AskIfRebootIsDue implements Step {
 
     private final NodeReboots reboots;
-    private final OpenChanges changes;
     private final SentCommands commands;
 
-    AskIfRebootIsDue(NodeReboots reboots, OpenChanges changes, SentCommands commands) {
+    AskIfRebootIsDue(NodeReboots reboots, SentCommands commands) {
         this.commands = commands;
         this.reboots = reboots;
-        this.changes = changes;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Map<String, String> settings = context.lock().settings();
+    public Outcome run(Run run) {
+        Map<String, String> settings = run.lock().settings();
         String named = settings.get(NodeSelector.NODE);
         if (named == null || !RebootOption.ONLY_IF_NEEDED.isOn(settings)) {
             return due(true);
         }
         List<String> nodes = NodeSelector.namesIn(named);
-        List<Target> targets = Target.listOf(context.cluster().name(), nodes);
+        List<Target> targets = Target.listOf(run.cluster().name(), nodes);
         boolean patches = RebootOption.PATCH.isOn(settings);
         // a node with open changes counts as due, because the reboot path also returns it to service
-        if (!changes.findOnNodes(context.cluster().name(), nodes).isEmpty()
-                || (patches && !targets.stream().allMatch(target -> isUpToDate(context, target)))
-                || !RebootNeeded.notNeeded(context, targets).containsAll(nodes)) {
+        if (!run.openChanges().onNodes(nodes).isEmpty()
+                || (patches && !targets.stream().allMatch(target -> isUpToDate(run, target)))
+                || !RebootNeeded.notNeeded(run, targets).containsAll(nodes)) {
             return due(true);
         }
         for (String node : nodes) {
-            NodeReboot planned = reboots.current(context.runId(), node, context.workId());
+            NodeReboot planned = reboots.current(run.id(), node, run.workId());
             reboots.save(planned.notNeeded(planned.kernelBefore(), planned.bootBefore()));
-            context.note(node + (patches ? " has nothing to install, and needs no reboot." : " needs no reboot."));
+            run.note(node + (patches ? " has nothing to install, and needs no reboot." : " needs no reboot."));
         }
         // close the records, so that a diagram that continues to the reboot anyway checks again
-        reboots.close(context.runId(), nodes, context.workId());
+        reboots.close(run.id(), nodes, run.workId());
         return due(false);
     }
 
     /** Only the package lists that this run's download has fetched can show that. */
-    private boolean isUpToDate(StepContext context, Target target) {
-        return commands.hasDownloaded(context.runId(), target.node())
-                && Patch.preview(target, List.of(), context.runner())
+    private boolean isUpToDate(Run run, Target target) {
+        return commands.hasDownloaded(run.id(), target.node())
+                && Patch.preview(target, List.of(), run.runner())
                         .asOptional()
                         .flatMap(preview -> preview.dryRun().asOptional())
                         .filter(Patch.DryRun::isEmpty)

@@ -1,14 +1,13 @@
 package io.quiesce.steps.power;
 
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.execution.StepFailures;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -31,27 +30,25 @@ import org.springframework.stereotype.Component;
 @Component
 final class CheckForSkips implements Step {
 
-    private final Decisions decisions;
     private final StepFailures failures;
     private final NodeReboots reboots;
 
-    CheckForSkips(Decisions decisions, StepFailures failures, NodeReboots reboots) {
+    CheckForSkips(StepFailures failures, NodeReboots reboots) {
         this.reboots = reboots;
-        this.decisions = decisions;
         this.failures = failures;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        boolean skipped = decisions
-                .findLatest(context.runId(), decision -> decision.skipsWork() || decision.is(Decision.PROCEED))
+    public Outcome run(Run run) {
+        boolean skipped = run.decisions()
+                .findLatest(decision -> decision.skipsWork() || decision.is(Decision.PROCEED))
                 .isPresent();
-        List<NodeReboot> own = reboots.findByRuns(List.of(context.runId()));
+        List<NodeReboot> own = reboots.findByRuns(List.of(run.id()));
         return Outcome.done(Map.of(
                 "stepsSkipped",
                 skipped,
                 "nodesReturned",
-                failures.findReturn(context.runId()).isPresent(),
+                failures.findReturn(run.id()).isPresent(),
                 "onlyPatched",
                 own.stream().anyMatch(NodeReboot::patched) && own.stream().noneMatch(NodeReboot::wasRequested)));
     }

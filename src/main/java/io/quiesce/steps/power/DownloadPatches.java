@@ -15,11 +15,10 @@ import io.quiesce.remote.hosts.BlockerProbe;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
-import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.StackPackages;
 import io.quiesce.steps.support.ChosenNodes;
@@ -50,75 +49,57 @@ final class DownloadPatches implements Step {
     private static final String SKIPPING =
             "The run drains these nodes anyway. The patch then downloads what it needs without checking the space, and may fail for the same reason.";
 
-    private final PlanCheck plans;
-    private final ChosenNodes nodes;
     private final SentChanges changes;
     private final SentCommands commands;
     private final BlockerWait blockers;
     private final StackPackages packages;
     private final SeriesTurn turn;
-    private final Waits waits;
 
     DownloadPatches(
-            PlanCheck plans,
-            ChosenNodes nodes,
-            SentChanges changes,
-            SentCommands commands,
-            BlockerWait blockers,
-            StackPackages packages,
-            SeriesTurn turn,
-            Waits waits) {
-        this.plans = plans;
-        this.nodes = nodes;
+            SentChanges changes, SentCommands commands, BlockerWait blockers, StackPackages packages, SeriesTurn turn) {
         this.changes = changes;
         this.commands = commands;
         this.blockers = blockers;
         this.packages = packages;
         this.turn = turn;
-        this.waits = waits;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String runId = context.runId();
-        plans.requireApproved(runId);
-        List<Target> open = nodes.select(context).stream()
-                .filter(target ->
-                        RebootOption.downloadsFirst(context.lock().settings(), context.cluster(), target.node()))
-                .filter(target -> !commands.hasDownloaded(runId, target.node()))
-                .filter(target -> !turn.wasPatchedEarlier(runId, target.node()))
+    public Outcome run(Run run) {
+        run.approvedPlan();
+        List<Target> open = ChosenNodes.select(run).stream()
+                .filter(target -> RebootOption.downloadsFirst(run.lock().settings(), run.cluster(), target.node()))
+                .filter(target -> !commands.hasDownloaded(run.id(), target.node()))
+                .filter(target -> !turn.wasPatchedEarlier(run, target.node()))
                 .toList();
         Map<Target, SentChange> sent = new TreeMap<>();
         if (open.isEmpty()) {
-            return judge(context, sent);
+            return judge(run, sent);
         }
-        context.fanOut()
-                .runOnEach(open, target -> changes.pollLatestDelivered(context, target, command(context, target)))
+        run.nodes(open)
+                .ask(target -> changes.pollLatestDelivered(run, target, command(run, target)))
                 .forEach((target, latest) ->
                         latest.filter(SentChange::counts).ifPresent(change -> sent.put(target, change)));
         List<Target> due =
                 open.stream().filter(target -> !sent.containsKey(target)).toList();
-        Optional<Outcome> busy = blockers.outcome(
-                context, name(), blockers.busy(context, due, BlockerProbe::findPackageManagers), SKIPPING);
+        Optional<Outcome> busy =
+                blockers.outcome(run, name(), blockers.busy(run, due, BlockerProbe::findPackageManagers), SKIPPING);
         if (busy.isPresent()) {
             return busy.get();
         }
-        if (!due.isEmpty()) {
-            sent.putAll(context.fanOut()
-                    .runOnEach(due, target -> changes.start(context, target, command(context, target))));
-        }
-        return judge(context, sent);
+        sent.putAll(run.nodes(due).ifAny().ask(target -> changes.start(run, target, command(run, target))));
+        return judge(run, sent);
     }
 
-    private Command command(StepContext context, Target target) {
-        return Patch.download(packages.findLimits(context, target.node()), timeout(context, target));
+    private Command command(Run run, Target target) {
+        return Patch.download(packages.findLimits(run, target.node()), timeout(run, target));
     }
 
-    private static Duration timeout(StepContext context, Target target) {
-        return context.cluster().rebootOf(target.node()).patchTimeout();
+    private static Duration timeout(Run run, Target target) {
+        return run.cluster().rebootOf(target.node()).patchTimeout();
     }
 
-    private Outcome judge(StepContext context, Map<Target, SentChange> sent) {
+    private Outcome judge(Run run, Map<Target, SentChange> sent) {
         NodeProblems problems = new NodeProblems();
         List<String> outputs = new ArrayList<>();
         Map<Target, String> pending = new TreeMap<>();
@@ -129,20 +110,18 @@ final class DownloadPatches implements Step {
                 if (result instanceof Exited exited) {
                     outputs.add("%s:\n%s".formatted(target.node(), Patch.endOfOutput(exited)));
                 }
-            } else if (!change.hasSucceeded() && change.waited().compareTo(timeout(context, target)) < 0) {
+            } else if (!change.hasSucceeded() && change.waited().compareTo(timeout(run, target)) < 0) {
                 pending.put(target, "the download has not ended yet");
             } else if (!change.hasSucceeded()) {
                 // unlike a patch, it is safe to kill, and it would keep the lock of the package manager
-                context.runner().stop(target, context.jobId(target, command(context, target)));
+                run.runner().stop(target, run.jobId(target, command(run, target)));
                 problems.add(
-                        target,
-                        TIMED_OUT,
-                        "the download has not ended within " + Durations.text(timeout(context, target)));
+                        target, TIMED_OUT, "the download has not ended within " + Durations.text(timeout(run, target)));
             }
         });
-        waits.showNodes(context, "downloads", pending);
+        Waits.showNodes(run, "downloads", pending);
         return !pending.isEmpty()
-                ? Outcome.again(Pauses.forPolledChange(context.waited()))
+                ? Outcome.again(Pauses.forPolledChange(run.waited()))
                 : problems.outcome(
                                 name(),
                                 SKIPPING,

@@ -9,14 +9,13 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.BlockerProbe;
 import io.quiesce.remote.hosts.Boot;
 import io.quiesce.remote.hosts.PowerOff;
 import io.quiesce.remote.hosts.PowerOff.PowerOffAnswer;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.support.Failures;
@@ -38,19 +37,12 @@ import org.springframework.stereotype.Component;
 public final class HostShutdownRequest {
 
     private final PresenceProbe presenceProbe;
-    private final Transcript transcript;
     private final Decisions decisions;
     private final EngineHost engineHost;
     private final BlockerWait blockers;
 
-    HostShutdownRequest(
-            PresenceProbe presenceProbe,
-            Transcript transcript,
-            Decisions decisions,
-            EngineHost engineHost,
-            BlockerWait blockers) {
+    HostShutdownRequest(PresenceProbe presenceProbe, Decisions decisions, EngineHost engineHost, BlockerWait blockers) {
         this.presenceProbe = presenceProbe;
-        this.transcript = transcript;
         this.decisions = decisions;
         this.engineHost = engineHost;
         this.blockers = blockers;
@@ -65,32 +57,26 @@ public final class HostShutdownRequest {
      * @param skipping the consequence of skipping the nodes that fail
      * @return the outcome of the step; a failure names the nodes that may stay on
      */
-    public Outcome send(StepContext context, String step, Map<Target, String> machineIds, String skipping) {
+    public Outcome send(Run run, String step, Map<Target, String> machineIds, String skipping) {
         Map<Target, String> due = new TreeMap<>(machineIds);
-        Set<String> accepted = transcript.acceptedPowerOffs(context.workId());
+        Set<String> accepted = run.transcript().acceptedPowerOffs(run.workId());
         due.keySet().removeIf(target -> accepted.contains(target.node()));
-        Map<Target, String> busy = blockers.busy(context, due.keySet(), BlockerProbe::findAll);
+        Map<Target, String> busy = blockers.busy(run, due.keySet(), BlockerProbe::findAll);
         due.keySet().removeAll(busy.keySet());
-        Optional<Failure> refused = due.isEmpty() ? Optional.empty() : sendTo(context, step, due, skipping, busy);
-        return blockers.outcome(context, step, busy, skipping)
+        Optional<Failure> refused = due.isEmpty() ? Optional.empty() : sendTo(run, step, due, skipping, busy);
+        return blockers.outcome(run, step, busy, skipping)
                 .or(() -> refused.map(Outcome::transientFailure))
                 .orElseGet(Outcome::done);
     }
 
     /** @param busy receives the nodes where the request itself found a package manager or an inhibitor */
     private Optional<Failure> sendTo(
-            StepContext context,
-            String step,
-            Map<Target, String> machineIds,
-            String skipping,
-            Map<Target, String> busy) {
-        Set<String> askedBefore = transcript.powerOffRequests(context.runId()).keySet();
+            Run run, String step, Map<Target, String> machineIds, String skipping, Map<Target, String> busy) {
+        Set<String> askedBefore = run.transcript().powerOffRequests().keySet();
         Map<Target, String> refused = new TreeMap<>();
         Set<Target> silent = new TreeSet<>();
-        context.fanOut()
-                .runOnEach(
-                        machineIds.keySet(),
-                        target -> ask(context.runner(), target, machineIds.getOrDefault(target, "")))
+        run.nodes(machineIds.keySet())
+                .ask(target -> ask(run.runner(), target, machineIds.getOrDefault(target, "")))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<PowerOffAnswer> lost && Sighting.mayBeOff(lost.result())) {
                         silent.add(target);
@@ -104,8 +90,7 @@ public final class HostShutdownRequest {
         UnreachedNodes unheard = silent.isEmpty()
                 ? new UnreachedNodes(Map.of(), List.of())
                 : UnreachedNodes.of(
-                        presenceProbe.ask(silent, context.runner()),
-                        decisions.retriedUnclear(context.runId(), context.workId()));
+                        presenceProbe.ask(silent, run.runner()), decisions.retriedUnclear(run.id(), run.workId()));
         refused.putAll(unheard.reasons());
         return refused.isEmpty()
                 ? Optional.empty()

@@ -16,21 +16,20 @@ import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.inventory.RebootSettings;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.SentCommands;
 import io.quiesce.remote.hosts.BlockerProbe;
 import io.quiesce.remote.hosts.Patch;
 import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
-import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.lock.NodeReboots.Baseline;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.applications.PatchResults;
 import io.quiesce.steps.machines.BlockerWait;
@@ -56,7 +55,8 @@ import org.springframework.stereotype.Component;
                 + "A retry waits for a command that still runs, and leaves patched nodes alone.",
         parts = ChosenNodes.class,
         changes = NodeScope.SELECTED_BY_TASK,
-        plan = true)
+        plan = true,
+        skipMeans = Absence.SKIPPED_AT_REBOOT)
 @Component
 final class PatchHosts implements Step {
 
@@ -66,73 +66,61 @@ final class PatchHosts implements Step {
             "These nodes keep the new versions, and the run continues to their reboot. Other nodes may have the old ones.";
     private static final int MAX_NAMED = 20;
 
-    private final PlanCheck plans;
     private final RebootNodes nodes;
     private final NodeReboots reboots;
     private final SentChanges changes;
     private final BlockerWait blockers;
     private final StackPackages packages;
-    private final Decisions decisions;
     private final SeriesTurn turn;
     private final PatchKill kill;
-    private final Waits waits;
-    private final PatchResults results;
     private final SentCommands commands;
 
     PatchHosts(
-            PlanCheck plans,
             RebootNodes nodes,
             NodeReboots reboots,
             SentChanges changes,
             BlockerWait blockers,
             StackPackages packages,
-            Decisions decisions,
             SeriesTurn turn,
             PatchKill kill,
-            Waits waits,
-            PatchResults results,
             SentCommands commands) {
-        this.plans = plans;
         this.nodes = nodes;
         this.reboots = reboots;
         this.changes = changes;
         this.blockers = blockers;
         this.packages = packages;
-        this.decisions = decisions;
         this.turn = turn;
         this.kill = kill;
-        this.waits = waits;
-        this.results = results;
         this.commands = commands;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        plans.requireApproved(context.runId());
-        if (context.round() == 0) {
-            turn.continueEarlierRuns(context, nodes.select(context));
+    public Outcome run(Run run) {
+        run.approvedPlan();
+        if (run.round() == 0) {
+            turn.continueEarlierRuns(run, nodes.select(run));
         }
-        Optional<Outcome> killed = kill.ifConfirmed(context, name());
+        Optional<Outcome> killed = kill.ifConfirmed(run, name());
         if (killed.isPresent()) {
             return killed.get();
         }
-        List<Target> chosen = nodes.select(context);
-        Optional<Outcome> unfinished = RebootOption.PATCH.isOn(context.lock().settings())
-                ? patch(context, chosen).or(() -> comparePackages(context, chosen))
+        List<Target> chosen = nodes.select(run);
+        Optional<Outcome> unfinished = RebootOption.PATCH.isOn(run.lock().settings())
+                ? patch(run, chosen).or(() -> comparePackages(run, chosen))
                 : Optional.empty();
-        return unfinished.or(() -> askAboutFailures(context, chosen)).orElseGet(Outcome::done);
+        return unfinished.or(() -> askAboutFailures(run, chosen)).orElseGet(Outcome::done);
     }
 
     /** Returns empty once a person has accepted each failure that no patch has repaired. */
-    private Optional<Outcome> askAboutFailures(StepContext context, List<Target> chosen) {
-        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(decisions, context.runId());
+    private Optional<Outcome> askAboutFailures(Run run, List<Target> chosen) {
+        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(run);
         for (Target target : chosen) {
-            results.closeAccepted(context, target.node());
-            for (OpenChange failure : results.failures(target)) {
+            PatchResults.closeAccepted(run, target.node());
+            for (OpenChange failure : PatchResults.failures(run, target)) {
                 String sentence = failure.phrase()
                         + ", and no later patch has repaired that. Reinstall the package, and then skip";
                 if (!unexpectedChanges.add(target, PATCH_NOT_REPAIRED, List.of(failure.phrase()), any -> sentence)) {
-                    results.close(context, failure);
+                    run.openChanges().close(failure);
                 }
             }
         }
@@ -141,53 +129,49 @@ final class PatchHosts implements Step {
     }
 
     /** Returns empty once all nodes are patched. */
-    private Optional<Outcome> patch(StepContext context, List<Target> chosen) {
+    private Optional<Outcome> patch(Run run, List<Target> chosen) {
         List<Target> unpatched = chosen.stream()
-                .filter(target -> !recordOf(context, target).patched())
+                .filter(target -> !recordOf(run, target).patched())
                 .toList();
         if (unpatched.isEmpty()) {
             return Optional.empty();
         }
         Map<Target, SentChange> sent = new TreeMap<>();
-        context.fanOut()
-                .runOnEach(unpatched, target -> changes.pollLatestDelivered(context, target, command(context, target)))
+        run.nodes(unpatched)
+                .ask(target -> changes.pollLatestDelivered(run, target, command(run, target)))
                 .forEach((target, latest) ->
                         latest.filter(SentChange::counts).ifPresent(change -> sent.put(target, change)));
         List<Target> due =
                 unpatched.stream().filter(target -> !sent.containsKey(target)).toList();
-        Optional<Outcome> veto = nodes.awaitDrain(context, name(), due)
+        Optional<Outcome> veto = nodes.awaitDrain(run, name(), due)
                 .or(() -> blockers.outcome(
-                        context, name(), blockers.busy(context, due, BlockerProbe::findPackageManagers), NOT_PATCHED))
-                .or(() -> nodes.veto(context, name(), due));
+                        run, name(), blockers.busy(run, due, BlockerProbe::findPackageManagers), NOT_PATCHED))
+                .or(() -> nodes.veto(run, name(), due));
         if (veto.isPresent()) {
             return veto;
         }
-        if (!due.isEmpty()) {
-            sent.putAll(context.fanOut()
-                    .runOnEach(due, target -> changes.start(context, target, command(context, target))));
-        }
-        return judge(context, sent);
+        sent.putAll(run.nodes(due).ifAny().ask(target -> changes.start(run, target, command(run, target))));
+        return judge(run, sent);
     }
 
     /**
      * Checks that the patch has not changed the stack's packages. A custom patch command has no dry run, so this can
      * only be verified afterwards.
      */
-    private Optional<Outcome> comparePackages(StepContext context, List<Target> chosen) {
-        List<String> patterns = packages.findPatterns(context);
+    private Optional<Outcome> comparePackages(Run run, List<Target> chosen) {
+        List<String> patterns = packages.findPatterns(run);
         Map<Target, List<String>> before = new TreeMap<>();
         chosen.stream()
-                .filter(target ->
-                        !patterns.isEmpty() && recordOf(context, target).state() == NodeReboot.State.PLANNED)
-                .forEach(target -> reboots.findBaseline(context.runId(), target.node(), Baseline.STACK_PACKAGES)
+                .filter(target -> !patterns.isEmpty() && recordOf(run, target).state() == NodeReboot.State.PLANNED)
+                .forEach(target -> reboots.findBaseline(run.id(), target.node(), Baseline.STACK_PACKAGES)
                         .ifPresent(versions -> before.put(target, versions)));
         if (before.isEmpty()) {
             return Optional.empty();
         }
         NodeProblems unread = new NodeProblems();
-        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(decisions, context.runId());
-        context.fanOut()
-                .runOnEach(before.keySet(), target -> Patch.installed(target, patterns, context.runner()))
+        UnexpectedChanges unexpectedChanges = new UnexpectedChanges(run);
+        run.nodes(before.keySet())
+                .ask(target -> Patch.installed(target, patterns, run.runner()))
                 .forEach((target, now) -> {
                     if (now instanceof Reading.NotRead<List<String>> unknown) {
                         unread.add(
@@ -207,23 +191,23 @@ final class PatchHosts implements Step {
                 .or(() -> unexpectedChanges.outcome(name(), ACCEPTING));
     }
 
-    private NodeReboot recordOf(StepContext context, Target target) {
-        return reboots.current(context.runId(), target.node(), context.workId());
+    private NodeReboot recordOf(Run run, Target target) {
+        return reboots.current(run.id(), target.node(), run.workId());
     }
 
-    private Command command(StepContext context, Target target) {
-        RebootSettings settings = context.cluster().rebootOf(target.node());
+    private Command command(Run run, Target target) {
+        RebootSettings settings = run.cluster().rebootOf(target.node());
         String line = settings.patch()
                 .orElseThrow(() -> new StepRefusedException(Failures.onNodes(
                         INVALID_INPUT, name(), Map.of(target, "the inventory has no reboot.patch for it"), SKIPPING)));
         // a patch may have failed because its package lists were out of date, so a second one fetches new lists
-        boolean isDownloaded = commands.hasDownloaded(context.runId(), target.node())
-                && !commands.wasSentEarlier(context.origin(), target.node(), Patch.ID);
-        return Patch.command(line, packages.findLimits(context, target.node()), settings.patchTimeout(), isDownloaded);
+        boolean isDownloaded = commands.hasDownloaded(run.id(), target.node())
+                && !commands.wasSentEarlier(run.origin(), target.node(), Patch.ID);
+        return Patch.command(line, packages.findLimits(run, target.node()), settings.patchTimeout(), isDownloaded);
     }
 
     /** Records each node whose command succeeded as patched. Returns empty if all succeeded. */
-    private Optional<Outcome> judge(StepContext context, Map<Target, SentChange> sent) {
+    private Optional<Outcome> judge(Run run, Map<Target, SentChange> sent) {
         NodeProblems problems = new NodeProblems();
         List<String> outputs = new ArrayList<>();
         Map<Target, String> pending = new TreeMap<>();
@@ -231,9 +215,9 @@ final class PatchHosts implements Step {
             Target target = each.getKey();
             SentChange change = each.getValue();
             CommandResult result = change.result();
-            Duration timeout = context.cluster().rebootOf(target.node()).patchTimeout();
+            Duration timeout = run.cluster().rebootOf(target.node()).patchTimeout();
             if (change.hasSucceeded()) {
-                reboots.save(recordOf(context, target).asPatched());
+                reboots.save(recordOf(run, target).asPatched());
             } else if (change.hasFailed()) {
                 problems.add(
                         target, Failures.reasonOf(result), "the patch command failed, " + Reading.endingText(result));
@@ -250,16 +234,16 @@ final class PatchHosts implements Step {
                                 .formatted(Durations.text(timeout)));
             }
         }
-        waits.showNodes(context, "patches", pending);
+        Waits.showNodes(run, "patches", pending);
         return !pending.isEmpty()
-                ? Optional.of(Outcome.again(Pauses.forPolledChange(context.waited())))
+                ? Optional.of(Outcome.again(Pauses.forPolledChange(run.waited())))
                 : problems.outcome(
                         name(),
                         SKIPPING,
-                        failure -> failure.withCommand(firstLine(context, failure), String.join("\n", outputs)));
+                        failure -> failure.withCommand(firstLine(run, failure), String.join("\n", outputs)));
     }
 
-    private static String firstLine(StepContext context, Failure failure) {
-        return context.cluster().rebootOf(failure.objects().get(0)).patch().orElse("");
+    private static String firstLine(Run run, Failure failure) {
+        return run.cluster().rebootOf(failure.objects().get(0)).patch().orElse("");
     }
 }

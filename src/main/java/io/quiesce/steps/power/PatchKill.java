@@ -8,12 +8,11 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.DecisionScope;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.remote.hosts.RunningJob;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.steps.applications.PatchResults;
 import java.util.List;
@@ -29,31 +28,27 @@ final class PatchKill implements DecisionRule {
     private static final String SKIPPING = "These nodes are not rebooted, and may be half patched.";
 
     private final OpenChanges changes;
-    private final Decisions decisions;
     private final ClusterLocks locks;
-    private final PatchResults results;
 
-    PatchKill(OpenChanges changes, Decisions decisions, ClusterLocks locks, PatchResults results) {
+    PatchKill(OpenChanges changes, ClusterLocks locks) {
         this.changes = changes;
-        this.decisions = decisions;
         this.locks = locks;
-        this.results = results;
     }
 
     /**
      * Kills the patches that two people have chosen to kill. The step then fails, so that they can repair the node
      * before it is patched again. Returns empty if no such patch runs any more.
      */
-    Optional<Outcome> ifConfirmed(StepContext context, String step) {
+    Optional<Outcome> ifConfirmed(Run run, String step) {
         NodeProblems problems = new NodeProblems();
-        for (OpenChange patch : givenUp(context.runId())) {
-            Target target = new Target(context.lock().cluster(), patch.node());
-            if (hasEnded(context, target, patch)) {
+        for (OpenChange patch : givenUp(run)) {
+            Target target = new Target(run.clusterName(), patch.node());
+            if (hasEnded(run, target, patch)) {
                 continue;
             }
-            context.runner().stop(target, patch.name());
-            if (hasEnded(context, target, patch)) {
-                results.ended(context, patch.node(), patch.name(), OptionalInt.empty());
+            run.runner().stop(target, patch.name());
+            if (hasEnded(run, target, patch)) {
+                PatchResults.ended(run, patch.node(), patch.name(), OptionalInt.empty());
                 problems.add(
                         target,
                         PATCH_KILLED,
@@ -66,9 +61,9 @@ final class PatchKill implements DecisionRule {
     }
 
     /** A decision covers the nodes that it named, and no patch that began later. */
-    private List<OpenChange> givenUp(String runId) {
-        return decisions.findConfirmed(runId, KILL).stream()
-                .flatMap(decision -> patches(runId, decision.scope()).stream()
+    private List<OpenChange> givenUp(Run run) {
+        return run.decisions().findConfirmed(KILL).stream()
+                .flatMap(decision -> patches(run.id(), decision.scope()).stream()
                         .filter(patch -> patch.since().isBefore(decision.at())))
                 .map(OpenChanges.Entry::change)
                 .toList();
@@ -82,8 +77,8 @@ final class PatchKill implements DecisionRule {
                 .toList();
     }
 
-    private static boolean hasEnded(StepContext context, Target target, OpenChange patch) {
-        return RunningJob.isRunning(target, patch.name(), context.runner()).equals(new Reading.Read<>(false));
+    private static boolean hasEnded(Run run, Target target, OpenChange patch) {
+        return RunningJob.isRunning(target, patch.name(), run.runner()).equals(new Reading.Read<>(false));
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.applications.SentShutdowns;
 import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.machines.RebootDetector;
@@ -39,21 +39,18 @@ public final class PowerWait {
     private final RebootDetector rebootDetector;
     private final DrainSettings settings;
     private final SentShutdowns shutdowns;
-    private final Waits waits;
 
     public PowerWait(
             PresenceProbe presenceProbe,
             BmcVerifier bmcs,
             RebootDetector rebootDetector,
             DrainSettings settings,
-            SentShutdowns shutdowns,
-            Waits waits) {
+            SentShutdowns shutdowns) {
         this.presenceProbe = presenceProbe;
         this.bmcs = bmcs;
         this.rebootDetector = rebootDetector;
         this.settings = settings;
         this.shutdowns = shutdowns;
-        this.waits = waits;
     }
 
     /**
@@ -64,31 +61,30 @@ public final class PowerWait {
      * @param wentOff called for each node that is down
      * @return another round or a failure; empty once all nodes are down
      */
-    public Optional<Outcome> untilOff(
-            StepContext context, String step, List<Target> targets, Consumer<Target> wentOff) {
+    public Optional<Outcome> untilOff(Run run, String step, List<Target> targets, Consumer<Target> wentOff) {
         Map<Target, Sighting> up = new TreeMap<>();
-        probe(context, targets).forEach((target, sighting) -> {
+        probe(run, targets).forEach((target, sighting) -> {
             if (sighting.isDown()) {
-                note(context, target, sighting);
-                shutdowns.close(context, target);
+                note(run, target, sighting);
+                shutdowns.close(run, target);
                 presenceProbe.recordShutdown(target);
                 wentOff.accept(target);
-                bmcs.wentOff(context.runId(), target, context.runner());
+                bmcs.wentOff(run, target);
             } else {
                 up.put(target, sighting);
             }
         });
-        Optional<Outcome> outcome = up.isEmpty() ? Optional.empty() : Optional.of(notOffYet(context, step, up));
+        Optional<Outcome> outcome = up.isEmpty() ? Optional.empty() : Optional.of(notOffYet(run, step, up));
         Map<Target, String> awaited = new TreeMap<>();
         if (outcome.orElse(null) instanceof Outcome.Again) {
             up.forEach((target, sighting) -> awaited.put(target, "it is still " + sighting.state()));
         }
-        waits.showNodes(context, "nodes", awaited);
+        Waits.showNodes(run, "nodes", awaited);
         return outcome;
     }
 
-    private Outcome notOffYet(StepContext context, String step, Map<Target, Sighting> up) {
-        Duration waited = context.waited();
+    private Outcome notOffYet(Run run, String step, Map<Target, Sighting> up) {
+        Duration waited = run.waited();
         if (up.values().stream().allMatch(Sighting::isLockedOut)) {
             // a brief loss of the BMC's connection can look like a refused login, so retry a few times
             return Outcome.transientFailure(failure(step, up, waited));
@@ -96,7 +92,7 @@ public final class PowerWait {
         if (waited.compareTo(settings.downWithin()) < 0) {
             return Outcome.again(pauseUntilOff(waited));
         }
-        up.forEach((target, sighting) -> note(context, target, sighting));
+        up.forEach((target, sighting) -> note(run, target, sighting));
         return Outcome.failed(failure(step, up, waited));
     }
 
@@ -118,19 +114,19 @@ public final class PowerWait {
     }
 
     /** Probes nodes that should come up. Returns those that do not answer yet, each with what is known of it. */
-    public Map<Target, String> notUpYet(StepContext context, List<Target> targets) {
+    public Map<Target, String> notUpYet(Run run, List<Target> targets) {
         Map<Target, String> silent = new TreeMap<>();
-        probe(context, targets).forEach((target, sighting) -> {
+        probe(run, targets).forEach((target, sighting) -> {
             if (sighting.answers()) {
-                bmcs.cameUp(context.runId(), target, context.runner());
-                rebootDetector.cameUp(context, target);
+                bmcs.cameUp(run, target);
+                rebootDetector.cameUp(run, target);
             } else {
-                rebootDetector.awaitBoot(context.runId(), target.node());
+                rebootDetector.awaitBoot(run, target.node());
                 silent.put(target, sighting.notUp());
             }
         });
         shutdowns.refresh(
-                context,
+                run,
                 targets.stream()
                         .filter(target -> !silent.containsKey(target))
                         .map(Target::node)
@@ -138,13 +134,13 @@ public final class PowerWait {
         return silent;
     }
 
-    private Map<Target, Sighting> probe(StepContext context, List<Target> targets) {
-        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, context.runner());
+    private Map<Target, Sighting> probe(Run run, List<Target> targets) {
+        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, run.runner());
     }
 
     /** Notes how the answer of the BMC was read. The probe has its own line in the transcript. */
-    private void note(StepContext context, Target target, Sighting sighting) {
-        sighting.bothSides().ifPresent(text -> context.note(target.node() + ": " + text));
+    private void note(Run run, Target target, Sighting sighting) {
+        sighting.bothSides().ifPresent(text -> run.note(target.node() + ": " + text));
     }
 
     public static Duration pauseUntilOff(Duration waited) {

@@ -17,17 +17,17 @@ import io.quiesce.remote.hosts.RebootNeed;
 import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.execution.SentChange;
 import io.quiesce.run.execution.SentChanges;
-import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.applications.SentShutdowns;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.EngineHost;
@@ -65,7 +65,8 @@ import org.springframework.stereotype.Component;
         parts = ChosenNodes.class,
         changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"),
+        skipMeans = Absence.SKIPPED_AT_REBOOT)
 @Component
 final class RebootHosts implements Step {
 
@@ -75,7 +76,6 @@ final class RebootHosts implements Step {
     private static final Duration MIN_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
-    private final PlanCheck plans;
     private final RebootNodes nodes;
     private final NodeReboots records;
     private final NodeMachines machines;
@@ -87,10 +87,8 @@ final class RebootHosts implements Step {
     private final AfterBoot afterBoot;
     private final SeriesTurn turn;
     private final SentShutdowns shutdowns;
-    private final Waits waits;
 
     RebootHosts(
-            PlanCheck plans,
             RebootNodes nodes,
             NodeReboots records,
             NodeMachines machines,
@@ -101,9 +99,7 @@ final class RebootHosts implements Step {
             DrainSettings settings,
             AfterBoot afterBoot,
             SeriesTurn turn,
-            SentShutdowns shutdowns,
-            Waits waits) {
-        this.plans = plans;
+            SentShutdowns shutdowns) {
         this.nodes = nodes;
         this.records = records;
         this.machines = machines;
@@ -115,25 +111,24 @@ final class RebootHosts implements Step {
         this.afterBoot = afterBoot;
         this.turn = turn;
         this.shutdowns = shutdowns;
-        this.waits = waits;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        if (context.round() == 0) {
-            plans.requireApproved(context.runId());
+    public Outcome run(Run run) {
+        if (run.round() == 0) {
+            run.approvedPlan();
         }
-        List<Target> chosen = nodes.select(context);
-        Round round = new Round(context);
+        List<Target> chosen = nodes.select(run);
+        Round round = new Round(run);
         Optional<Outcome> unfinished =
-                round.advance(chosen).or(() -> afterBoot.check(context, name(), chosen, round.newBoots));
+                round.advance(chosen).or(() -> afterBoot.check(run, name(), chosen, round.newBoots));
         if (unfinished.isPresent()) {
             return unfinished.get();
         }
         // a node that a person has skipped may have rebooted since its last probe
-        shutdowns.refresh(context, context.cluster().nodeNames());
-        records.close(context.runId(), chosen.stream().map(Target::node).toList(), context.workId());
-        return Outcome.done(Map.of("hostsLeftOut", nodes.isAnySkipped(context)));
+        shutdowns.refresh(run, run.cluster().nodeNames());
+        records.close(run.id(), Target.names(chosen), run.workId());
+        return Outcome.done(Map.of("hostsLeftOut", nodes.isAnySkipped(run)));
     }
 
     private static boolean hasChangedNothing(CommandResult result) {
@@ -143,7 +138,7 @@ final class RebootHosts implements Step {
     /** Probes the nodes once, and sends what is due. Only the step's own thread writes the records. */
     private final class Round {
 
-        private final StepContext context;
+        private final Run run;
         private final Map<String, NodeMachine> approved;
         private final Map<Target, NodeReboot> reboots = new TreeMap<>();
         private final NodeProblems problems = new NodeProblems();
@@ -151,56 +146,53 @@ final class RebootHosts implements Step {
         private final Map<Target, String> awaited = new TreeMap<>();
         private final Map<Target, Boot> newBoots = new TreeMap<>();
 
-        Round(StepContext context) {
-            this.context = context;
-            this.approved = machines.findApproved(context.runId());
+        Round(Run run) {
+            this.run = run;
+            this.approved = machines.findApproved(run.id());
         }
 
         /**
          * Returns empty once every node is back or needs no reboot. A failure waits for the nodes that are under way.
          */
         Optional<Outcome> advance(List<Target> chosen) {
-            chosen.forEach(
-                    target -> reboots.put(target, records.current(context.runId(), target.node(), context.workId())));
+            chosen.forEach(target -> reboots.put(target, records.current(run.id(), target.node(), run.workId())));
             reboots.values().removeIf(NodeReboot::isOver);
             Map<Target, Boot> due = probe();
             followEarlierRequests(due);
             dropUnneeded(due);
-            Optional<Outcome> veto = nodes.awaitDrain(context, name(), due.keySet())
-                    .or(() -> {
-                        busy.putAll(blockers.busy(context, due.keySet(), BlockerProbe::findAll));
-                        due.keySet().removeAll(busy.keySet());
-                        return nodes.veto(context, name(), List.copyOf(due.keySet()));
-                    });
+            Optional<Outcome> veto = nodes.awaitDrain(run, name(), due.keySet()).or(() -> {
+                busy.putAll(blockers.busy(run, due.keySet(), BlockerProbe::findAll));
+                due.keySet().removeAll(busy.keySet());
+                return nodes.veto(run, name(), List.copyOf(due.keySet()));
+            });
             if (veto.isEmpty()) {
                 request(due);
             }
-            waits.showNodes(context, "reboots", awaited);
+            Waits.showNodes(run, "reboots", awaited);
             if (!awaited.isEmpty()) {
                 // no host is back within a moment of its request
                 Duration shortest = due.isEmpty() ? MIN_PAUSE : MAX_PAUSE;
-                return Optional.of(Outcome.again(Pauses.after(context.waited().dividedBy(4), shortest, MAX_PAUSE)));
+                return Optional.of(Outcome.again(Pauses.after(run.waited().dividedBy(4), shortest, MAX_PAUSE)));
             }
-            return veto.or(() -> blockers.outcome(context, name(), busy, NOT_REBOOTED))
+            return veto.or(() -> blockers.outcome(run, name(), busy, NOT_REBOOTED))
                     .or(() -> problems.outcome(name(), SKIPPING, failure -> failure));
         }
 
         /** Returns the nodes that may still need the command. */
         private Map<Target, Boot> probe() {
             Map<Target, Boot> due = new TreeMap<>();
-            each(reboots.keySet(), target -> Boot.read(target, context.runner()))
-                    .forEach((target, reading) -> {
-                        reading.asOptional().ifPresent(boot -> shutdowns.closeEarlierBoots(context, target, boot));
-                        RebootVerdict verdict = refusal(target)
-                                .orElseGet(() ->
-                                        RebootVerdict.of(rebootOf(target), machineOf(target), reading, timing(target)));
-                        switch (verdict.next()) {
-                            case REQUEST -> due.put(target, reading.orElseThrow());
-                            case BACK -> cameBack(target, reading.orElseThrow());
-                            case RENAMED -> cameBackRenamed(target, reading.orElseThrow());
-                            default -> applyVerdict(target, verdict);
-                        }
-                    });
+            each(reboots.keySet(), target -> Boot.read(target, run.runner())).forEach((target, reading) -> {
+                reading.asOptional().ifPresent(boot -> shutdowns.closeEarlierBoots(run, target, boot));
+                RebootVerdict verdict = refusal(target)
+                        .orElseGet(
+                                () -> RebootVerdict.of(rebootOf(target), machineOf(target), reading, timing(target)));
+                switch (verdict.next()) {
+                    case REQUEST -> due.put(target, reading.orElseThrow());
+                    case BACK -> cameBack(target, reading.orElseThrow());
+                    case RENAMED -> cameBackRenamed(target, reading.orElseThrow());
+                    default -> applyVerdict(target, verdict);
+                }
+            });
             return due;
         }
 
@@ -235,40 +227,39 @@ final class RebootHosts implements Step {
         /** Returns the last reboot request. A recorded refusal counts even if the node can no longer report it. */
         private Optional<SentChange> earlierRequest(Target target) {
             Command command = command(target);
-            return changes.recordedExit(context, target, command)
+            return changes.recordedExit(run, target, command)
                     .filter(Reboot::isRefusal)
                     .map(refusal -> new SentChange(refusal, true, Duration.ZERO))
-                    .or(() -> changes.pollLatestDelivered(context, target, command));
+                    .or(() -> changes.pollLatestDelivered(run, target, command));
         }
 
         private void dropUnneeded(Map<Target, Boot> due) {
             List<Target> asked = due.keySet().stream().filter(this::isPlanned).toList();
-            if (asked.isEmpty()
-                    || !RebootOption.ONLY_IF_NEEDED.isOn(context.lock().settings())) {
+            if (asked.isEmpty() || !RebootOption.ONLY_IF_NEEDED.isOn(run.lock().settings())) {
                 return;
             }
-            RebootNeeded.probe(context, asked).forEach((target, needed) -> {
+            RebootNeeded.probe(run, asked).forEach((target, needed) -> {
                 if (needed instanceof Reading.NotRead<RebootNeed> unknown) {
                     due.remove(target);
                     problems.add(target, NO_ANSWER, "cannot check whether it needs a reboot: " + unknown.why());
                 } else if (!needed.orElseThrow().isNeeded()) {
                     Boot boot = Objects.requireNonNull(due.remove(target));
                     keep(target, rebootOf(target).notNeeded(boot.kernel(), boot.id()));
-                    context.note(target.node() + " needs no reboot.");
+                    run.note(target.node() + " needs no reboot.");
                 }
             });
         }
 
         private void request(Map<Target, Boot> due) {
             if (!due.isEmpty()) {
-                plans.requirePlanned(context, SharedSteps.REBOOT_HOSTS);
+                run.requirePlanned(SharedSteps.REBOOT_HOSTS);
             }
             due.forEach((target, boot) -> {
                 // a request that is sent again keeps its time, or the wait for it would never end
-                Instant first = Objects.requireNonNullElse(rebootOf(target).requestedAt(), context.now());
+                Instant first = Objects.requireNonNullElse(rebootOf(target).requestedAt(), run.now());
                 keep(target, rebootOf(target).requested(boot.kernel(), boot.id(), boot.isFinished(), first));
             });
-            each(due.keySet(), target -> changes.send(context, target, command(target)))
+            each(due.keySet(), target -> changes.send(run, target, command(target)))
                     .forEach((target, result) -> {
                         if (result instanceof NotStarted) {
                             problems.add(target, Failures.reasonOf(result), Reading.endingText(result));
@@ -282,8 +273,8 @@ final class RebootHosts implements Step {
             if (BlockerProbe.wasBlocked(result)) {
                 // update the record first: without its job directory, polling a sent request would start it again
                 keep(target, rebootOf(target).withdrawn());
-                boots.withdrawRequest(context.runId(), target.node());
-                context.runner().forget(target, command(target).id());
+                boots.withdrawRequest(run.id(), target.node());
+                run.runner().forget(target, command(target).id());
                 busy.put(target, BlockerWait.JUST_BEGUN);
                 return;
             }
@@ -292,7 +283,7 @@ final class RebootHosts implements Step {
                 return;
             }
             if (HeldJobs.hasEnded(result)) {
-                keep(target, rebootOf(target).accepted(context.now()));
+                keep(target, rebootOf(target).accepted(run.now()));
             }
             applyVerdict(target, RebootVerdict.stillUp(timing(target)));
         }
@@ -302,7 +293,7 @@ final class RebootHosts implements Step {
          */
         private void cameBackRenamed(Target target, Boot boot) {
             NodeMachine found = new NodeMachine(target.node(), boot.machineId(), boot.name());
-            if (MachineFindings.check(List.of(found), context.cluster().nodeNames(), Map.of())
+            if (MachineFindings.check(List.of(found), run.cluster().nodeNames(), Map.of())
                     .isEmpty()) {
                 cameBack(target, boot);
             } else {
@@ -313,11 +304,11 @@ final class RebootHosts implements Step {
         private void cameBack(Target target, Boot boot) {
             NodeReboot before = rebootOf(target);
             newBoots.put(target, boot);
-            boots.accept(context.runId(), new SeenMachine(machineOf(target), boot.id()));
+            boots.accept(run, new SeenMachine(machineOf(target), boot.id()));
             keep(target, before.rebooted(boot.kernel(), boot.id()));
             // release the job if its result was lost in the reboot, or its directory would outlive the step
-            changes.release(context, target, command(target));
-            context.note("%s has rebooted. Kernel before: %s, now: %s."
+            changes.release(run, target, command(target));
+            run.note("%s has rebooted. Kernel before: %s, now: %s."
                     .formatted(target.node(), before.kernelBefore(), boot.kernel()));
         }
 
@@ -330,10 +321,10 @@ final class RebootHosts implements Step {
         }
 
         private RebootVerdict.Timing timing(Target target) {
-            Instant requestedAt = Objects.requireNonNullElse(rebootOf(target).requestedAt(), context.since());
-            Instant since = Collections.max(List.of(requestedAt, context.since()));
+            Instant requestedAt = Objects.requireNonNullElse(rebootOf(target).requestedAt(), run.since());
+            Instant since = Collections.max(List.of(requestedAt, run.since()));
             return new RebootVerdict.Timing(
-                    Duration.between(since, context.now()), settings.downWithin(), turn.timeout(context, target));
+                    Duration.between(since, run.now()), settings.downWithin(), turn.timeout(run, target));
         }
 
         private Command command(Target target) {
@@ -358,7 +349,7 @@ final class RebootHosts implements Step {
         }
 
         private <R> Map<Target, R> each(Collection<Target> targets, Function<Target, R> work) {
-            return targets.isEmpty() ? Map.of() : context.fanOut().runOnEach(List.copyOf(targets), work);
+            return run.nodes(targets).ifAny().ask(work);
         }
     }
 }

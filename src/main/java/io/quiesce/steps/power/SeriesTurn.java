@@ -7,7 +7,7 @@ import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.series.TurnProgress;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,35 +38,35 @@ final class SeriesTurn {
      * Takes over the patch and the reboot of the turn's earlier runs, so that a retry repeats neither. The reboot is
      * taken over as requested, so {@link RebootHosts} still checks the new boot. Safe to repeat.
      */
-    void continueEarlierRuns(StepContext context, List<Target> targets) {
-        List<String> earlierRuns = earlierRuns(context.runId());
+    void continueEarlierRuns(Run run, List<Target> targets) {
+        List<String> earlierRuns = earlierRuns(run);
         if (earlierRuns.isEmpty()) {
             return;
         }
-        Set<String> begun = begun(context.runId()).map(NodeReboot::node).collect(Collectors.toSet());
+        Set<String> begun = begun(run.id()).map(NodeReboot::node).collect(Collectors.toSet());
         Map<String, NodeReboot> latest = new HashMap<>();
         earlierRuns.stream().flatMap(this::begun).forEach(earlier -> latest.put(earlier.node(), earlier));
         for (Target target : targets) {
             NodeReboot earlier = latest.get(target.node());
             if (earlier != null && !begun.contains(target.node())) {
-                takeOver(context, earlier);
+                takeOver(run, earlier);
             }
         }
     }
 
     /** Whether an earlier run of the turn has patched the node. */
-    boolean wasPatchedEarlier(String runId, String node) {
-        return reboots.findByRuns(earlierRuns(runId)).stream()
+    boolean wasPatchedEarlier(Run run, String node) {
+        return reboots.findByRuns(earlierRuns(run)).stream()
                 .anyMatch(earlier -> earlier.node().equals(node) && earlier.patched());
     }
 
-    private void takeOver(StepContext context, NodeReboot earlier) {
-        NodeReboot own = reboots.current(context.runId(), earlier.node(), context.workId());
+    private void takeOver(Run run, NodeReboot earlier) {
+        NodeReboot own = reboots.current(run.id(), earlier.node(), run.workId());
         reboots.saveIfAbsent(own);
-        reboots.copyBaselines(earlier.runId(), context.runId(), earlier.node());
+        reboots.copyBaselines(earlier.runId(), run.id(), earlier.node());
         if (earlier.patched()) {
             own = own.asPatched();
-            context.note("%s was patched by the run %s.".formatted(earlier.node(), earlier.runId()));
+            run.note("%s was patched by the run %s.".formatted(earlier.node(), earlier.runId()));
         }
         Instant requestedAt = earlier.requestedAt();
         if (requestedAt != null && !own.bootBefore().equals(earlier.bootBefore())) {
@@ -81,11 +81,11 @@ final class SeriesTurn {
     }
 
     /** Returns the earliest first. */
-    private List<String> earlierRuns(String runId) {
-        return children.find(runId).stream()
+    private List<String> earlierRuns(Run run) {
+        return run.asChild().stream()
                 .flatMap(own -> children.findByParent(own.parentId()).stream()
                         .filter(other -> !other.planOnly()
-                                && !other.id().equals(runId)
+                                && !other.id().equals(run.id())
                                 && TurnProgress.nameOf(other).equals(TurnProgress.nameOf(own))))
                 .map(ChildRun::id)
                 .toList();
@@ -95,12 +95,12 @@ final class SeriesTurn {
      * Returns how long to wait for a node before a person is asked. An aborted series waits for a run that is past its
      * point of no return, so that run asks early. The question closes by itself once the node answers.
      */
-    Duration timeout(StepContext context, Target target) {
-        Duration timeout = context.cluster().rebootOf(target.node()).timeout();
+    Duration timeout(Run run, Target target) {
+        Duration timeout = run.cluster().rebootOf(target.node()).timeout();
         boolean isAborted = timeout.compareTo(WAIT_AFTER_ABORT) > 0
-                && context.waited().compareTo(WAIT_AFTER_ABORT) >= 0
-                && children.find(context.runId())
-                        .flatMap(own -> decisions.findLatest(own.parentId(), decision -> decision.is("abort")))
+                && run.waited().compareTo(WAIT_AFTER_ABORT) >= 0
+                && run.asChild()
+                        .flatMap(own -> decisions.forRun(own.parentId()).findLatest(decision -> decision.is("abort")))
                         .isPresent();
         return isAborted ? WAIT_AFTER_ABORT : timeout;
     }

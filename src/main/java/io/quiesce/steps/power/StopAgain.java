@@ -3,13 +3,13 @@ package io.quiesce.steps.power;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.execution.SentSteps;
-import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.steps.drawn.DrawnCommand;
@@ -30,7 +30,8 @@ import org.springframework.stereotype.Component;
                 + "Then it repeats the waits that follow that change.",
         parts = ChosenNodes.class,
         changes = NodeScope.SELECTED_BY_TASK,
-        plan = true)
+        plan = true,
+        skipMeans = Absence.SKIPPED_AT_REBOOT)
 @Component
 final class StopAgain implements Step {
 
@@ -39,7 +40,6 @@ final class StopAgain implements Step {
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
     private final DrawnCommand command;
-    private final PlanCheck plans;
     private final RepeatedWaits waits;
 
     StopAgain(
@@ -48,43 +48,40 @@ final class StopAgain implements Step {
             DeployedDiagram diagrams,
             SentSteps steps,
             DrawnCommand command,
-            PlanCheck plans,
             RepeatedWaits waits) {
         this.nodes = nodes;
         this.reboots = reboots;
         this.diagrams = diagrams;
         this.steps = steps;
         this.command = command;
-        this.plans = plans;
         this.waits = waits;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        plans.requireApproved(context.runId());
-        Optional<DrawnAction> stop = RebootOption.PATCH.isOn(context.lock().settings())
+    public Outcome run(Run run) {
+        run.approvedPlan();
+        Optional<DrawnAction> stop = RebootOption.PATCH.isOn(run.lock().settings())
                 ? DrawnDisruption.repeatedBy(
-                        steps.pathOf(context.workId()),
-                        diagrams.readForRun(context.runId()).actions())
+                        steps.pathOf(run.workId()),
+                        diagrams.readForRun(run.id()).actions())
                 : Optional.empty();
-        List<Target> waiting = stop.isEmpty() ? List.of() : awaitingReboot(context);
+        List<Target> waiting = stop.isEmpty() ? List.of() : awaitingReboot(run);
         if (waiting.isEmpty()) {
             return Outcome.done();
         }
-        Outcome sent = command.repeat(context, stop.orElseThrow(), waiting);
+        Outcome sent = command.repeat(run, stop.orElseThrow(), waiting);
         if (!(sent instanceof Outcome.Done)) {
             return sent;
         }
-        List<String> going = waiting.stream().map(Target::node).toList();
-        return waits.await(context, stop.orElseThrow(), going);
+        List<String> going = Target.names(waiting);
+        return waits.await(run, stop.orElseThrow(), going);
     }
 
     /** Returns the nodes whose reboot is not requested yet. On a retry, others may be rebooting or back already. */
-    private List<Target> awaitingReboot(StepContext context) {
-        return nodes.select(context).stream()
-                .filter(target -> reboots.current(context.runId(), target.node(), context.workId())
-                                .state()
-                        == NodeReboot.State.PLANNED)
+    private List<Target> awaitingReboot(Run run) {
+        return nodes.select(run).stream()
+                .filter(target ->
+                        reboots.current(run.id(), target.node(), run.workId()).state() == NodeReboot.State.PLANNED)
                 .toList();
     }
 }

@@ -4,16 +4,16 @@ import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_SWITCHED_ON;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
-import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
-import io.quiesce.steps.support.RunPart;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.NodeMemos;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,36 +28,31 @@ import org.springframework.stereotype.Component;
         parts = ChosenNodes.class,
         changes = NodeScope.SELECTED_BY_TASK,
         plan = true,
-        owes = "waitUntilHostsAnswer")
+        owes = "waitUntilHostsAnswer",
+        skipMeans = Absence.SKIPPED_AT_POWER_ON)
 @Component
 final class SwitchOnHosts implements Step {
 
-    private final PlanCheck plans;
-    private final ChosenNodes nodes;
     private final SwitchOnRequest request;
-    private final RunValues records;
 
-    SwitchOnHosts(PlanCheck plans, ChosenNodes nodes, SwitchOnRequest request, RunValues records) {
-        this.plans = plans;
-        this.nodes = nodes;
+    SwitchOnHosts(SwitchOnRequest request) {
         this.request = request;
-        this.records = records;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        plans.requireApproved(context.runId());
-        List<Target> chosen = nodes.takingPartIn(RunPart.POWER_ON, context);
+    public Outcome run(Run run) {
+        run.approvedPlan();
+        List<Target> chosen = ChosenNodes.takingPartIn(RunPart.POWER_ON, run);
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
-        plans.requirePlanned(context, SharedSteps.SWITCH_ON_HOSTS);
+        run.requirePlanned(SharedSteps.SWITCH_ON_HOSTS);
         // a node may come up even if a person skips it
-        chosen.forEach(target -> records.clearOff(context.runId(), target.node()));
+        chosen.forEach(target -> run.memory().remove(NodeMemos.OFF, List.of(target.node())));
         Map<Target, String> byHand = new TreeMap<>();
-        request.send(context, chosen).forEach((target, asked) -> {
+        request.send(run, chosen).forEach((target, asked) -> {
             if (!asked.remark().isEmpty()) {
-                context.note(target.node() + ": " + asked.remark());
+                run.note(target.node() + ": " + asked.remark());
             }
             if (!asked.underWay()) {
                 byHand.put(target, asked.remark() + ". Power it on, and retry");

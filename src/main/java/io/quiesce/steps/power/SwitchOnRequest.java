@@ -7,7 +7,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.remote.power.Power;
 import io.quiesce.remote.power.SwitchResult;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.machines.RebootDetector;
 import io.quiesce.steps.support.PresenceProbe;
@@ -42,32 +42,30 @@ public final class SwitchOnRequest {
     public record SwitchOnProgress(boolean underWay, String remark) {}
 
     /** Switches on the nodes that need it and returns an outcome for every target. The targets may be empty. */
-    public Map<Target, SwitchOnProgress> send(StepContext context, Collection<Target> targets) {
+    public Map<Target, SwitchOnProgress> send(Run run, Collection<Target> targets) {
         Map<Target, SwitchOnProgress> progress = new TreeMap<>();
         if (targets.isEmpty()) {
             return progress;
         }
-        CommandRunner runner = context.runner();
+        CommandRunner runner = run.runner();
         Map<Target, Sighting> sightings = presenceProbe.ask(targets, runner);
         sightings.forEach((target, sighting) -> {
             if (!sighting.answers()) {
-                rebootDetector.awaitBoot(context.runId(), target.node());
+                rebootDetector.awaitBoot(run, target.node());
             }
         });
         List<Target> off = sightings.entrySet().stream()
                 .filter(entry -> entry.getValue().isProvedOff())
                 .map(Map.Entry::getKey)
                 .toList();
-        bmcs.beforeChange(context.runId(), off, runner);
+        bmcs.beforeChange(run, off);
         Map<Target, String> byHand = bmcs.powerOnRefusals(off, runner);
         byHand.forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
         List<Target> allowed =
                 targets.stream().filter(target -> !byHand.containsKey(target)).toList();
-        if (!allowed.isEmpty()) {
-            Cluster cluster = context.cluster();
-            progress.putAll(context.fanOut()
-                    .runOnEach(allowed, target -> switchOn(cluster, target, sightings.get(target), runner)));
-        }
+        Cluster cluster = run.cluster();
+        progress.putAll(
+                run.nodes(allowed).ifAny().ask(target -> switchOn(cluster, target, sightings.get(target), runner)));
         return progress;
     }
 

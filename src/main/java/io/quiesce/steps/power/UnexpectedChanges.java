@@ -2,9 +2,9 @@ package io.quiesce.steps.power;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +21,8 @@ final class UnexpectedChanges {
     private final NodeProblems problems = new NodeProblems();
     private final List<String> objects = new ArrayList<>();
 
-    UnexpectedChanges(Decisions decisions, String runId) {
-        this.accepted = decisions.skipped(runId);
+    UnexpectedChanges(Run run) {
+        this.accepted = run.decisions().skipped();
     }
 
     /**

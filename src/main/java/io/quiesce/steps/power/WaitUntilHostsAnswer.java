@@ -4,15 +4,16 @@ import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.WrittenDuration;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
-import io.quiesce.steps.support.RunPart;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
@@ -31,39 +32,34 @@ import org.springframework.stereotype.Component;
                         text = "How long the boot may take. The self-test alone can take minutes.",
                         kind = InputKind.DURATION,
                         defaultValue = "PT15M"),
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"),
+        skipMeans = Absence.SKIPPED_AT_POWER_ON)
 @Component
 final class WaitUntilHostsAnswer implements Step {
 
-    private final ChosenNodes nodes;
-    private final RunValues records;
     private final PowerWait power;
-    private final Waits waits;
 
-    WaitUntilHostsAnswer(ChosenNodes nodes, RunValues records, PowerWait power, Waits waits) {
-        this.nodes = nodes;
-        this.records = records;
+    WaitUntilHostsAnswer(PowerWait power) {
         this.power = power;
-        this.waits = waits;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        List<Target> chosen = nodes.takingPartIn(RunPart.POWER_ON, context);
+    public Outcome run(Run run) {
+        List<Target> chosen = ChosenNodes.takingPartIn(RunPart.POWER_ON, run);
         Outcome done = Outcome.done(
-                Map.of("hostsLeftOut", chosen.size() < nodes.select(context).size()));
-        Map<Target, String> silent = power.notUpYet(context, chosen);
+                Map.of("hostsLeftOut", chosen.size() < ChosenNodes.select(run).size()));
+        Map<Target, String> silent = power.notUpYet(run, chosen);
         chosen.stream()
                 .filter(target -> !silent.containsKey(target))
-                .forEach(target -> records.clearOff(context.runId(), target.node()));
-        Duration waited = context.waited();
-        Duration timeout = WrittenDuration.parse(context.inputs().getOrDefault("within", "PT15M"))
+                .forEach(target -> run.memory().remove(NodeMemos.OFF, List.of(target.node())));
+        Duration waited = run.waited();
+        Duration timeout = WrittenDuration.parse(run.inputs().getOrDefault("within", "PT15M"))
                 .orElse(Duration.ofMinutes(15));
         if (!silent.isEmpty() && waited.compareTo(timeout) < 0) {
-            waits.showNodes(context, "nodes", silent);
+            Waits.showNodes(run, "nodes", silent);
             return Outcome.again(PowerWait.pauseUntilUp(waited));
         }
-        waits.end(context, "nodes");
+        Waits.end(run, "nodes");
         return silent.isEmpty()
                 ? done
                 : Outcome.failed(

@@ -1,16 +1,16 @@
 package io.quiesce.steps.power;
 
 import io.quiesce.core.command.Target;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.steps.support.ChosenNodes;
-import io.quiesce.steps.support.RunPart;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.NodeMemos;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -20,29 +20,26 @@ import org.springframework.stereotype.Component;
                 + " the power is off. The timeout is quiesce.drain.down-within.",
         parts = ChosenNodes.class,
         needs = "shutDownHosts",
-        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"))
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"),
+        skipMeans = Absence.SKIPPED_AT_SHUTDOWN)
 @Component
 final class WaitUntilHostsAreOff implements Step {
 
-    private final ChosenNodes nodes;
-    private final RunValues records;
     private final PowerWait power;
 
-    WaitUntilHostsAreOff(ChosenNodes nodes, RunValues records, PowerWait power) {
-        this.nodes = nodes;
-        this.records = records;
+    WaitUntilHostsAreOff(PowerWait power) {
         this.power = power;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        List<Target> left = nodes.takingPartIn(RunPart.SHUTDOWN, context);
+    public Outcome run(Run run) {
+        List<Target> left = ChosenNodes.takingPartIn(RunPart.SHUTDOWN, run);
         Outcome done = Outcome.done(
-                Map.of("hostsLeftOut", left.size() < nodes.select(context).size()));
-        Set<String> off = records.off(context.runId());
+                Map.of("hostsLeftOut", left.size() < ChosenNodes.select(run).size()));
+        List<String> off = run.memory().get(NodeMemos.OFF);
         List<Target> waitedFor =
                 left.stream().filter(target -> !off.contains(target.node())).toList();
-        return power.untilOff(context, name(), waitedFor, target -> records.markOff(context.runId(), target.node()))
+        return power.untilOff(run, name(), waitedFor, target -> run.memory().add(NodeMemos.OFF, List.of(target.node())))
                 .orElse(done);
     }
 }

@@ -7,10 +7,12 @@ import io.quiesce.run.execution.SentSteps;
 import io.quiesce.run.execution.SentSteps.SentPaths;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.OpenChanges;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.release.RunbookVersions;
@@ -20,8 +22,8 @@ import io.quiesce.steps.applications.StoppedApplications;
 import io.quiesce.steps.drawn.StatusChecks;
 import io.quiesce.steps.planning.DrawnActions;
 import io.quiesce.steps.planning.ShippedDifferences;
+import io.quiesce.steps.support.Placeholders;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,38 +38,39 @@ final class DiagramActions implements DrawnActions {
     private final ClusterLocks locks;
     private final Inventory inventory;
     private final DeployedDiagram diagrams;
-    private final RunValues values;
+    private final Memos memos;
     private final SentSteps sentSteps;
-    private final StoppedApplications stopped;
     private final RunbookVersions versions;
     private final WaitingRuns waiting;
     private final StatusChecks status;
+    private final OpenChanges changes;
 
     DiagramActions(
             ClusterLocks locks,
             Inventory inventory,
             DeployedDiagram diagrams,
-            RunValues values,
+            Memos memos,
             SentSteps sentSteps,
-            StoppedApplications stopped,
             RunbookVersions versions,
             WaitingRuns waiting,
-            StatusChecks status) {
-        this.stopped = stopped;
+            StatusChecks status,
+            OpenChanges changes) {
         this.locks = locks;
         this.inventory = inventory;
         this.diagrams = diagrams;
-        this.values = values;
+        this.memos = memos;
         this.sentSteps = sentSteps;
         this.versions = versions;
         this.waiting = waiting;
         this.status = status;
+        this.changes = changes;
     }
 
     @Override
     public DrawnPlan plan(String runId) {
         RunScope scope = scope(runId);
-        Map<String, List<String>> known = values.placeholders(scope);
+        Map<String, List<String>> known =
+                Placeholders.read(scope, memos.forRun(scope.lock().runId()));
         DrawnRunbook runbook = diagrams.readForRun(runId).runbook();
         List<DrawnAction> actions = runbook.outline().actions();
         DrawnPlan plan = DrawnPlanner.plan(actions, scope, known);
@@ -85,7 +88,8 @@ final class DiagramActions implements DrawnActions {
                 .forEach(script -> findings.add(Finding.informs(script, DiagramCode.SCRIPT_DIFFERS_FROM_SHIPPED)));
         for (DrawnAction action : actions) {
             if (action.bean().equals(SharedSteps.START_APPLICATIONS)) {
-                findings.addAll(stopped.findings(scope.cluster().name(), action.name()));
+                findings.addAll(
+                        StoppedApplications.findings(changes, scope.cluster().name(), action.name()));
             }
         }
         List<DrawnRow> rows = withStatus(plan.rows(), actions, sentSteps.findByRun(runId));
@@ -112,7 +116,11 @@ final class DiagramActions implements DrawnActions {
     public List<DrawnRow> rowsOf(String runId) {
         RunScope scope = scope(runId);
         List<DrawnAction> actions = diagrams.readForRun(runId).actions();
-        return DrawnPlanner.plan(actions, scope, values.placeholders(scope)).rows();
+        return DrawnPlanner.plan(
+                        actions,
+                        scope,
+                        Placeholders.read(scope, memos.forRun(scope.lock().runId())))
+                .rows();
     }
 
     @Override
@@ -121,7 +129,10 @@ final class DiagramActions implements DrawnActions {
         List<DrawnAction> checks = status.checksOf(scope.cluster()).stream()
                 .map(check -> check.named(prefix + check.name()))
                 .toList();
-        return DrawnPlanner.plan(checks, scope, values.placeholders(scope));
+        return DrawnPlanner.plan(
+                checks,
+                scope,
+                Placeholders.read(scope, memos.forRun(scope.lock().runId())));
     }
 
     private RunScope scope(String runId) {

@@ -3,15 +3,14 @@ package io.quiesce.steps.preflight;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.RecordedCheck;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
 import io.quiesce.steps.machines.BatteryPlans;
@@ -56,7 +55,6 @@ final class SurveyHosts implements PreflightStep {
     private final ShutdownNodes shutdowns;
     private final PassingWait passingWait;
     private final ClusterLocks locks;
-    private final CheckResults results;
 
     SurveyHosts(
             DeployedDiagram diagrams,
@@ -65,8 +63,7 @@ final class SurveyHosts implements PreflightStep {
             BatteryPlans battery,
             ShutdownNodes shutdowns,
             PassingWait passingWait,
-            ClusterLocks locks,
-            CheckResults results) {
+            ClusterLocks locks) {
         this.diagrams = diagrams;
         this.plans = plans;
         this.hosts = hosts;
@@ -74,7 +71,6 @@ final class SurveyHosts implements PreflightStep {
         this.shutdowns = shutdowns;
         this.passingWait = passingWait;
         this.locks = locks;
-        this.results = results;
     }
 
     @Override
@@ -90,17 +86,16 @@ final class SurveyHosts implements PreflightStep {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        battery.leaveOutAbsent(context);
-        String runId = context.runId();
-        RunScope scope = RunScope.of(context);
-        Drawn drawn = diagrams.readForRun(runId);
-        boolean mayBeOff = mayBeOff(context);
-        List<Finding> findings = hosts.checkAllNodes(context, mayBeOff);
-        if (shutdowns.leaveOutWhatIsOff(context, findings)) {
-            findings = hosts.checkAllNodes(context, mayBeOff);
+    public Outcome run(Run run) {
+        battery.leaveOutAbsent(run);
+        RunScope scope = RunScope.of(run);
+        Drawn drawn = diagrams.readForRun(run.id());
+        boolean mayBeOff = mayBeOff(run);
+        List<Finding> findings = hosts.checkAllNodes(run, mayBeOff);
+        if (shutdowns.leaveOutWhatIsOff(run, findings)) {
+            findings = hosts.checkAllNodes(run, mayBeOff);
         }
-        Optional<Outcome> waiting = passingWait.await(context, repeatedChecks(runId));
+        Optional<Outcome> waiting = passingWait.await(run, repeatedChecks(run));
         if (waiting.isPresent()) {
             return waiting.get();
         }
@@ -108,26 +103,26 @@ final class SurveyHosts implements PreflightStep {
                 new DiagramPreflightResult(scope.cluster().name(), mayBeOff, findings);
         String title = "%s, %s".formatted(drawn.name(), preflightResult.cluster());
         ShownPlan shown =
-                plans.save(runId, preflightResult, this, PlanView.of(context.lock(), title, List.of(), findings));
+                plans.save(run.id(), preflightResult, this, PlanView.of(run.lock(), title, List.of(), findings));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
     /** The checks in the diagram are separate steps. Only the renewal of a plan repeats them with this one. */
-    private List<RecordedCheck> repeatedChecks(String runId) {
+    private List<RecordedCheck> repeatedChecks(Run run) {
         boolean isRenewal =
-                plans.findLatest(runId, DiagramPreflightResult.class).isPresent();
-        return results.findChecks(runId).stream()
+                plans.findLatest(run.id(), DiagramPreflightResult.class).isPresent();
+        return run.memory().checks().all().stream()
                 .filter(check -> isRenewal || check.order().command().isEmpty())
                 .toList();
     }
 
     /** Falls back on the stored plan, because {@code RenewOldPlan} repeats this step without this input. */
-    private boolean mayBeOff(StepContext context) {
-        String off = context.inputs().get("off");
+    private boolean mayBeOff(Run run) {
+        String off = run.inputs().get("off");
         if (off != null) {
             return off.equals("yes");
         }
-        return plans.findLatest(context.runId(), DiagramPreflightResult.class)
+        return plans.findLatest(run.id(), DiagramPreflightResult.class)
                 .map(DiagramPreflightResult::mayBeOff)
                 .orElse(false);
     }

@@ -7,12 +7,12 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.InputHelp;
 import io.quiesce.run.step.InputKind;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.run.step.StepRefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.springframework.stereotype.Component;
 
 /** Resolves a step's {@code nodes} input to nodes of the cluster whose lock the run holds. */
 @Described.Part(
@@ -24,26 +24,21 @@ import org.springframework.stereotype.Component;
                         text = InputHelp.NODES + " Empty: the nodes that the call of this phase names.",
                         kind = InputKind.NODES,
                         ofCall = true))
-@Component
 public final class ChosenNodes {
 
-    private final Participants participants;
-
-    public ChosenNodes(Participants participants) {
-        this.participants = participants;
-    }
+    private ChosenNodes() {}
 
     /**
      * Returns the selected nodes, minus those left out at the start of the run. The result may be empty.
      *
      * @throws StepRefusedException if the {@code nodes} input itself selects no node; an empty input never means all
      */
-    public List<Target> select(StepContext context) {
-        return select(context, RunScope.of(context));
+    public static List<Target> select(Run run) {
+        return select(run, RunScope.of(run));
     }
 
-    public List<Target> select(StepContext context, RunScope scope) {
-        String selector = context.inputs().getOrDefault("nodes", "");
+    public static List<Target> select(Run run, RunScope scope) {
+        String selector = run.inputs().getOrDefault("nodes", "");
         Optional<String> refusal = scope.refusal(selector);
         if (refusal.isPresent()) {
             throw new StepRefusedException(
@@ -54,9 +49,9 @@ public final class ChosenNodes {
     }
 
     /** Like {@link #select}, but also omits the nodes that are exempt from this part. */
-    public List<Target> takingPartIn(RunPart part, StepContext context) {
-        Set<String> without = participants.forRun(context.runId()).exemptFrom(part);
-        return select(context).stream()
+    public static List<Target> takingPartIn(RunPart part, Run run) {
+        Set<String> without = run.participants().exemptFrom(part);
+        return select(run).stream()
                 .filter(target -> !without.contains(target.node()))
                 .toList();
     }

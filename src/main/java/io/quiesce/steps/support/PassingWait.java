@@ -2,7 +2,6 @@ package io.quiesce.steps.support;
 
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.RecordedCheck;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;
 import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.lock.PlannedChild;
@@ -12,7 +11,7 @@ import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -35,15 +34,11 @@ public final class PassingWait {
 
     private final ChildRuns children;
     private final Plans plans;
-    private final Battery battery;
-    private final Waits waits;
     private final RunWarnings warnings;
 
-    PassingWait(ChildRuns children, Plans plans, Battery battery, Waits waits, RunWarnings warnings) {
+    PassingWait(ChildRuns children, Plans plans, RunWarnings warnings) {
         this.children = children;
         this.plans = plans;
-        this.battery = battery;
-        this.waits = waits;
         this.warnings = warnings;
     }
 
@@ -52,32 +47,32 @@ public final class PassingWait {
      *
      * @param checks those that another round of the step would repeat
      */
-    public Optional<Outcome> await(StepContext context, List<RecordedCheck> checks) {
-        List<CheckResult> awaited = mayWait(context) ? passingObstacles(context, checks) : List.of();
-        waits.show(
-                context,
+    public Optional<Outcome> await(Run run, List<RecordedCheck> checks) {
+        List<CheckResult> awaited = mayWait(run) ? passingObstacles(run, checks) : List.of();
+        Waits.show(
+                run,
                 WAIT,
                 awaited.stream()
                         .map(result -> result.sentence().replaceFirst("\\.$", ""))
                         .toList());
         return awaited.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE)));
+                : Optional.of(Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE)));
     }
 
     /** Whether the step is within the run's timeout for waits. On battery, nothing waits for a passing condition. */
-    public boolean mayWait(StepContext context) {
-        return context.waited().compareTo(Waits.limit(context)) < 0
-                && battery.onBatterySince(context.lock().cluster()).isEmpty();
+    public boolean mayWait(Run run) {
+        return run.waited().compareTo(Waits.limit(run)) < 0
+                && run.power().onBatterySince().isEmpty();
     }
 
     /**
      * Returns what the earlier approval does not cover, provided that all of it may pass; otherwise nothing. The
      * warnings of a first plan are no obstacles, since its approver can accept them.
      */
-    public List<CheckResult> passingObstacles(StepContext context, List<RecordedCheck> checks) {
-        List<RecordedCheck> approved = findApproved(context.runId())
-                .or(() -> isFirstPlanDue(context) ? Optional.empty() : Optional.of(checks))
+    public List<CheckResult> passingObstacles(Run run, List<RecordedCheck> checks) {
+        List<RecordedCheck> approved = findApproved(run)
+                .or(() -> isFirstPlanDue(run) ? Optional.empty() : Optional.of(checks))
                 .orElse(null);
         if (approved == null) {
             return List.of();
@@ -85,7 +80,7 @@ public final class PassingWait {
         List<RecordedCheck> held = checks.stream()
                 .filter(check -> !check.obstacles(approved).isEmpty())
                 .toList();
-        return held.stream().allMatch(check -> warnings.find(context).mayPass(check, check.sameAmong(approved)))
+        return held.stream().allMatch(check -> warnings.find(run).mayPass(check, check.sameAmong(approved)))
                 ? held.stream()
                         .flatMap(check -> check.obstacles(approved).stream())
                         .toList()
@@ -93,20 +88,20 @@ public final class PassingWait {
     }
 
     /** The turns of a series share the time, or a long recovery would delay its plan once for each node. */
-    private boolean isFirstPlanDue(StepContext context) {
-        Instant begun = children.find(context.runId()).stream()
+    private boolean isFirstPlanDue(Run run) {
+        Instant begun = run.asChild().stream()
                 .flatMap(child -> children.findByParent(child.parentId()).stream())
                 .map(ChildRun::startedAt)
                 .min(Comparator.naturalOrder())
-                .orElse(context.lock().takenAt());
-        return context.now().isAfter(begun.plus(FIRST_PLAN_PATIENCE));
+                .orElse(run.lock().takenAt());
+        return run.now().isAfter(begun.plus(FIRST_PLAN_PATIENCE));
     }
 
-    private Optional<List<RecordedCheck>> findApproved(String runId) {
-        return plans.find(runId)
+    private Optional<List<RecordedCheck>> findApproved(Run run) {
+        return run.findPlan()
                 .flatMap(StoredPlan::lastAgreed)
                 .map(AgreedPlan::document)
-                .or(() -> children.find(runId)
+                .or(() -> run.asChild()
                         .flatMap(this::plannedRun)
                         .flatMap(plans::find)
                         .map(StoredPlan::document))

@@ -8,8 +8,7 @@ import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.SentCommands;
 import io.quiesce.run.lock.ChildRun;
-import io.quiesce.run.lock.ChildRuns;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,7 +28,7 @@ import org.springframework.util.ConcurrentLruCache;
  * Lets a step use an answer that is a few seconds old, instead of asking again. The answer comes from the same round of
  * the step, or from the final check of the previous node of its series. Thread-safe.
  *
- * <p>Only the commands that go through one of the returned contexts are shared. Never send a check whether a node can be
+ * <p>Only the commands that go through one of the returned runs are shared. Never send a check whether a node can be
  * spared through them, nor a probe of an identity or a boot. The answers are kept in memory, so another engine asks
  * afresh.
  */
@@ -43,11 +42,9 @@ public final class RecentReadings {
             new ConcurrentLruCache<>(CAPACITY, any -> new Round());
     private final ConcurrentLruCache<String, AtomicReference<Map<Question, Answer>>> bySeries =
             new ConcurrentLruCache<>(CAPACITY, any -> new AtomicReference<>(Map.of()));
-    private final ChildRuns children;
     private final SentCommands commands;
 
-    RecentReadings(ChildRuns children, SentCommands commands) {
-        this.children = children;
+    RecentReadings(SentCommands commands) {
         this.commands = commands;
     }
 
@@ -74,52 +71,49 @@ public final class RecentReadings {
     }
 
     /** For checks. Only a result of OK is shared. */
-    public StepContext forChecks(StepContext context) {
-        return sharing(context, Exited::ok);
+    public Run forChecks(Run run) {
+        return sharing(run, Exited::ok);
     }
 
     /** For the probes of whether hosts answer, and whether their applications run. */
-    public StepContext forHosts(StepContext context) {
-        return sharing(context, Exited::isAnswer);
+    public Run forHosts(Run run) {
+        return sharing(run, Exited::isAnswer);
     }
 
     /** Records that these hosts have just answered another probe, so that none is needed to find out whether they do. */
-    public void noteAnswering(StepContext context, Collection<Target> targets) {
-        Round round = roundOf(context);
-        targets.forEach(target -> noteAnswering(context, round, target, context.now()));
+    public void noteAnswering(Run run, Collection<Target> targets) {
+        Round round = roundOf(run);
+        targets.forEach(target -> noteAnswering(run, round, target, run.now()));
     }
 
-    private static void noteAnswering(StepContext context, Round round, Target target, Instant at) {
-        round.answers.put(
-                Question.of(context.runId(), target, PresenceProbe.command()),
-                new Answer(ANSWERS, at, context.runId()));
+    private static void noteAnswering(Run run, Round round, Target target, Instant at) {
+        round.answers.put(Question.of(run.id(), target, PresenceProbe.command()), new Answer(ANSWERS, at, run.id()));
     }
 
     /** Offers the answers of a final check that has found no problem to the next step of its series that reads hosts. */
-    public void handOver(StepContext context) {
-        children.find(context.runId())
-                .ifPresent(child -> bySeries.get(child.parentId()).set(Map.copyOf(roundOf(context).answers)));
+    public void handOver(Run run) {
+        run.asChild().ifPresent(child -> bySeries.get(child.parentId()).set(Map.copyOf(roundOf(run).answers)));
     }
 
-    private StepContext sharing(StepContext context, Predicate<Exited> isShared) {
-        Round round = roundOf(context);
-        return context.with(context.runner().sendingThrough((target, command) -> {
-            Question question = Question.of(context.runId(), target, command);
-            Instant now = context.now();
+    private Run sharing(Run run, Predicate<Exited> isShared) {
+        Round round = roundOf(run);
+        return run.with(run.runner().sendingThrough((target, command) -> {
+            Question question = Question.of(run.id(), target, command);
+            Instant now = run.now();
             Answer known = round.answers.get(question);
             if (known != null && isFresh(known, now) && isShared.test(known.result())) {
-                if (!known.runId().equals(context.runId()) && !round.isNoted.getAndSet(true)) {
-                    context.note(
+                if (!known.runId().equals(run.id()) && !round.isNoted.getAndSet(true)) {
+                    run.note(
                             "Answers that the final check of the run %s got less than %d seconds ago were not asked for again."
                                     .formatted(known.runId(), MAX_AGE.toSeconds()));
                 }
                 return known.result();
             }
-            CommandResult result = context.runner().run(target, command);
+            CommandResult result = run.runner().run(target, command);
             // the answer of a BMC does not show that its host answers
             if (command.kind() != Command.Kind.POWER && result instanceof Exited exited && isShared.test(exited)) {
-                round.answers.put(question, new Answer(exited, now, context.runId()));
-                noteAnswering(context, round, target, now);
+                round.answers.put(question, new Answer(exited, now, run.id()));
+                noteAnswering(run, round, target, now);
             }
             return result;
         }));
@@ -129,22 +123,22 @@ public final class RecentReadings {
         return !now.isBefore(answer.askedAt()) && now.isBefore(answer.askedAt().plus(MAX_AGE));
     }
 
-    private Round roundOf(StepContext context) {
-        Round round = byRound.get(List.of(context.workId(), context.round()));
+    private Round roundOf(Run run) {
+        Round round = byRound.get(List.of(run.workId(), run.round()));
         if (!round.isBegun.getAndSet(true)) {
-            round.answers.putAll(takeOver(context));
+            round.answers.putAll(takeOver(run));
         }
         return round;
     }
 
     /** The answers are offered once, and only while nothing has happened in the series since. */
-    private Map<Question, Answer> takeOver(StepContext context) {
-        String series = children.find(context.runId()).map(ChildRun::parentId).orElse(context.runId());
+    private Map<Question, Answer> takeOver(Run run) {
+        String series = run.asChild().map(ChildRun::parentId).orElse(run.id());
         Map<Question, Answer> offered = bySeries.get(series).getAndSet(Map.of());
         boolean isQuiet = offered.values().stream()
                 .min(Comparator.comparing(Answer::askedAt))
                 .filter(first ->
-                        !commands.hasChangeOrDecision(List.of(series, first.runId(), context.runId()), first.askedAt()))
+                        !commands.hasChangeOrDecision(List.of(series, first.runId(), run.id()), first.askedAt()))
                 .isPresent();
         return isQuiet ? offered : Map.of();
     }

@@ -9,7 +9,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.NodeSelector.NodeSelection;
 import io.quiesce.run.lock.ClusterLock;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +17,8 @@ import java.util.Set;
 /** The nodes and applications that a run may work on under its cluster lock. Pure. */
 public record RunScope(ClusterLock lock, Cluster cluster) {
 
-    public static RunScope of(StepContext context) {
-        return new RunScope(context.lock(), context.cluster());
+    public static RunScope of(Run run) {
+        return new RunScope(run.lock(), run.cluster());
     }
 
     public LeaveOut leaveOut() {

@@ -4,12 +4,10 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.WarningKinds;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Tolerance;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ChildRun;
-import io.quiesce.run.lock.ChildRuns;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import java.util.Collection;
@@ -29,34 +27,30 @@ public final class RunWarnings {
 
     private final DeployedDiagram diagrams;
     private final Plans plans;
-    private final ChildRuns children;
-    private final Battery battery;
 
-    RunWarnings(DeployedDiagram diagrams, Plans plans, ChildRuns children, Battery battery) {
+    RunWarnings(DeployedDiagram diagrams, Plans plans) {
         this.diagrams = diagrams;
         this.plans = plans;
-        this.children = children;
-        this.battery = battery;
     }
 
     /** A runbook without a plan, such as a status runbook, tolerates nothing. */
-    public WarningKinds find(StepContext context) {
-        Cluster cluster = context.cluster();
-        DrawnRunbook runbook = diagrams.readForRun(context.runId()).runbook();
+    public WarningKinds find(Run run) {
+        Cluster cluster = run.cluster();
+        DrawnRunbook runbook = diagrams.readForRun(run.id()).runbook();
         WarningKinds ofStack = runbook.stackFiles().warningKinds(cluster.stack().id());
         Set<String> tolerated = new HashSet<>(
                 runbook.outline().hasPreflight() ? cluster.tolerance().appliedTo(ofStack.tolerated()) : Set.of());
         if (!tolerated.isEmpty()) {
-            limit(context.runId(), cluster, ofStack).ifPresent(tolerated::retainAll);
+            limit(run, cluster, ofStack).ifPresent(tolerated::retainAll);
         }
         return new WarningKinds(tolerated, ofStack.passing(), ofStack.dataChecks());
     }
 
     /** Returns the note that lists what the run tolerates, and a warning for each {@code not-tolerated} that names nothing. */
-    public List<Finding> findingsForPlan(StepContext context) {
-        Cluster cluster = context.cluster();
-        Set<String> tolerated = find(context).tolerated();
-        Set<String> ofStack = diagrams.readForRun(context.runId())
+    public List<Finding> findingsForPlan(Run run) {
+        Cluster cluster = run.cluster();
+        Set<String> tolerated = find(run).tolerated();
+        Set<String> ofStack = diagrams.readForRun(run.id())
                 .runbook()
                 .stackFiles()
                 .warningKinds(cluster.stack().id())
@@ -73,11 +67,12 @@ public final class RunWarnings {
                 .toList();
     }
 
-    private Optional<Collection<String>> limit(String runId, Cluster cluster, WarningKinds ofStack) {
-        return plans.find(runId)
-                .or(() -> children.find(runId).map(ChildRun::planned).flatMap(planned -> plans.find(planned.runId())))
+    private Optional<Collection<String>> limit(Run run, Cluster cluster, WarningKinds ofStack) {
+        return run.findPlan()
+                .or(() -> run.asChild().map(ChildRun::planned).flatMap(planned -> plans.find(planned.runId())))
                 .map(RunWarnings::listedIn)
-                .or(() -> battery.findToleratedInAdvance(runId, cluster.name())
+                .or(() -> run.power()
+                        .findToleratedInAdvance()
                         .map(added -> new Tolerance(added, Set.of()).appliedTo(ofStack.tolerated())));
     }
 

@@ -108,4 +108,27 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
     public String notUp() {
         return SightingSentences.notUp(this);
     }
+
+    /** What is known of a node that does not take part. */
+    public enum Away {
+        /** A run has shut it down, nobody has seen it on since, and it is down now. */
+        SHUT_DOWN,
+        /** Like {@link #SHUT_DOWN}, but its BMC or its route does not answer now. */
+        PRESUMED_OFF,
+        /** Its BMC proves that it is off, and it may have crashed. */
+        PROVED_OFF,
+        /** It is on or merely silent, and may still be writing. */
+        MAY_RUN
+    }
+
+    /** @param wasShutDown whether a run has shut the node down, and nobody has seen it on since */
+    public Away judgeAway(boolean wasShutDown) {
+        if (!mayBeOff(probe) || presence() == NodePresence.UP) {
+            return Away.MAY_RUN;
+        }
+        if (wasShutDown) {
+            return isDown() ? Away.SHUT_DOWN : Away.PRESUMED_OFF;
+        }
+        return isProvedOff() ? Away.PROVED_OFF : Away.MAY_RUN;
+    }
 }

@@ -6,6 +6,7 @@ import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.Absence;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.runbooks.rules.model.DrawnAction;
@@ -18,14 +19,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SkippedHosts implements DecisionRule {
 
-    /** The name under which <i>Check hosts</i> stores the hosts that did not answer. */
-    public static final String ABSENT = "hostsAbsent";
-
     private final DeployedDiagram diagrams;
     private final Transcript transcript;
-    private final Participants participants;
+    private final StoredAbsences participants;
 
-    public SkippedHosts(DeployedDiagram diagrams, Transcript transcript, Participants participants) {
+    public SkippedHosts(DeployedDiagram diagrams, Transcript transcript, StoredAbsences participants) {
         this.diagrams = diagrams;
         this.transcript = transcript;
         this.participants = participants;

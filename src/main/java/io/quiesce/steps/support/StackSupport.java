@@ -3,13 +3,12 @@ package io.quiesce.steps.support;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.FindingCode;
 import io.quiesce.core.facts.OutstandingItem;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,31 +18,11 @@ import java.util.Set;
 /**
  * The stack-specific behaviour, one bean per stack. A stack without such a bean uses only the shared steps.
  *
- * <p>The shared steps ask every implementation about a run; one that has no record of the run adds nothing. The
- * inventory and the engine depend on these beans, so an implementation must look up both lazily.
+ * <p>The shared steps ask every implementation about a run; one that has no record of the run adds nothing.
  */
 public interface StackSupport {
 
-    /** Returns the stack, which defines its name and the inventory entries allowed for its clusters. */
     Stack stack();
-
-    /** Returns the start variables other than cluster and reason, by runbook id. */
-    Map<String, Map<String, StartSetting>> runbooks();
-
-    /** Returns patterns for the names of the stack's own packages, which only its own procedure may upgrade. */
-    default List<String> packages() {
-        return List.of();
-    }
-
-    /** Returns the codes of the stack's warnings about clients, guests or unflushed data. Only people accept those. */
-    default List<FindingCode> dataWarnings() {
-        return List.of();
-    }
-
-    /** Returns what a skip means at each of the stack's own steps, by bean name. */
-    default Map<String, Absence> skips() {
-        return Map.of();
-    }
 
     /** Returns the nodes that the run has switched off. None of its processes can still run there. */
     default Set<String> nodesSwitchedOff(String runId) {
@@ -54,7 +33,7 @@ public interface StackSupport {
      * Answers {@link MayStop} for a cluster of this stack, from fresh probes. The question is about the nodes that
      * remain, so the answer is the same if the given nodes are already drained or down.
      */
-    default StopObstacles findObstaclesToStopping(StepContext context, Collection<Target> going) {
+    default StopObstacles findObstaclesToStopping(Run run, Collection<Target> going) {
         return new StopObstacles(List.of());
     }
 
@@ -68,7 +47,7 @@ public interface StackSupport {
      * switches nodes off, patches or reboots them. Returns empty if nothing is outstanding or the run is on another
      * stack.
      */
-    default Optional<Failure> checkPowerOffPreconditions(StepContext context, Collection<Target> going) {
+    default Optional<Failure> checkPowerOffPreconditions(Run run, Collection<Target> going) {
         return Optional.empty();
     }
 
@@ -78,25 +57,25 @@ public interface StackSupport {
      *
      * @return the outcome that the step must return meanwhile; empty if nothing is to do or the run is on another stack
      */
-    default Optional<Outcome> drainAgain(StepContext context, String step, Collection<Target> going) {
+    default Optional<Outcome> drainAgain(Run run, String step, Collection<Target> going) {
         return Optional.empty();
     }
 
     /** Like {@link #checkPowerOffPreconditions}, for a stack that demands more before a patch or a reboot. */
-    default Optional<Failure> checkRebootPreconditions(StepContext context, Collection<Target> going) {
-        return checkPowerOffPreconditions(context, going);
+    default Optional<Failure> checkRebootPreconditions(Run run, Collection<Target> going) {
+        return checkPowerOffPreconditions(run, going);
     }
 
     /**
      * Asks the hosts which nodes go last in a series. Returns a remark for each, by its name; empty if the run is on
      * another stack.
      */
-    default Map<String, String> findNodesThatGoLast(StepContext context) {
+    default Map<String, String> findNodesThatGoLast(Run run) {
         return Map.of();
     }
 
     /** Removes the run's leftovers from its nodes, other than processes. Safe to repeat. */
-    default StackRemains cleanUp(StepContext context) {
+    default StackRemains cleanUp(Run run) {
         return new StackRemains(List.of(), List.of());
     }
 
@@ -126,7 +105,7 @@ public interface StackSupport {
      *
      * @param nodes the result of a fresh probe of each node; only nodes that are up are asked
      */
-    default List<String> findGuestsThatAreOff(StepContext context, Map<String, NodePresence> nodes) {
+    default List<String> findGuestsThatAreOff(Run run, Map<String, NodePresence> nodes) {
         return List.of();
     }
 }

@@ -5,8 +5,7 @@ import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.SecretMask;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Sample;
-import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 
-/** Shows on a run's page what a polling step waits for. A wait that never began leaves no trace. Thread-safe. */
-@Component
+/** Shows on a run's page what a polling step waits for. A wait that never began leaves no trace. */
 public final class Waits {
 
     /** How often a wait polls again before it gives up on unreadable output. */
@@ -29,11 +26,7 @@ public final class Waits {
     private static final int MAX_ROWS = 50;
     private static final int MAX_CHARACTERS = 600;
 
-    private final Transcript transcript;
-
-    public Waits(Transcript transcript) {
-        this.transcript = transcript;
-    }
+    private Waits() {}
 
     /**
      * Stores the state of a wait as a sample.
@@ -41,9 +34,9 @@ public final class Waits {
      * @param unit what is counted, in the plural; also the name of the wait
      * @param obstacles a sentence without a full stop for each thing that is awaited; empty once the wait is over
      */
-    public void show(StepContext context, String unit, List<String> obstacles) {
+    public static void show(Run run, String unit, List<String> obstacles) {
         showRows(
-                context,
+                run,
                 unit,
                 unit,
                 obstacles.stream().map(sentence -> new Obstacle("", sentence)).toList());
@@ -62,16 +55,15 @@ public final class Waits {
      *
      * @param name the key of this wait in the record
      */
-    public void showRows(StepContext context, String name, String unit, List<Obstacle> obstacles) {
+    public static void showRows(Run run, String name, String unit, List<Obstacle> obstacles) {
         String more = obstacles.size() > MAX_NAMED ? "; and %d more".formatted(obstacles.size() - MAX_NAMED) : "";
         String named = obstacles.stream().limit(MAX_NAMED).map(Obstacle::what).collect(Collectors.joining("; "));
         String sentence = obstacles.isEmpty()
                 ? "The wait has ended"
                 : Excerpt.truncate(SecretMask.KNOWN.hide(named), MAX_CHARACTERS) + more;
-        Optional<Sample> last =
-                transcript.samples(context.runId(), name).stream().reduce((earlier, later) -> later);
+        Optional<Sample> last = run.transcript().samples(name).stream().reduce((earlier, later) -> later);
         boolean isShown = last.map(sample -> sample.sentence().equals(sentence)
-                        && (obstacles.isEmpty() || sample.at().plus(REFRESH).isAfter(context.now())))
+                        && (obstacles.isEmpty() || sample.at().plus(REFRESH).isAfter(run.now())))
                 .orElse(obstacles.isEmpty());
         if (!isShown) {
             long total = Math.max(obstacles.size(), last.map(Sample::total).orElse(0L));
@@ -80,30 +72,29 @@ public final class Waits {
                     .map(each -> new Obstacle(
                             each.node(), Excerpt.truncate(SecretMask.KNOWN.hide(each.what()), MAX_CHARACTERS)))
                     .toList();
-            transcript.recordSample(
-                    context.runId(),
-                    name,
-                    new Sample(context.now(), obstacles.size(), total, unit, Json.write(rows), sentence));
+            run.transcript()
+                    .recordSample(
+                            name, new Sample(run.now(), obstacles.size(), total, unit, Json.write(rows), sentence));
         }
     }
 
     /** Like {@link #show}, with a reason for each node. Nothing is shown during the first seconds of a step. */
-    public void showNodes(StepContext context, String unit, Map<Target, String> reasons) {
-        if (reasons.isEmpty() || context.waited().compareTo(BRIEF) >= 0) {
+    public static void showNodes(Run run, String unit, Map<Target, String> reasons) {
+        if (reasons.isEmpty() || run.waited().compareTo(BRIEF) >= 0) {
             List<Obstacle> obstacles = new ArrayList<>();
             new TreeMap<>(reasons)
                     .forEach((target, reason) ->
                             obstacles.add(new Obstacle(target.node(), target.node() + ": " + reason)));
-            showRows(context, unit, unit, obstacles);
+            showRows(run, unit, unit, obstacles);
         }
     }
 
     /** Returns how long a wait may last before a person is asked, as the run's start form has it. */
-    public static Duration limit(StepContext context) {
-        return Duration.parse(context.lock().setting("drainLimit"));
+    public static Duration limit(Run run) {
+        return Duration.parse(run.lock().setting("drainLimit"));
     }
 
-    public void end(StepContext context, String unit) {
-        show(context, unit, List.of());
+    public static void end(Run run, String unit) {
+        show(run, unit, List.of());
     }
 }

@@ -23,7 +23,6 @@ import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -55,13 +54,7 @@ final class OldRuns {
             "path",
             "note",
             "plan",
-            "shutdown_record",
-            "health_record",
-            "rabbit_record",
-            "leave_record",
-            "drawn_record",
-            "check_record",
-            "final_check_record",
+            "memo",
             "series_turn",
             "series",
             "node_reboot",
@@ -111,7 +104,7 @@ final class OldRuns {
     private static final Logger log = LoggerFactory.getLogger(OldRuns.class);
 
     private final RunsSettings settings;
-    private final ObjectProvider<NeededRuns> needed;
+    private final List<NeededRuns> needed;
     private final LastRuns lastRuns;
     private final HistoryService history;
     private final SqlClient database;
@@ -124,7 +117,7 @@ final class OldRuns {
 
     OldRuns(
             RunsSettings settings,
-            ObjectProvider<NeededRuns> needed,
+            List<NeededRuns> needed,
             LastRuns lastRuns,
             HistoryService history,
             JdbcClient jdbc,

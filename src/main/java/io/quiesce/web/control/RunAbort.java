@@ -3,8 +3,8 @@ package io.quiesce.web.control;
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.RecordedAbort;
+import io.quiesce.record.transcript.RunTranscript.PointOfNoReturn;
 import io.quiesce.record.transcript.Transcript;
-import io.quiesce.record.transcript.Transcript.PointOfNoReturn;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.runbooks.RunAborts;
@@ -222,7 +222,7 @@ public final class RunAbort implements RunAborts {
         if (activityQueries.isAborting(runId)) {
             return Optional.of(RunSentences.ABORTED_ALREADY);
         }
-        Optional<PointOfNoReturn> passed = transcript.pointOfNoReturn(runId);
+        Optional<PointOfNoReturn> passed = transcript.forRun(runId).pointOfNoReturn();
         boolean drawn = Visitor.bypassingRights(identity, () -> undrawn.isDrawn(runId, MESSAGE));
         if (passed.isEmpty() && !drawn) {
             return Optional.empty();

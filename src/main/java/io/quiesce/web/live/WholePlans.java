@@ -2,7 +2,7 @@ package io.quiesce.web.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.run.plan.PlanViews;
+import io.quiesce.runbooks.questions.PlanViews;
 import io.quiesce.web.history.RunList;
 import org.springframework.stereotype.Component;
 

@@ -1,7 +1,7 @@
 package io.quiesce.web.visitor;
 
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.record.transcript.Transcript.PointOfNoReturn;
+import io.quiesce.record.transcript.RunTranscript.PointOfNoReturn;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

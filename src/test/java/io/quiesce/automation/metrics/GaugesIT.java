@@ -114,8 +114,8 @@ class GaugesIT {
         String broken = runs.start(Diagrams.oneStep(), "watched, breaks");
         started.add(broken);
         locks.take(new ClusterLock("test-ovs", draining, "oneStep", "olga", "a reason", Map.of(), Instant.now()));
-        transcript.recordSample(draining, "flush", new Sample(Instant.now(), 5, 9, "volumes", "[]", ""));
-        transcript.recordSample(draining, "flush", new Sample(Instant.now(), 4, 9, "volumes", "[]", ""));
+        transcript.forRun(draining).recordSample("flush", new Sample(Instant.now(), 5, 9, "volumes", "[]", ""));
+        transcript.forRun(draining).recordSample("flush", new Sample(Instant.now(), 4, 9, "volumes", "[]", ""));
         jdbc.sql("""
                 insert into readiness (cluster, runbook, node, by_timer, answer, reason, run_id, changed_by, checked_at)
                 values ('test-ovs', 'watched', 'n1', false, 'BLOCKED', '', '', '', current_timestamp)""").update();

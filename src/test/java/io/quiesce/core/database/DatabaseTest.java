@@ -77,10 +77,10 @@ class DatabaseTest {
             Instant summer = Instant.parse("2025-10-26T00:30:00Z");
             Instant winter = Instant.parse("2025-10-26T01:30:00Z");
 
-            transcript.recordSample("run", "flush", new Sample(summer, 2, 2, "volumes", "[]", ""));
-            transcript.recordSample("run", "flush", new Sample(winter, 1, 2, "volumes", "[]", ""));
+            transcript.forRun("run").recordSample("flush", new Sample(summer, 2, 2, "volumes", "[]", ""));
+            transcript.forRun("run").recordSample("flush", new Sample(winter, 1, 2, "volumes", "[]", ""));
 
-            assertThat(transcript.samples("run", "flush"))
+            assertThat(transcript.forRun("run").samples("flush"))
                     .extracting(Sample::at)
                     .containsExactly(summer, winter);
         }

@@ -8,8 +8,8 @@ import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.TranscribingRunner;
 import io.quiesce.run.execution.RunnerChain;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -70,7 +70,7 @@ public class CrashHook {
             }
 
             @Override
-            public Outcome runGated(StepContext recorded, Step step, Function<StepContext, Outcome> round) {
+            public Outcome runGated(Run recorded, Step step, Function<Run, Outcome> round) {
                 return chain.runGated(recorded, unwrapped(step), round);
             }
         });
@@ -101,14 +101,14 @@ public class CrashHook {
 
     private record WatchedStep(Step step, Reaper reaper, ObjectProvider<DataSource> database) implements Step {
         @Override
-        public Outcome run(StepContext context) {
-            String run = runKey(context.runId());
+        public Outcome run(Run context) {
+            String run = runKey(context.id());
             String process = text(
                     database,
                     "select runbook from work where root_id = ? and step = ? and state = 'RUNNING'",
-                    context.runId(),
+                    context.id(),
                     context.step());
-            String name = runbook(database, context.runId()) + "/" + process + "/" + context.step();
+            String name = runbook(database, context.id()) + "/" + process + "/" + context.step();
             reaper.begins(run, name);
             Outcome outcome = step.run(context);
             // a step that will be polled again has not ended

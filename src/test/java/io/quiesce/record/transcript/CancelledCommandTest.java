@@ -47,6 +47,6 @@ class CancelledCommandTest {
 
         assertThat(TestRows.texts(jdbc, "select detail from command where cancelled = ?", isInterrupted))
                 .containsExactly(detail);
-        assertThat(transcript.powerOffRequests("run")).containsOnlyKeys("n");
+        assertThat(transcript.forRun("run").powerOffRequests()).containsOnlyKeys("n");
     }
 }

@@ -153,7 +153,7 @@ class ChangeEntriesTest extends StoreFixture {
         entries.closeOfStep("first");
 
         assertThat(outcomes()).containsExactly("connection lost");
-        assertThat(transcript.findNodesWithOpenJobs("run")).containsExactly(NODE);
+        assertThat(transcript.forRun("run").findNodesWithOpenJobs()).containsExactly(NODE);
     }
 
     @Test

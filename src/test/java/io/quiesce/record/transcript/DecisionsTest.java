@@ -65,12 +65,12 @@ class DecisionsTest {
 
         force("c1", "destroy", new DecisionScope("sampleVirtualMachines", guests), Optional.of("arno"));
 
-        Decision force = decisions.findConfirmed(RUN, "destroy").orElseThrow();
+        Decision force = decisions.forRun(RUN).findConfirmed("destroy").orElseThrow();
         assertThat(force.objects()).isEqualTo(guests);
         assertThat(force.question()).isEqualTo(Question.LONG_WAIT);
         assertThat(force.person()).isEqualTo("olga");
         assertThat(force.confirmedBy()).contains("arno");
-        assertThat(decisions.findConfirmed("another run", "destroy")).isEmpty();
+        assertThat(decisions.forRun("another run").findConfirmed("destroy")).isEmpty();
     }
 
     @Test
@@ -78,10 +78,10 @@ class DecisionsTest {
         force("c1", "destroy", TWO_GUESTS, Optional.of("arno"));
 
         decide(Question.RESOLVE_FAILURE, "retry", new DecisionScope("actByCommand", Set.of("n1")));
-        assertThat(decisions.findConfirmed(RUN, "destroy")).isPresent();
+        assertThat(decisions.forRun(RUN).findConfirmed("destroy")).isPresent();
 
         decide(Question.LONG_WAIT, "wait", new DecisionScope("sampleVirtualMachines", Set.of()));
-        assertThat(decisions.findConfirmed(RUN, "destroy")).isEmpty();
+        assertThat(decisions.forRun(RUN).findConfirmed("destroy")).isEmpty();
     }
 
     @Test
@@ -89,7 +89,7 @@ class DecisionsTest {
         force("c1", "destroy", TWO_GUESTS, Optional.of("arno"));
         force("c2", "destroy", TWO_GUESTS, Optional.empty());
 
-        assertThat(decisions.findConfirmed(RUN, "destroy")).isEmpty();
+        assertThat(decisions.forRun(RUN).findConfirmed("destroy")).isEmpty();
     }
 
     @Test
@@ -102,8 +102,8 @@ class DecisionsTest {
         toConfirm.close(RUN, "c2", Optional.of("arno"));
 
         assertThat(toConfirm.findByTask(RUN, "c1")).contains(new ForcefulDecision("olga", "destroy"));
-        assertThat(decisions.findConfirmed(RUN, "proceed")).isPresent();
-        assertThat(decisions.findConfirmed(RUN, "destroy")).isEmpty();
+        assertThat(decisions.forRun(RUN).findConfirmed("proceed")).isPresent();
+        assertThat(decisions.forRun(RUN).findConfirmed("destroy")).isEmpty();
     }
 
     @Test
@@ -113,8 +113,8 @@ class DecisionsTest {
         decide(Question.RESOLVE_FAILURE, "retry", new DecisionScope("shutDownHosts", Set.of("n2")));
         force("c1", "skip", new DecisionScope("shutDownHosts", Set.of("n3")), Optional.empty());
 
-        assertThat(decisions.skipped(RUN, Set.of("shutDownHosts"))).containsExactly("n1");
-        assertThat(decisions.skipped(RUN)).containsExactly("n1", "vp/a");
+        assertThat(decisions.forRun(RUN).skipped(Set.of("shutDownHosts"))).containsExactly("n1");
+        assertThat(decisions.forRun(RUN).skipped()).containsExactly("n1", "vp/a");
     }
 
     @Test

@@ -174,18 +174,18 @@ class EvidenceIT {
         nodes.leavesAfterStop(1);
         runner.stop(NODE, id);
         runner.stop(NODE, Origin.runPrefix("goes on"));
-        assertThat(transcript.findNodesWithOpenJobs("goes on")).containsExactly(NODE);
+        assertThat(transcript.forRun("goes on").findNodesWithOpenJobs()).containsExactly(NODE);
         nodes.leavesAfterStop(0);
 
         runner.stop(NODE, id);
 
-        assertThat(transcript.findNodesWithOpenJobs("goes on")).isEmpty();
+        assertThat(transcript.forRun("goes on").findNodesWithOpenJobs()).isEmpty();
         runner.run(NODE, act("lost"));
-        assertThat(transcript.findNodesWithOpenJobs("goes on"))
+        assertThat(transcript.forRun("goes on").findNodesWithOpenJobs())
                 .as("begun once more")
                 .containsExactly(NODE);
         runner.stop(NODE, Origin.runPrefix("goes on"));
-        assertThat(transcript.findNodesWithOpenJobs("goes on")).isEmpty();
+        assertThat(transcript.forRun("goes on").findNodesWithOpenJobs()).isEmpty();
     }
 
     @Test
@@ -199,15 +199,15 @@ class EvidenceIT {
         Command again = act("again");
         runner.run(NODE, again);
         runner.forget(NODE, "again");
-        assertThat(transcript.findNodesWithOpenJobs("anew")).isEmpty();
+        assertThat(transcript.forRun("anew").findNodesWithOpenJobs()).isEmpty();
 
         runner.run(NODE, again);
         endWork("anew", "CANCELLED");
 
-        assertThat(transcript.findNodesWithOpenJobs("anew")).containsExactly(NODE);
+        assertThat(transcript.forRun("anew").findNodesWithOpenJobs()).containsExactly(NODE);
         assertThat(transcript.findCancelledJobs("anew")).hasSize(1);
         runner.run(NODE, again);
-        assertThat(transcript.findNodesWithOpenJobs("anew")).isEmpty();
+        assertThat(transcript.forRun("anew").findNodesWithOpenJobs()).isEmpty();
         assertThat(transcript.findCancelledJobs("anew")).isEmpty();
     }
 
@@ -247,7 +247,7 @@ class EvidenceIT {
                         + line.get("COMMAND_ID").toString().replaceFirst(".*\\.n1\\.", ""))
                 .containsExactly("power power-on", "power power-on.2");
         assertThat(nodes.forgotten()).isEmpty();
-        assertThat(transcript.powerOffRequests("power")).isEmpty();
+        assertThat(transcript.forRun("power").powerOffRequests()).isEmpty();
     }
 
     @Test
@@ -320,7 +320,7 @@ class EvidenceIT {
     @Test
     void aRepeatedRequestCountsFromTheFirstTimeItWasSent() {
         Instant begun = Instant.EPOCH;
-        assertThat(transcript.lastRequest("asking", "Task_Step", begun)).isEmpty();
+        assertThat(transcript.forRun("asking").lastRequest("Task_Step", begun)).isEmpty();
         nodes.when("hostname").answers(new Exited(0, Output.EMPTY, Output.EMPTY));
 
         for (String id : List.of("online-a", "online-b", "online-b", "online-a")) {
@@ -332,9 +332,9 @@ class EvidenceIT {
                 .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
                 .list()
                 .get(1);
-        assertThat(transcript.lastRequest("asking", "Task_Step", begun)).contains(second);
-        assertThat(transcript.lastRequest("asking", "Task_Other", begun)).isEmpty();
-        assertThat(transcript.lastRequest("asking", "Task_Step", second.plusSeconds(3600)))
+        assertThat(transcript.forRun("asking").lastRequest("Task_Step", begun)).contains(second);
+        assertThat(transcript.forRun("asking").lastRequest("Task_Other", begun)).isEmpty();
+        assertThat(transcript.forRun("asking").lastRequest("Task_Step", second.plusSeconds(3600)))
                 .isEmpty();
     }
 

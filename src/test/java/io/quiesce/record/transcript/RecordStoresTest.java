@@ -119,22 +119,6 @@ class RecordStoresTest extends StoreFixture {
     }
 
     @Test
-    void aMemoIsChangedRenewedAndForgotten() {
-        RunMemos memos = new RunMemos(jdbc, transactions, clock, transcript);
-        memos.change(MemoKind.HEALTH, "run", "east", "a", text -> text + "b");
-        memos.change(MemoKind.HEALTH, "run", "east", "a", text -> text + "c");
-        new RunMemos(jdbc, transactions, clockAt(1), transcript).renew("run");
-
-        assertThat(memos.find(MemoKind.HEALTH, "run")).contains("abc");
-        assertThat(memos.findClusters(MemoKind.HEALTH)).containsExactly("east");
-        assertThat(memos.findLatest(MemoKind.HEALTH, "east", 5))
-                .containsExactly(new RunMemos.DatedMemo("run", at(1), "abc"));
-
-        memos.forget(MemoKind.HEALTH, "run");
-        assertThat(memos.find(MemoKind.HEALTH, "run")).isEmpty();
-    }
-
-    @Test
     void readsBackAChange() {
         insert("command", "root_id, kind, outcome, exit_code", "run", "act", "exited", 3);
         SentCommands commands = new SentCommands(jdbc);
@@ -143,11 +127,12 @@ class RecordStoresTest extends StoreFixture {
         assertThat(commands.findChanges("run", "step", List.of("node"), 5)).containsExactly(sent);
         assertThat(commands.findInLastWork("run", "step", List.of("node"), 5)).containsExactly(sent);
         assertThat(commands.hasChanged("run", List.of("node"))).isTrue();
-        assertThat(transcript.findChangeLines("run")).containsExactly(new Transcript.ChangeLine("step", "line"));
-        assertThat(transcript.targets("run")).containsExactly(NODE);
-        assertThat(transcript.lastRequest("run", "step", NOW)).contains(NOW);
-        assertThat(transcript.lastRequest("run", "step", at(1))).isEmpty();
-        assertThat(transcript.hasSent("run", NODE, Command.change("other", "line", Duration.ofSeconds(1))))
+        assertThat(transcript.forRun("run").findChangeLines())
+                .containsExactly(new RunTranscript.ChangeLine("step", "line"));
+        assertThat(transcript.forRun("run").targets()).containsExactly(NODE);
+        assertThat(transcript.forRun("run").lastRequest("step", NOW)).contains(NOW);
+        assertThat(transcript.forRun("run").lastRequest("step", at(1))).isEmpty();
+        assertThat(transcript.forRun("run").hasSent(NODE, Command.change("other", "line", Duration.ofSeconds(1))))
                 .isFalse();
     }
 
@@ -165,8 +150,8 @@ class RecordStoresTest extends StoreFixture {
     void everyKindOfChangeCountsAsSent(String kind, String line, String outcome, boolean isChange) {
         insert("command", "root_id, kind, line, outcome", "run", kind, line, outcome);
 
-        assertThat(transcript.hasSentChange("run")).isEqualTo(isChange);
-        assertThat(transcript.hasSentChange("other")).isFalse();
+        assertThat(transcript.forRun("run").hasSentChange()).isEqualTo(isChange);
+        assertThat(transcript.forRun("other").hasSentChange()).isFalse();
     }
 
     @Test
@@ -176,7 +161,7 @@ class RecordStoresTest extends StoreFixture {
         var job = new Transcript.JobOnNode(NODE, "command_id");
         assertThat(transcript.findJobs("run", "work_id")).containsExactly(job);
         assertThat(transcript.findCancelledJobs("run")).containsExactly(job);
-        assertThat(transcript.findNodesWithOpenJobs("run")).containsExactly(NODE);
+        assertThat(transcript.forRun("run").findNodesWithOpenJobs()).containsExactly(NODE);
 
         jdbc.sql("update command set outcome = 'exited'").update();
         assertThat(transcript.findRemovableJobs(NOW)).containsExactly(job);
@@ -190,11 +175,11 @@ class RecordStoresTest extends StoreFixture {
     @Test
     void readsBackIrreversibleRequests() {
         insert("command", "root_id, kind, exit_code, sent_at", "run", "last_act", 0, at(1));
-        transcript.recordPointOfNoReturn("run", "n1");
+        transcript.forRun("run").recordPointOfNoReturn("n1");
 
-        assertThat(transcript.acceptedPowerOffs("work_id")).containsExactly("node");
-        assertThat(transcript.powerOffRequests("run")).isEqualTo(Map.of("node", at(1)));
-        assertThat(transcript.pointOfNoReturn("run")).contains(new Transcript.PointOfNoReturn("n1", NOW));
+        assertThat(transcript.forRun("run").acceptedPowerOffs("work_id")).containsExactly("node");
+        assertThat(transcript.forRun("run").powerOffRequests()).isEqualTo(Map.of("node", at(1)));
+        assertThat(transcript.forRun("run").pointOfNoReturn()).contains(new RunTranscript.PointOfNoReturn("n1", NOW));
     }
 
     @Test
@@ -202,13 +187,13 @@ class RecordStoresTest extends StoreFixture {
         insert("work", "root_id", "run");
         Sample sample = new Sample(at(1), 2, 3, "volumes", "[]", "Two are left.");
         List<ListedObject> objects = List.of(new ListedObject("a", Json.treeOf(Map.of("b", "c")), NOW));
-        transcript.recordSample("run", "flush", sample);
+        transcript.forRun("run").recordSample("flush", sample);
         transcript.recordDecision("run", "", "page", "olga", "abort", "late", "{}");
-        transcript.recordList("id", "left", List.of());
-        transcript.recordList("id", "left", objects);
+        transcript.forRun("run").recordList("id", "left", List.of());
+        transcript.forRun("run").recordList("id", "left", objects);
 
-        assertThat(transcript.samples("run", "flush")).containsExactly(sample);
-        assertThat(transcript.lastDecisions("run", 5))
+        assertThat(transcript.forRun("run").samples("flush")).containsExactly(sample);
+        assertThat(transcript.forRun("run").lastDecisions(5))
                 .containsExactly(new RecordedDecision(NOW, "page", "olga", "abort", "late"));
         assertThat(new ObjectLists(jdbc).findLatest("run", "left"))
                 .contains(new ObjectLists.ObjectList("bean", objects));

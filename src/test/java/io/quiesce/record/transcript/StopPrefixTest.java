@@ -46,7 +46,7 @@ class StopPrefixTest {
     void aStopEndsItsActsHoweverItsLineIsWorded() {
         jdbc.sql("update command set line = 'other words'").update();
 
-        assertThat(transcript.findNodesWithOpenJobs(RUN))
+        assertThat(transcript.forRun(RUN).findNodesWithOpenJobs())
                 .extracting(Target::node)
                 .containsExactlyInAnyOrder("other-stopped", "only-read");
     }

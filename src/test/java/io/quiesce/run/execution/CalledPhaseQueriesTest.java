@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.run.EngineStandIn;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.plan.PlanDocument;
@@ -103,8 +104,9 @@ class CalledPhaseQueriesTest extends StoreFixture {
         insert("lease", "root_id, cluster, settings", run, "east", "{}");
         insert("plan", "root_id, cluster, hash, body, approved_by", run, "east", hash, body, "olga");
         BmcsInMemory stores = new BmcsInMemory(source);
-        var provider = services.getBeanProvider(RuntimeService.class);
-        PlanCheck check = new PlanCheck(stores.leases(), stores.plans(), null, provider, transcript, jdbc);
+
+        PlanCheck check =
+                new PlanCheck(stores.leases(), stores.plans(), null, EngineStandIn.with(runtime), transcript, jdbc);
 
         runtime.setVariable(phase, "planHash", hash);
         assertThat(check.requireApproved(run, EmptyPlan.class).cluster()).isEqualTo("east");

@@ -10,7 +10,7 @@ import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Origin;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.StepTries;
 import io.quiesce.support.StoreFixture;
 import java.time.Duration;
@@ -26,15 +26,15 @@ class JobQueriesTest extends StoreFixture {
     private final HeldJobs held = new HeldJobs(jdbc, transcript, entries);
     private final SentChanges changes = new SentChanges(held, jdbc, clockAt(4));
 
-    private StepContext attempt(String work, CommandResult answer) {
+    private Run attempt(String work, CommandResult answer) {
         CommandRunner hosts = new ScriptedCommandRunner().sendingThrough((target, command) -> answer);
         CommandRunner runner = transcript.runner(hosts, new Origin("run", work, "Task_Step", "olga"), () -> true);
-        return new StepContext("run", work, "Task_Step", "olga", Map.of(), 0, NOW, runner, null);
+        return new Run(new Origin("run", work, "Task_Step", "olga"), Map.of(), 0, NOW, runner, null);
     }
 
     @Test
     void aJobIsHeldUntilItIsReleased() {
-        StepContext first = attempt("first", STILL_RUNS);
+        Run first = attempt("first", STILL_RUNS);
         changes.send(first, NODE, STOP);
         assertThat(held.findUnfinished("run"))
                 .extracting(HeldJobs.UnfinishedJob::node, HeldJobs.UnfinishedJob::line, HeldJobs.UnfinishedJob::sentAt)
@@ -48,7 +48,7 @@ class JobQueriesTest extends StoreFixture {
     @Test
     void aJobThatNeverArrivedIsNoLongerHeld() {
         changes.send(attempt("first", STILL_RUNS), NODE, STOP);
-        StepContext second = attempt("second", new CommandResult.Exited(1, Output.EMPTY, Output.EMPTY));
+        Run second = attempt("second", new CommandResult.Exited(1, Output.EMPTY, Output.EMPTY));
 
         assertThat(changes.pollLatest(second, NODE, STOP)).isEmpty();
         assertThat(held.findUnfinished("run")).isEmpty();
@@ -57,7 +57,7 @@ class JobQueriesTest extends StoreFixture {
     @Test
     void readsBackTheErrorOutput() {
         var failed = new CommandResult.Exited(3, Output.EMPTY, Output.of("busy"));
-        StepContext first = attempt("first", failed);
+        Run first = attempt("first", failed);
         changes.send(first, NODE, STOP);
 
         assertThat(changes.recordedExit(first, NODE, STOP)).contains(failed);

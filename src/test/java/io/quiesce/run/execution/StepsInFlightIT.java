@@ -11,7 +11,7 @@ import io.quiesce.run.step.EngineWithToldSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Hang;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Part;
 import java.sql.SQLException;
@@ -289,9 +289,9 @@ class StepsInFlightIT extends EngineWithToldSteps {
                 start("again", context -> context.round() < 2 ? Outcome.again(Duration.ofMillis(100)) : Outcome.done());
 
         runs.awaitOver(run);
-        assertThat(steps.asked("again")).extracting(StepContext::round).containsExactly(0, 1, 2);
+        assertThat(steps.asked("again")).extracting(Run::round).containsExactly(0, 1, 2);
         assertThat(steps.asked("again"))
-                .extracting(StepContext::since)
+                .extracting(Run::since)
                 .containsOnly(steps.asked("again").get(0).since());
     }
 
@@ -311,7 +311,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
                 "disturbed");
 
         runs.awaitTask(run, "Task_ResolveFailure");
-        assertThat(steps.asked("disturbed")).extracting(StepContext::round).containsExactly(0, 1, 2);
+        assertThat(steps.asked("disturbed")).extracting(Run::round).containsExactly(0, 1, 2);
     }
 
     @Test
@@ -354,7 +354,9 @@ class StepsInFlightIT extends EngineWithToldSteps {
         }
 
         runs.awaitOver(run);
-        assertThat(steps.asked("who")).extracting(StepContext::person).containsExactly("olga");
+        assertThat(steps.asked("who"))
+                .extracting(asked -> asked.origin().person())
+                .containsExactly("olga");
     }
 
     @Test

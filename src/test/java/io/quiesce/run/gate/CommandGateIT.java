@@ -13,14 +13,15 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.StepKind;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.RowMark;
 import io.quiesce.run.plan.RowStatus;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunSources;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
-import io.quiesce.run.step.StepServices;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.drawn.RunCommand;
 import io.quiesce.steps.planning.DrawnRuns;
@@ -223,8 +224,13 @@ class CommandGateIT {
     }
 
     private CommandRunner guarded(Step step, String task, Map<String, String> inputs, CommandRunner hosts) {
-        StepContext context = new StepContext(
-                run.id(), "work", task, "olga", inputs, 0, Instant.now(), hosts, beans.getBean(StepServices.class));
+        Run context = new Run(
+                new Origin(run.id(), "work", task, "olga"),
+                inputs,
+                0,
+                Instant.now(),
+                hosts,
+                beans.getBean(RunSources.class));
         return beans.getBean(CommandGate.class).guard(context, step);
     }
 }

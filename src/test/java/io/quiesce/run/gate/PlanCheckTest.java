@@ -12,11 +12,12 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.planning.DrawnActions;
@@ -99,17 +100,14 @@ class PlanCheckTest {
         return check.passForChanges(at(task, inputs), bean);
     }
 
-    private static StepContext at(String task, Map<String, String> inputs) {
-        return new StepContext(
-                RUN,
-                "work",
-                task,
-                "olga",
+    private static Run at(String task, Map<String, String> inputs) {
+        return new Run(
+                new Origin(RUN, "work", task, "olga"),
                 inputs,
                 0,
                 Instant.EPOCH,
                 new ScriptedCommandRunner(),
-                ServicesForSteps.BARE);
+                RunsInMemory.BARE);
     }
 
     private void send(String node, String line) {

@@ -6,8 +6,6 @@ import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.plan.Plans;
 import java.time.Clock;
 import javax.sql.DataSource;
-import org.camunda.bpm.engine.RepositoryService;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
@@ -45,8 +43,11 @@ public final class BmcsInMemory {
     }
 
     public ClusterLocks leases() {
-        DefaultListableBeanFactory noEngine = new DefaultListableBeanFactory();
-        return new ClusterLocks(jdbc, transcript, noEngine.getBeanProvider(RepositoryService.class));
+        return new ClusterLocks(jdbc, transcript, null);
+    }
+
+    public Memos memos(Clock clock) {
+        return new Memos(jdbc, new DataSourceTransactionManager(database), transcript, leases(), clock);
     }
 
     public NodeBoots boots() {

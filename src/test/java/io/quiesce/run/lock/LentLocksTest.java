@@ -3,6 +3,7 @@ package io.quiesce.run.lock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.run.EngineStandIn;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Instant;
@@ -15,7 +16,6 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -33,8 +33,7 @@ class LentLocksTest {
     private final ClusterLocks locks = new ClusterLocks(
             jdbc,
             PlansInMemory.transcript(database, Clock.systemUTC()),
-            new StaticListableBeanFactory(Map.of("repository", withoutRunbooks(RepositoryService.class)))
-                    .getBeanProvider(RepositoryService.class));
+            EngineStandIn.with(withoutRunbooks(RepositoryService.class)));
 
     DataSource database() {
         return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");

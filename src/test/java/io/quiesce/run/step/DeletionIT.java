@@ -165,7 +165,7 @@ class DeletionIT extends EngineWithToldSteps {
         linger.countDown();
 
         runs.awaitOver(run);
-        assertThat(steps.asked("lingers")).extracting(StepContext::step).containsExactly("Task_Step", "Task_CleanUp");
+        assertThat(steps.asked("lingers")).extracting(Run::step).containsExactly("Task_Step", "Task_CleanUp");
     }
 
     @Test

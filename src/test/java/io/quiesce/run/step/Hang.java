@@ -20,7 +20,7 @@ public final class Hang implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
+    public Outcome run(Run context) {
         atWork.incrementAndGet();
         begun.incrementAndGet();
         try {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.support.StoreFixture;
 import java.util.List;
@@ -26,7 +27,7 @@ class OpenChangeTableTest extends StoreFixture {
         assertThat(changes.findAll()).isEqualTo(Map.of("east", List.of(entry)));
         assertThat(changes.neededRunIds()).containsExactly("run");
 
-        changes.close(step("run", "Task_Step"), "n1", "drawn", "noout");
+        step("run", "Task_Step").openChanges().close("n1", "drawn", "noout");
 
         assertThat(changes.findByCluster("east")).isEmpty();
         assertThat(changes.findLatest("east", "n1", "drawn", "noout")).contains(entry);
@@ -39,7 +40,7 @@ class OpenChangeTableTest extends StoreFixture {
         OpenChanges changes = new OpenChanges(jdbc, transcript, clock, new Inventory(List.of()));
         OpenChange ledger = OpenChange.of("n1", OpenChange.APPLICATION, "ledger", "ledger is stopped");
 
-        changes.openAndAsk(step("run", "Task_Start"), ledger);
+        step("run", "Task_Start").openChanges().openAndAsk(ledger);
 
         assertThat(changes.hasAsked(step("run", "Task_Start"), ledger)).isTrue();
         assertThat(changes.hasAsked(step("run", "Task_Other"), ledger)).isFalse();
@@ -48,9 +49,8 @@ class OpenChangeTableTest extends StoreFixture {
         assertThat(changes.hasAsked(step("run", "Task_Start"), ledger)).isFalse();
     }
 
-    private StepContext step(String run, String task) {
-        StepServices services =
-                new StepServices(new BmcsInMemory(source).leases(), null, null, transcript, null, clock);
-        return new StepContext(run, "work", task, "olga", Map.of(), 0, NOW, null, services);
+    private Run step(String run, String task) {
+        RunSources services = RunsInMemory.sources(new BmcsInMemory(source), clock);
+        return new Run(new Origin(run, "work", task, "olga"), Map.of(), 0, NOW, null, services);
     }
 }

@@ -10,6 +10,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.ScriptedCommandRunner.Named;
@@ -17,14 +18,14 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.BugReportText;
 import io.quiesce.record.transcript.BugReports;
-import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.OutstandingItems;
-import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.SupersededException;
 import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.execution.Diagrams;
 import io.quiesce.run.lock.BmcIdentities;
+import io.quiesce.run.lock.Memo;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.plan.Plans;
@@ -57,6 +58,7 @@ class TakeOverIT extends EngineWithToldSteps {
             "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour";
     private static final Target NODE = new Target("test-ovs", "n1");
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
+    private static final Memo<String> BELIEF = new Memo<>("belief", new TypeReference<>() {}, "");
     private static final BugReportText REPORT = new BugReportText("title", "text", Map.of());
 
     @Autowired
@@ -69,7 +71,7 @@ class TakeOverIT extends EngineWithToldSteps {
     Transcript transcript;
 
     @Autowired
-    RunMemos memos;
+    Memos memos;
 
     @Autowired
     BugReports reports;
@@ -206,7 +208,7 @@ class TakeOverIT extends EngineWithToldSteps {
     void aStepSendsNoCommandAfterAnotherEngineTookItOver() {
         nodes.when("touch too late").prints("");
         String run = start("too late", context -> {
-            set(context.runId(), OF_LIVING_ENGINE);
+            set(context.id(), OF_LIVING_ENGINE);
             context.runner().run(NODE, Command.change("touch", "touch too late", Duration.ofSeconds(5)));
             return Outcome.done();
         });
@@ -226,9 +228,9 @@ class TakeOverIT extends EngineWithToldSteps {
                 entry("note", () -> transcript.note(stale, "what a stale engine believes")),
                 entry(
                         "sample",
-                        () -> transcript.recordSample(stale, "flush", new Sample(NOW, 1, 2, "volumes", "", ""))),
-                entry("point_of_no_return", () -> transcript.recordPointOfNoReturn(stale, "n1")),
-                entry("shutdown_record", () -> memos.change(MemoKind.SHUTDOWN, stale, "test-ovs", "{}", all -> all)),
+                        () -> transcript.forRun(stale).recordSample("flush", new Sample(NOW, 1, 2, "volumes", "", ""))),
+                entry("point_of_no_return", () -> transcript.forRun(stale).recordPointOfNoReturn("n1")),
+                entry("memo", () -> memos.forRun(stale).set(BELIEF, "what a stale engine believes")),
                 entry("bug_report", () -> reports.save(stale, NOW, REPORT, REPORT, number -> "report " + number)),
                 entry("debt", () -> outstandingItems.save(stale, OutstandingKind.NODES_OFF, List.of("n1"))),
                 entry("plan", () -> plans.save(stale, "test-ovs", "hash", "{}", "survey")),
@@ -236,7 +238,8 @@ class TakeOverIT extends EngineWithToldSteps {
                 entry("power_before", () -> bmcs.savePowerBefore(stale, Map.of("n1", "ON"))));
         Map<String, String> refused = new ConcurrentHashMap<>();
         String run = start("writes too late", context -> {
-            stale = context.runId();
+            stale = context.id();
+            lock(stale);
             set(stale, OF_LIVING_ENGINE);
             writes.forEach((table, write) -> refused.put(table, outcome(write)));
             transcript.note(stale, "the end of the step");
@@ -258,9 +261,10 @@ class TakeOverIT extends EngineWithToldSteps {
     void aTakeOverDuringAWriteRollsTheWriteBack() {
         AtomicReference<String> outcome = new AtomicReference<>("");
         String run = start("stands still", context -> {
-            String runId = context.runId();
-            memos.change(MemoKind.SHUTDOWN, runId, "test-ovs", "", before -> "what was true");
-            outcome.set(outcome(() -> memos.change(MemoKind.SHUTDOWN, runId, "test-ovs", "", before -> {
+            String runId = context.id();
+            lock(runId);
+            context.memory().change(BELIEF, before -> "what was true");
+            outcome.set(outcome(() -> context.memory().change(BELIEF, before -> {
                 // another thread, since this one is within the transaction of the write
                 CompletableFuture.runAsync(() -> set(runId, OF_LIVING_ENGINE)).join();
                 return "what a stale engine believes";
@@ -270,17 +274,15 @@ class TakeOverIT extends EngineWithToldSteps {
         await().atMost(PATIENCE).until(() -> !outcome.get().isEmpty());
 
         assertThat(outcome).hasValue("superseded");
-        assertThat(memos.find(MemoKind.SHUTDOWN, run)).contains("what was true");
+        assertThat(memos.forRun(run).get(BELIEF)).isEqualTo("what was true");
         runtime.deleteProcessInstance(run, "the test is over");
-        // the clean-up reads the memos of all runs
-        jdbc.sql("delete from shutdown_record where root_id = ?").param(run).update();
     }
 
     @Test
     void anApprovalOfAnEngineThatWasGivenUpIsNoneOfItsSuccessorsPlan() {
         AtomicReference<String> outcome = new AtomicReference<>("");
         String run = start("approves too late", context -> {
-            String runId = context.runId();
+            String runId = context.id();
             set(runId, OF_LIVING_ENGINE);
             CompletableFuture.runAsync(() -> plans.save(runId, "test-ovs", "new", "what has changed", "survey"))
                     .join();
@@ -292,6 +294,14 @@ class TakeOverIT extends EngineWithToldSteps {
         assertThat(outcome).hasValue("superseded");
         assertThat(plans.find(run).orElseThrow().approvedBy()).isNull();
         runtime.deleteProcessInstance(run, "the test is over");
+    }
+
+    /** A memo belongs to the cluster of its run's lock. */
+    private void lock(String run) {
+        jdbc.sql(
+                        "insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at, state) values (?, ?, ?, 'r', 'p', '', '{}', current_timestamp, 'held')")
+                .params(run, run, run)
+                .update();
     }
 
     private static String outcome(Runnable write) {
@@ -316,7 +326,7 @@ class TakeOverIT extends EngineWithToldSteps {
             Outcome outcome = hang.run(context);
             // an interrupted thread gets no connection
             Thread.interrupted();
-            transcript.note(context.runId(), "this was done before it was cancelled");
+            transcript.note(context.id(), "this was done before it was cancelled");
             return outcome;
         });
         hang.awaitBegun(1);

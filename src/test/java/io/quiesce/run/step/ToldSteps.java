@@ -15,7 +15,7 @@ public final class ToldSteps implements Step {
     private final Map<String, Step> told = new ConcurrentHashMap<>();
     private final Map<String, Consumer<DelegateExecution>> toldDelegates = new ConcurrentHashMap<>();
     private final Queue<Hang> hangs = new ConcurrentLinkedQueue<>();
-    private final Map<String, List<StepContext>> done = new ConcurrentHashMap<>();
+    private final Map<String, List<Run>> done = new ConcurrentHashMap<>();
 
     /** A step that hangs until it is let go, at the latest by {@link #letAllGo}. */
     public Hang hanging(Outcome outcome) {
@@ -41,12 +41,12 @@ public final class ToldSteps implements Step {
     }
 
     /** Returns the contexts that the step has received for this script. */
-    public List<StepContext> asked(String script) {
+    public List<Run> asked(String script) {
         return List.copyOf(done.getOrDefault(script, List.of()));
     }
 
     @Override
-    public Outcome run(StepContext context) {
+    public Outcome run(Run context) {
         String script = context.input("script");
         Step step = told.get(script);
         done.computeIfAbsent(script, key -> new CopyOnWriteArrayList<>()).add(context);

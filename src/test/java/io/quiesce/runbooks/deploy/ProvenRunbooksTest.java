@@ -39,7 +39,7 @@ class ProvenRunbooksTest {
                 RunbookFiles.diagramsInJar().texts(), RunbookFiles.formsInJar().texts(), RunbookFiles.scriptsInJar());
         Inventory noNodes = new Inventory(List.of());
         RunbookRules rules = new RunbookRules(
-                StepCatalogue.ofProduct(), noNodes, new KnownRunbooks(BuiltInStacks.supports(), withEachStack()));
+                StepCatalogue.ofProduct(), noNodes, new KnownRunbooks(BuiltInStacks.declared(), withEachStack()));
         // the method reference hides the short check, which a runbook on the list would get
         DryDeployment deployment =
                 new DryDeployment(new DeploymentCheck(rules::violations, ShippedFiles.inJar()), noNodes);

@@ -46,7 +46,7 @@ class DownAndBackIT extends SharedRunIT {
 
     @Override
     public void happens() {
-        jdbc.sql("delete from shutdown_record").update();
+        jdbc.sql("delete from memo where name = 'shutdown'").update();
         // This is eight real seconds. From five on, the last wait of the record is that for the node, not the flush.
         hosts.fault("os-e1", "slow-shutdown", Map.of("seconds", 160));
         hosts.fault("os-e1", "frozen-flush", Map.of());

@@ -19,7 +19,7 @@ class RestartIT extends ScenarioIT {
 
     @BeforeEach
     void nobodyShutAnythingDownBefore() {
-        jdbc.sql("delete from shutdown_record").update();
+        jdbc.sql("delete from memo where name = 'shutdown'").update();
     }
 
     private Run approvedRun(String runbook) {
@@ -33,10 +33,11 @@ class RestartIT extends ScenarioIT {
     @Test
     void anEnvironmentWithUpstartComesBackThoughItsBrokersFailAtFirst() {
         assertThat(approvedRun(SHUT_DOWN).end()).isEqualTo("End_EnvironmentIsOff");
-        String order =
-                jdbc.sql("select body from shutdown_record").query(String.class).single();
+        String order = jdbc.sql("select body from memo where name = 'shutdown'")
+                .query(String.class)
+                .single();
         // swaps two masters in the recorded order of stops; "first" is a placeholder
-        jdbc.sql("update shutdown_record set body = ?")
+        jdbc.sql("update memo set body = ? where name = 'shutdown'")
                 .param(order.replace("\"ovs-m1\",\"at\"", "\"first\",\"at\"")
                         .replace("\"ovs-m2\",\"at\"", "\"ovs-m1\",\"at\"")
                         .replace("\"first\",\"at\"", "\"ovs-m2\",\"at\""))

@@ -38,7 +38,7 @@ class BareIT extends VxScenarioIT {
 
     @BeforeEach
     void nobodyLeftBefore() {
-        jdbc.sql("delete from leave_record").update();
+        jdbc.sql("delete from memo where name = 'leave'").update();
     }
 
     @Test

@@ -20,7 +20,7 @@ import io.quiesce.core.command.ScriptedCommandRunner.Asked;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.StepTries;
 import io.quiesce.steps.machines.ApprovedRun;
@@ -40,7 +40,7 @@ class ApplicationStepsTest {
 
     private final ApprovedRun run = new ApprovedRun();
     private final ScriptedCommandRunner hosts = run.hosts;
-    private final StepTries tries = new StepTries(ApprovedRun.ID, hosts);
+    private final StepTries tries = new StepTries(run.kept, ApprovedRun.ID, hosts);
 
     @BeforeEach
     void nothingRuns() {
@@ -48,22 +48,15 @@ class ApplicationStepsTest {
     }
 
     private ApplicationRounds rounds(Duration later) {
-        return new ApplicationRounds(tries.changes(later), run.settings, run.waits);
+        return new ApplicationRounds(tries.changes(later), run.settings);
     }
 
-    private StepContext context(String attempt, Duration later) {
+    private Run context(String attempt, Duration later) {
         return tries.context(attempt, run.services(StepTries.clock(later)));
     }
 
     private HaltApplications haltStep(Duration later) {
-        return new HaltApplications(
-                run.plans,
-                run.nodes,
-                run.records,
-                new StoppedApplications(tries.openChanges()),
-                rounds(later),
-                new SpareNodes(),
-                context -> false);
+        return new HaltApplications(rounds(later), new SpareNodes(), context -> false);
     }
 
     private Outcome halt(String attempt, Duration later) {
@@ -72,17 +65,7 @@ class ApplicationStepsTest {
 
     private Outcome start(String attempt, Duration later) {
         return new StartApplications(
-                        run.plans,
-                        run.nodes,
-                        run.records,
-                        new StoppedApplications(tries.openChanges()),
-                        rounds(later),
-                        run.presenceProbe,
-                        new SecondCopyGuard(
-                                tries.openChanges(),
-                                new StoppedApplications(tries.openChanges()),
-                                run.presenceProbe,
-                                tries.transcript()))
+                        rounds(later), run.presenceProbe, new SecondCopyGuard(run.presenceProbe, tries.transcript()))
                 .run(context(attempt, later));
     }
 

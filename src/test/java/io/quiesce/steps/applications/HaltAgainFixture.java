@@ -12,14 +12,8 @@ public final class HaltAgainFixture {
     private HaltAgainFixture() {}
 
     public static RestartedApplications of(ApprovedRun run) {
-        StepTries tries = new StepTries("halt", new ScriptedCommandRunner());
-        ApplicationRounds rounds = new ApplicationRounds(tries.changes(Duration.ZERO), run.settings, run.waits);
-        return new RestartedApplications(
-                run.records,
-                rounds,
-                new StoppedApplications(tries.openChanges()),
-                new SpareNodes(),
-                context -> false,
-                run.participants);
+        StepTries tries = new StepTries(run.kept, "halt", new ScriptedCommandRunner());
+        ApplicationRounds rounds = new ApplicationRounds(tries.changes(Duration.ZERO), run.settings);
+        return new RestartedApplications(rounds, new SpareNodes(), context -> false);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.steps.machines.ApprovedRun;
 import io.quiesce.steps.support.ApplicationCode;
 import java.util.List;
@@ -14,7 +15,7 @@ class RunningApplicationsTest {
     private final ApprovedRun run = new ApprovedRun();
 
     private List<Finding> findings(String... nodes) {
-        return new RunningApplications(run.fanOut).findings(run.scope(), List.of(nodes), run.hosts);
+        return RunningApplications.findings(RunsInMemory.bare(run.hosts), run.scope(), List.of(nodes));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static io.quiesce.steps.support.StepFailureReason.CHECK_BEFORE_FAILED;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
@@ -16,10 +15,7 @@ import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.run.step.Failure;
 import io.quiesce.steps.drawn.CommandTurns.Round;
-import io.quiesce.steps.support.CommandProgress;
-import io.quiesce.steps.support.DrawnRecord;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -241,16 +237,5 @@ class CommandRetriesTest {
         answerAndVisit("retry");
 
         assertThat(copies()).containsExactly(2L, 2L, 2L);
-    }
-
-    @Test
-    void readsTheProgressThatAReleasedVersionStored() {
-        String stored = """
-                {"values": {}, "off": [], "halted": [], "started": [], "visits":
-                 {"w": {"since": "1970-01-01T00:00:00Z", "begun": ["n2"], "done": [], "answers": {}}}}""";
-
-        assertThat(Json.read("a record", stored, DrawnRecord.class))
-                .isEqualTo(DrawnRecord.EMPTY.withProgress(
-                        "w", CommandProgress.from(Instant.EPOCH).withBegun(List.of("n2"))));
     }
 }

@@ -19,14 +19,15 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureAssert;
 import io.quiesce.run.step.InputCheck;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.support.CommandPace;
@@ -357,17 +358,14 @@ class ParsedCommandTest {
         return read(all, PlanFixtures.scope(OVS, Map.of("node", "ovs-e1")));
     }
 
-    private static StepContext context(Map<String, String> inputs) {
-        return new StepContext(
-                "run",
-                "work",
-                "Task_X",
-                "anna",
+    private static Run context(Map<String, String> inputs) {
+        return new Run(
+                new Origin("run", "work", "Task_X", "anna"),
                 inputs,
                 0,
                 Instant.EPOCH,
                 new ScriptedCommandRunner(),
-                ServicesForSteps.BARE);
+                RunsInMemory.BARE);
     }
 
     private static Node node(String name, Role role) {

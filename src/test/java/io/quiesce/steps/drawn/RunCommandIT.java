@@ -17,10 +17,11 @@ import io.quiesce.core.command.ScriptedCommandRunner.Asked;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.ToldSteps;
+import io.quiesce.steps.support.Placeholders;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.support.InEngine;
 import io.quiesce.support.Part;
 import io.quiesce.support.Runs;
@@ -68,7 +69,7 @@ class RunCommandIT {
     JdbcClient jdbc;
 
     @Autowired
-    RunValues values;
+    Memos memos;
 
     @Autowired
     Inventory inventory;
@@ -250,7 +251,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, "Task_After");
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("0 3 4");
-        assertThat(values.placeholders(scope(run))).containsEntry("osds", List.of("0", "3 4"));
+        assertThat(Placeholders.read(scope(run), memos.forRun(run))).containsEntry("osds", List.of("0", "3 4"));
         assertThat(asked("count --json"))
                 .extracting(asked -> asked.target().node())
                 .containsExactly("n1", "n2");
@@ -267,7 +268,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, next);
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("");
-        assertThat(values.placeholders(scope(run))).containsEntry("osds", List.of());
+        assertThat(Placeholders.read(scope(run), memos.forRun(run))).containsEntry("osds", List.of());
     }
 
     @Test

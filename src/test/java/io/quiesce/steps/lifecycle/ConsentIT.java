@@ -100,7 +100,7 @@ class ConsentIT {
         assertThat(shown("Task_Second", "force").path("what")).hasSize(count);
         answer("arno", "Task_Second", "confirm");
 
-        Decision force = decisions.findConfirmed(run, "destroy").orElseThrow();
+        Decision force = decisions.forRun(run).findConfirmed("destroy").orElseThrow();
         assertThat(force.step()).isEqualTo("doAsTold");
         assertThat(force.objects()).hasSize(count).contains("n1/vm" + (count - 1));
     }
@@ -118,7 +118,7 @@ class ConsentIT {
 
         assertThat(request.path("what").findValuesAsText("what")).containsExactly("vm1");
         assertThat(request.path("note").asText()).startsWith("Not covered: 1 object ");
-        assertThat(decisions.findConfirmed(run, "destroy").orElseThrow().objects())
+        assertThat(decisions.forRun(run).findConfirmed("destroy").orElseThrow().objects())
                 .containsExactly("n1/vm1");
     }
 
@@ -130,7 +130,7 @@ class ConsentIT {
         assertThat(shown("Task_Second", "force").path("note").asText()).contains("the list is empty");
         answer("arno", "Task_Second", "confirm");
 
-        assertThat(decisions.findConfirmed(run, "destroy").orElseThrow().objects())
+        assertThat(decisions.forRun(run).findConfirmed("destroy").orElseThrow().objects())
                 .isEmpty();
     }
 
@@ -175,7 +175,7 @@ class ConsentIT {
 
         answer("olga", "Task_Failed", "skip");
 
-        assertThat(decisions.skipped(run)).isEmpty();
+        assertThat(decisions.forRun(run).skipped()).isEmpty();
     }
 
     @ParameterizedTest
@@ -214,10 +214,14 @@ class ConsentIT {
     }
 
     private void sampleAgain(List<DrainRow> rows) {
-        transcript.recordList(
-                runs.workId(run),
-                "guests",
-                rows.stream().map(row -> ListedObject.of(row.key(), row)).toList());
+        transcript
+                .forRun(run)
+                .recordList(
+                        runs.workId(run),
+                        "guests",
+                        rows.stream()
+                                .map(row -> ListedObject.of(row.key(), row))
+                                .toList());
     }
 
     private static List<DrainRow> guests(int count) {

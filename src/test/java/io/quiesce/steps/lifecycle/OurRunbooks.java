@@ -12,6 +12,6 @@ public final class OurRunbooks {
 
     /** Returns the runbooks for an inventory with these clusters, which may be of other stacks. */
     public static KnownRunbooks with(Cluster... clusters) {
-        return new KnownRunbooks(BuiltInStacks.supports(), new Inventory(List.of(clusters)));
+        return new KnownRunbooks(BuiltInStacks.declared(), new Inventory(List.of(clusters)));
     }
 }

@@ -2,7 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.record.transcript.Transcript.ChangeLine;
+import io.quiesce.record.transcript.RunTranscript.ChangeLine;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.steps.planning.PlanFixtures;
 import java.util.List;

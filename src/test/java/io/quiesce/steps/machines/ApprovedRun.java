@@ -15,12 +15,11 @@ import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Question;
-import io.quiesce.record.transcript.RunMemosInMemory;
 import io.quiesce.record.transcript.SeenNodes;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.BmcsInMemory;
-import io.quiesce.run.lock.PlansInMemory;
+import io.quiesce.run.lock.Memory;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.Permit;
@@ -30,22 +29,17 @@ import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.ServicesForSteps;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunSources;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepServices;
 import io.quiesce.steps.applications.SentShutdowns;
 import io.quiesce.steps.planning.PlanFixtures;
 import io.quiesce.steps.power.PowerWait;
 import io.quiesce.steps.preflight.DiagramPreflightResult;
-import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.ParticipantsFixture;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.Waits;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +48,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * An approved run without an engine, with the collaborators of the stack-independent steps. Its cluster has the nodes
@@ -75,24 +68,18 @@ public final class ApprovedRun {
     public final DrainSettings settings =
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ZERO);
     public final Inventory inventory = inventory();
-    public final Decisions decisions =
-            TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
-    public final Participants participants = ParticipantsFixture.of(kept.leases(), decisions);
-    public final ChosenNodes nodes = new ChosenNodes(participants);
-    public final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
+    public final Decisions decisions = TranscriptsInMemory.decisions(kept.jdbc(), Clock.systemUTC());
+
+    public final Memory memory = kept.memos(Clock.systemUTC()).forRun(ID);
     public final PresenceProbe presenceProbe = new PresenceProbe(fanOut, inventory, (target, presence) -> {});
     public final BmcVerifier bmcs = new BmcVerifier(
-            new BmcProbe(kept.controllers(), inventory, fanOut),
-            kept.controllers(),
-            inventory,
-            kept.leases(),
-            kept.transcript());
+            new BmcProbe(kept.controllers(), inventory, fanOut), kept.controllers(), inventory, kept.leases());
     public final RebootDetector rebootDetector = new RebootDetector(kept.boots(), kept.machines(), decisions, fanOut);
     public final OpenChanges changes = new OpenChanges(kept.jdbc(), kept.transcript(), Clock.systemUTC(), inventory);
-    public final SentShutdowns shutdowns = new SentShutdowns(changes, fanOut, inventory);
+    public final SentShutdowns shutdowns = new SentShutdowns(fanOut, inventory);
     public final SeenNodes seen = new SeenNodes(kept.jdbc(), Clock.systemUTC());
-    public final Waits waits = new Waits(kept.transcript());
-    public final PowerWait power = new PowerWait(presenceProbe, bmcs, rebootDetector, settings, shutdowns, waits);
+
+    public final PowerWait power = new PowerWait(presenceProbe, bmcs, rebootDetector, settings, shutdowns);
     public final PlanCheck plans = plans();
 
     private String lastFailed = "";
@@ -113,7 +100,7 @@ public final class ApprovedRun {
     }
 
     private PlanCheck plans() {
-        Plans all = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+        Plans all = kept.plans();
         List<DrawnRow> rows = Stream.of(
                         SharedSteps.HALT_APPLICATIONS,
                         SharedSteps.START_APPLICATIONS,
@@ -133,15 +120,20 @@ public final class ApprovedRun {
     }
 
     /** A step that is for all nodes of the cluster. */
-    public StepContext context(Instant since) {
+    public Run context(Instant since) {
         Origin origin = new Origin(ID, "work", "Task_Step", "olga");
         CommandRunner runner = kept.transcript().runner(seen.watching(hosts), origin, () -> true);
-        return new StepContext(
-                ID, "work", "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner, services(Clock.systemUTC()));
+        return new Run(
+                new Origin(ID, "work", "Task_Step", "olga"),
+                Map.of("nodes", "all"),
+                0,
+                since,
+                runner,
+                services(Clock.systemUTC()));
     }
 
-    public StepServices services(Clock clock) {
-        return ServicesForSteps.of(kept.leases(), inventory, kept.transcript(), clock);
+    public RunSources services(Clock clock) {
+        return RunsInMemory.sources(kept, inventory, plans, clock);
     }
 
     public RunScope scope() {

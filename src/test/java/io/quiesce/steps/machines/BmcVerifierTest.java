@@ -22,10 +22,13 @@ import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.support.SshLogins;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -100,6 +103,7 @@ class BmcVerifierTest {
 
     private final BmcsInMemory kept = new BmcsInMemory();
     private final Rack rack = new Rack();
+    private final Run run = RunsInMemory.of("run", rack, RunsInMemory.sources(kept, Clock.systemUTC()));
     private final BmcVerifier own = with("", "https://bmc-");
 
     private BmcVerifier with(String domain, String bmcs) {
@@ -125,8 +129,7 @@ class BmcVerifierTest {
                 new BmcProbe(kept.controllers(), inventory, new FanOut(Runnable::run, 1)),
                 kept.controllers(),
                 inventory,
-                kept.leases(),
-                kept.transcript());
+                kept.leases());
     }
 
     private void exchangeControllers() {
@@ -135,9 +138,9 @@ class BmcVerifierTest {
     }
 
     private void goesOffAlone(Target node) {
-        own.beforeChange("run", List.of(node), rack);
+        own.beforeChange(run, List.of(node));
         rack.serves.put(node.node(), false);
-        own.wentOff("run", node, rack);
+        own.wentOff(run, node);
     }
 
     private Map<Target, String> notToCut(Target... nodes) {
@@ -211,10 +214,10 @@ class BmcVerifierTest {
         rack.showsUuids = false;
         own.beforeShutdown(CLUSTER, rack);
         rack.serves.put("m1", false);
-        own.beforeChange("run", List.of(M1), rack);
+        own.beforeChange(run, List.of(M1));
         rack.serves.put("m1", true);
-        own.cameUp("run", E1, rack);
-        own.cameUp("run", M1, rack);
+        own.cameUp(run, E1);
+        own.cameUp(run, M1);
 
         assertThat(notToCut(M1)).isEmpty();
     }
@@ -244,11 +247,11 @@ class BmcVerifierTest {
     void exchangedControllersAreNotProvedWhenBothNodesGoOff() {
         rack.showsUuids = false;
         exchangeControllers();
-        own.beforeChange("run", List.of(M1, E1), rack);
+        own.beforeChange(run, List.of(M1, E1));
         rack.serves.put("m1", false);
         rack.serves.put("e1", false);
-        own.wentOff("run", M1, rack);
-        own.wentOff("run", E1, rack);
+        own.wentOff(run, M1);
+        own.wentOff(run, E1);
 
         assertThat(notToCut(M1, E1)).containsOnlyKeys(M1, E1);
     }

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Sections;
@@ -20,6 +19,7 @@ import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.remote.hosts.Identity;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.SeenMachine;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAction;
 import io.quiesce.runbooks.rules.model.Placement;
@@ -28,7 +28,6 @@ import io.quiesce.steps.planning.PlanFixtures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -91,8 +90,13 @@ class HostCheckTest {
                 .file("/proc/sys/kernel/random/boot_id", "boot-1\n");
         Target node = new Target("ovs", "m1");
 
-        InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
-                .inspect(List.of(node), Map.of(), Set.of(), Set.of(), host, new SeriesReadings.Readings())
+        InspectedHost seen = HostProbe.inspect(
+                        RunsInMemory.bare(host),
+                        List.of(node),
+                        Map.of(),
+                        Set.of(),
+                        Set.of(),
+                        new SeriesReadings.Readings())
                 .get(node)
                 .orElseThrow();
 
@@ -202,8 +206,13 @@ class HostCheckTest {
                 .program("busctl", "case $* in *CanPowerOff) echo 's \"%s\"' ;; esac".formatted(logind));
         Target node = new Target("ovs", "m1");
 
-        InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
-                .inspect(List.of(node), Map.of(), Set.of("m1"), Set.of(), host, new SeriesReadings.Readings())
+        InspectedHost seen = HostProbe.inspect(
+                        RunsInMemory.bare(host),
+                        List.of(node),
+                        Map.of(),
+                        Set.of("m1"),
+                        Set.of(),
+                        new SeriesReadings.Readings())
                 .get(node)
                 .orElseThrow();
 

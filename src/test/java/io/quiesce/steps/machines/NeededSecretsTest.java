@@ -12,6 +12,7 @@ import io.quiesce.inventory.Tolerance;
 import io.quiesce.remote.secrets.SecretFetcher;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.steps.planning.PlanFixtures;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class NeededSecretsTest {
                 Tolerance.AS_SHIPPED);
         DrawnRow row = PlanFixtures.row("Task_Dump", "Dump", List.of("n"), "all", line, "", false, "");
         return new NeededSecrets(run -> new DrawnPlan(List.of(row), List.of()), fetcher)
-                .findings("run", cluster, List.of(), Map.of("ledger", line));
+                .findings(RunsInMemory.bare(null), cluster, List.of(), Map.of("ledger", line));
     }
 
     @Test

@@ -21,8 +21,8 @@ import io.quiesce.run.lock.SeenMachine;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ class SameMachinesTest {
     @Described(name = "Change", text = "A step whose failure leads to a person.")
     private final class Asking implements Step {
         @Override
-        public Outcome run(StepContext context) {
+        public Outcome run(Run context) {
             return Outcome.done();
         }
     }
@@ -66,7 +66,7 @@ class SameMachinesTest {
                 .map(node -> new SeenMachine(new NodeMachine(node, "id-" + node, node), bootId))
                 .toList();
         new RunMachines(run.kept.machines(), run.kept.locks(), run.kept.boots(), run.inventory)
-                .saveAndLock(ID, run.scope(), seen);
+                .saveAndLock(run.context(Instant.now()), run.scope(), seen);
         run.kept.machines().approve(ID);
     }
 

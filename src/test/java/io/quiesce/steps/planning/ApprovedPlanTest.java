@@ -10,10 +10,9 @@ import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.SampleCode;
 import io.quiesce.core.facts.StepKind;
-import io.quiesce.record.transcript.RunMemosInMemory;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.BmcsInMemory;
-import io.quiesce.run.lock.CheckResults;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
@@ -24,6 +23,7 @@ import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.steps.planning.PlanFixtures.StopPlan;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,13 +65,14 @@ class ApprovedPlanTest {
     @Test
     void theFingerprintCoversTheChecksAndIsUnchangedWithoutThem() {
         StopPlan plan = new StopPlan("web", List.of());
-        CheckResults results =
-                new CheckResults(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), Clock.systemUTC());
-        PlanChecks checks = new PlanChecks(plans, results, PlanFixtures.typesOf(StopPlan.class));
+        Memos memos = kept.memos(Clock.systemUTC());
+        PlanChecks checks = new PlanChecks(plans, PlanFixtures.typesOf(StopPlan.class), memos);
         String plain = approved.save(RUN, plan, LOOK, view("stop web")).hash();
         assertThat(checks.complete(RUN)).isEmpty();
 
-        results.save(RUN, List.of(CheckResult.of("Disks", "e1", CheckStatus.WARNING, "sda is full.")));
+        memos.forRun(RUN)
+                .checks()
+                .save(List.of(CheckResult.of("Disks", "e1", CheckStatus.WARNING, "sda is full.")), Instant.now());
         planHash = checks.complete(RUN).orElseThrow().hash();
         assertThat(checks.complete(RUN).orElseThrow().hash())
                 .isEqualTo(planHash)

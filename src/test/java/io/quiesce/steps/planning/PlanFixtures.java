@@ -5,6 +5,8 @@ import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.run.Engine;
+import io.quiesce.run.EngineStandIn;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.lock.ClusterLock;
@@ -12,12 +14,12 @@ import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.DrawnRow;
 import io.quiesce.run.plan.Permit;
-import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanTypes;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.StepCatalogue;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepDescription;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAction;
@@ -33,8 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.RuntimeService;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /** The parts that tests of plans need, without an engine. */
 public final class PlanFixtures {
@@ -54,7 +54,7 @@ public final class PlanFixtures {
     /** A pre-flight step that only names the type of its plan. The tests register it as {@code look}. */
     public record Look(Class<? extends PreflightResult> planType) implements PreflightStep {
         @Override
-        public Outcome run(StepContext context) {
+        public Outcome run(Run context) {
             return Outcome.done();
         }
     }
@@ -156,12 +156,12 @@ public final class PlanFixtures {
     }
 
     /** Returns an engine that knows only the process variable {@code planHash}. */
-    private static ObjectProvider<RuntimeService> engineWith(Supplier<String> planHash) {
+    private static Engine engineWith(Supplier<String> planHash) {
         Object runtime = Proxy.newProxyInstance(
                 RuntimeService.class.getClassLoader(),
                 new Class<?>[] {RuntimeService.class},
                 (proxy, method, arguments) -> planHash.get());
-        return new StaticListableBeanFactory(Map.of("runtime", runtime)).getBeanProvider(RuntimeService.class);
+        return EngineStandIn.with(runtime);
     }
 
     /** Returns the gate's check of plans, for plans of the step {@code look}. */

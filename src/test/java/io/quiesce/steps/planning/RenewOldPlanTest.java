@@ -9,20 +9,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.record.transcript.TranscriptsInMemory;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.lock.PlansInMemory;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.DrawnPlan;
 import io.quiesce.run.plan.PlanChange;
-import io.quiesce.run.plan.PlanTypes;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PlanTypes;
 import io.quiesce.run.step.PreflightStep;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.steps.machines.HostCode;
 import io.quiesce.steps.machines.MachineFindings;
 import io.quiesce.steps.planning.PlanFixtures.StopPlan;
@@ -39,11 +40,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 class RenewOldPlanTest {
 
     private final DataSource database = PlansInMemory.database();
+
     private final JdbcClient jdbc = JdbcClient.create(database);
     private Instant now = Instant.EPOCH;
     private final InstantSource time = () -> now;
@@ -54,17 +55,13 @@ class RenewOldPlanTest {
     private final NewPlans approved = new NewPlans(plans, run -> this.drawn, PlanFixtures.DRAINS);
 
     private final Look countingPreflight = new Look();
-    private final StepContext context = new StepContext(
-            "run",
-            "work",
-            "step",
-            "olga",
+    private final Run context = new Run(
+            new Origin("run", "work", "step", "olga"),
             Map.of(),
             0,
             Instant.EPOCH,
             new ScriptedCommandRunner(),
-            ServicesForSteps.of(
-                    TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), clock), clock));
+            RunsInMemory.sources(new BmcsInMemory(database), clock));
 
     /** The actions that the diagram itself defines. */
     private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
@@ -83,7 +80,7 @@ class RenewOldPlanTest {
         }
 
         @Override
-        public Outcome run(StepContext context) {
+        public Outcome run(Run context) {
             times++;
             List<NodeMachine> seen = List.of(new NodeMachine("e1", id, "e1"));
             machines.save("run", "ovs", seen);
@@ -101,7 +98,7 @@ class RenewOldPlanTest {
         }
 
         @Override
-        public Optional<Outcome> awaitLock(StepContext context, WaitingRun run) {
+        public Optional<Outcome> awaitLock(Run context, WaitingRun run) {
             throw new AssertionError("no run waits");
         }
 
@@ -111,7 +108,7 @@ class RenewOldPlanTest {
         }
 
         @Override
-        public boolean asksAgainNow(StepContext context, WaitingRun run) {
+        public boolean asksAgainNow(Run context, WaitingRun run) {
             throw new AssertionError("no run waits");
         }
 
@@ -131,7 +128,6 @@ class RenewOldPlanTest {
                 any -> {},
                 run -> Optional.empty(),
                 new NoRunWaits(),
-                new OnMains(),
                 (context, preflight) -> {});
         countingPreflight.run(context);
         approve("olga");

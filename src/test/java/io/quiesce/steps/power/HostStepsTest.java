@@ -14,14 +14,14 @@ import io.quiesce.run.lock.NodeMachine;
 import io.quiesce.run.lock.NodeMachines;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.applications.HaltAgainFixture;
 import io.quiesce.steps.machines.ApprovedRun;
 import io.quiesce.steps.machines.BlockerWait;
 import io.quiesce.steps.machines.EngineHost;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.StackSupport;
-import io.quiesce.steps.support.StartSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,13 +49,9 @@ class HostStepsTest {
 
     /** A stack on which nothing may go off yet. */
     private record Unflushed(Stack stack) implements StackSupport {
-        @Override
-        public Map<String, Map<String, StartSetting>> runbooks() {
-            return Map.of();
-        }
 
         @Override
-        public Optional<Failure> checkPowerOffPreconditions(StepContext context, Collection<Target> going) {
+        public Optional<Failure> checkPowerOffPreconditions(Run context, Collection<Target> going) {
             return Optional.of(Failure.of(FLUSH_UNFINISHED, "Power off nodes", "A volume is not flushed.")
                     .withObjects(List.of("vp/a")));
         }
@@ -74,25 +70,20 @@ class HostStepsTest {
 
     private ShutDownHosts shutDown(StackSupport... stacks) {
         return new ShutDownHosts(
-                run.plans,
-                run.nodes,
                 machines,
-                run.records,
                 List.of(stacks),
                 run.bmcs,
                 new HostShutdownRequest(
                         run.presenceProbe,
-                        run.kept.transcript(),
                         run.decisions,
                         new EngineHost(folder.resolve("machine-id")),
-                        new BlockerWait(run.settings, run.waits)),
+                        new BlockerWait(run.settings)),
                 HaltAgainFixture.of(run),
-                new SpareNodes(),
-                run.participants);
+                new SpareNodes());
     }
 
     private Outcome waitUntilOff() {
-        return new WaitUntilHostsAreOff(run.nodes, run.records, run.power).run(run.context(Instant.now()));
+        return new WaitUntilHostsAreOff(run.power).run(run.context(Instant.now()));
     }
 
     private void approved(NodeMachine... seen) {
@@ -115,7 +106,7 @@ class HostStepsTest {
         run.hosts.when("p1", "true").isNotStarted(Reason.REFUSED);
 
         assertThat(waitUntilOff()).isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
-        assertThat(run.records.off(ID)).containsExactly("p1");
+        assertThat(run.memory.get(NodeMemos.OFF)).containsExactly("p1");
         assertThat(shutdowns("p2")).isEmpty();
     }
 
@@ -150,21 +141,17 @@ class HostStepsTest {
 
     @Test
     void aHostThatMayStayOffIsNotWaitedFor() {
-        SwitchOnHosts switchOn = new SwitchOnHosts(
-                run.plans,
-                run.nodes,
-                new SwitchOnRequest(run.presenceProbe, run.bmcs, run.rebootDetector),
-                run.records);
-        run.records.markOff(ID, "p2");
+        SwitchOnHosts switchOn =
+                new SwitchOnHosts(new SwitchOnRequest(run.presenceProbe, run.bmcs, run.rebootDetector));
+        run.memory.add(NodeMemos.OFF, List.of("p2"));
         run.hosts.when("p1", "true").prints("").when("p2", "true").isNotStarted(Reason.UNREACHABLE);
 
         run.skip(run.fails(switchOn).failure());
 
         assertThat(switchOn.run(run.context(Instant.now()))).isEqualTo(Outcome.done());
-        assertThat(new WaitUntilHostsAnswer(run.nodes, run.records, run.power, run.waits)
-                        .run(run.context(Instant.now())))
+        assertThat(new WaitUntilHostsAnswer(run.power).run(run.context(Instant.now())))
                 .isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
-        assertThat(run.records.off(ID))
+        assertThat(run.memory.get(NodeMemos.OFF))
                 .as("hosts that need not be shut down again")
                 .isEmpty();
     }

@@ -13,6 +13,7 @@ import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.steps.machines.ApprovedRun;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.steps.support.PresenceProbe;
 import java.net.URI;
 import java.time.Duration;
@@ -46,10 +47,8 @@ class PowerWaitTest {
                 List.of(),
                 List.of())));
         PresenceProbe presenceProbe = new PresenceProbe(run.fanOut, withBmcs, (target, presence) -> {});
-        PowerWait power =
-                new PowerWait(presenceProbe, run.bmcs, run.rebootDetector, run.settings, run.shutdowns, run.waits);
-        return new WaitUntilHostsAreOff(run.nodes, run.records, power)
-                .run(run.context(Instant.now().minus(waited)));
+        PowerWait power = new PowerWait(presenceProbe, run.bmcs, run.rebootDetector, run.settings, run.shutdowns);
+        return new WaitUntilHostsAreOff(power).run(run.context(Instant.now().minus(waited)));
     }
 
     @Test
@@ -58,7 +57,7 @@ class PowerWaitTest {
         run.hosts.when("p1", "power .*").prints("off\n").when("p2", "power .*").prints("on\n");
 
         assertThat(waitUntilOff(Duration.ZERO)).isInstanceOf(Outcome.Again.class);
-        assertThat(run.records.off(ApprovedRun.ID)).containsExactly("p1");
+        assertThat(run.memory.get(NodeMemos.OFF)).containsExactly("p1");
         assertThat(waitUntilOff(Duration.ofHours(1)))
                 .isInstanceOfSatisfying(
                         Outcome.Failed.class,

@@ -12,8 +12,8 @@ import io.quiesce.run.execution.Work;
 import io.quiesce.run.gate.PlanCheck;
 import io.quiesce.run.plan.CommandSpec;
 import io.quiesce.run.plan.SharedSteps;
-import io.quiesce.run.step.ApprovedPlans;
 import io.quiesce.run.step.Described;
+import io.quiesce.run.step.RunSources;
 import io.quiesce.run.step.Step;
 import io.quiesce.run.step.StepCatalogue;
 import io.quiesce.run.step.StepDescription;
@@ -29,6 +29,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -284,8 +285,9 @@ class StepDescriptionsTest {
             }
         }
         // a step reaches its approved plan through this interface
-        calls.get(ApprovedPlans.class.getName() + "#requireApproved")
-                .add(PlanCheck.class.getName() + "#requireApproved");
+        for (String method : List.of("#requireApproved", "#requirePlanned")) {
+            calls.get(RunSources.Approvals.class.getName() + method).add(PlanCheck.class.getName() + method);
+        }
         // a step that is begun beside a run is no part of the one that begins it
         calls.remove(Work.class.getName() + "#beginBeside");
         return calls;

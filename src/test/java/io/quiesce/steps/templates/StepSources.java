@@ -28,7 +28,7 @@ import javax.tools.ToolProvider;
 
 /**
  * The inputs that the methods of the steps read and the variables that they set, parsed from their sources. The names
- * come from {@code context.input("x")}, {@code context.inputs().get("x")}, {@code execution.getVariable("x")},
+ * come from {@code run.input("x")}, {@code run.inputs().get("x")}, {@code execution.getVariable("x")},
  * {@code execution.setVariable("x", …)} and {@code Outcome.done(Map.of("x", …))}. A name that is not a literal counts
  * as {@link #ALL}. Both maps are keyed by {@code class#method}.
  */
@@ -105,8 +105,8 @@ record StepSources(Map<String, Set<String>> reads, Map<String, Set<String>> sets
 
         private void note(ExpressionTree of, String verb, List<? extends ExpressionTree> arguments) {
             String receiver = of.toString();
-            boolean inputs = receiver.equals("context.inputs()");
-            if (receiver.equals("context") && verb.equals("input")
+            boolean inputs = receiver.equals("run.inputs()");
+            if (receiver.equals("run") && verb.equals("input")
                     || inputs
                     || receiver.equals("execution") && verb.equals("getVariable")) {
                 add(reads, arguments.isEmpty() ? ALL : word(arguments.get(0)));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.facts.NodeScope;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.InputCheck;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.StepDescription;
@@ -121,6 +122,7 @@ class StepTemplateTest {
                 NodeScope.CLUSTER,
                 true,
                 false,
+                Absence.SKIPPED_ELSEWHERE,
                 new StepOrder(
                         false,
                         Optional.empty(),

@@ -165,7 +165,7 @@ class HostsFinalCheckIT extends SeriesStory<ScriptedHosts> {
     @Test
     void aRunWithoutASnapshotGetsOnlyANote() {
         StoryRun run = rebooting("db-2");
-        jdbc.sql("delete from final_check_record").update();
+        jdbc.sql("delete from memo where name = 'final check'").update();
         hosts.stopWorkload("ledger");
 
         run.endsAt(BACK);

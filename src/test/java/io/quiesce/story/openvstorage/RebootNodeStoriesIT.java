@@ -113,7 +113,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(hosts.changes("vpool-probe")).contains("ovs-m1");
         assertThat(hosts.snapshotsLeft()).isEmpty();
         assertThat(run.decisions()).containsExactly("operator approve");
-        assertThat(run.column("select body from shutdown_record where root_id = ?"))
+        assertThat(run.column("select body from memo where name = 'shutdown' and root_id = ?"))
                 .isEmpty();
     }
 
@@ -206,7 +206,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun status = start("open-vstorage-status");
         status.until(
                 "a warning",
-                () -> status.column("select body from check_record where root_id = ?")
+                () -> status.column("select body from memo where name = 'checks' and root_id = ?")
                         .toString()
                         .contains("vpool1/ovs-m2"));
 

@@ -202,7 +202,7 @@ class SecondCopyStoriesIT extends Story<ScriptedOpenVStorage> {
     @Test
     void aStopNamesTheDisksThatWentOffWithItsNode() {
         String rows = stopNode()
-                .column("select body from final_check_record where root_id = ?")
+                .column("select body from memo where name = 'final check' and root_id = ?")
                 .toString();
 
         assertThat(rows).contains("in vpool1, the volume web01.raw of web01 is ");

@@ -13,23 +13,23 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Readiness;
 import io.quiesce.core.facts.Readiness.Answer;
-import io.quiesce.record.transcript.MemoKind;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.RefusedAttempts;
-import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.remote.power.Power;
 import io.quiesce.run.gate.CommandGate;
 import io.quiesce.run.gate.GateRefusal;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunSources;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
-import io.quiesce.run.step.StepServices;
 import io.quiesce.runbooks.ReadOnlyEnds;
 import io.quiesce.runbooks.Sketch;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.scenario.Desk;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.NodeMemos;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Fault;
@@ -153,13 +153,13 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
 
         StoryRun plan = start("hosts-restart", PLAN_ONLY);
         plan.endsAt("PlanReady");
-        beans.getBean(RunValues.class).save(plan.id(), "answer", List.of("42"));
+        beans.getBean(Memos.class).forRun(plan.id()).add(NodeMemos.OFF, List.of("db-1"));
 
         assertThat(beans.getBean(ClusterHistory.class).endedRuns("hosts", 5).get("hosts"))
                 .startsWith(shutdown.id())
                 .doesNotContain(plan.id());
-        assertThat(beans.getBean(RunMemos.class).findLatest(MemoKind.DRAWN, "hosts", 1))
-                .extracting(RunMemos.DatedMemo::runId)
+        assertThat(beans.getBean(Memos.class).findLatest(NodeMemos.OFF, "hosts", 1))
+                .extracting(Memos.Dated::runId)
                 .containsExactly(shutdown.id());
     }
 
@@ -198,16 +198,13 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
     @Test
     void theGuardLetsNoKindOfChangePassEvenForTheCleanUp() {
         StoryRun run = start(SHUTDOWN, PLAN_ONLY);
-        StepContext context = new StepContext(
-                run.id(),
-                "work",
-                "Task_CleanUp",
-                "",
+        Run context = new Run(
+                new Origin(run.id(), "work", "Task_CleanUp", ""),
                 Map.of(),
                 0,
                 Instant.EPOCH,
                 hosts,
-                beans.getBean(StepServices.class));
+                beans.getBean(RunSources.class));
         CommandRunner guarded =
                 beans.getBean(CommandGate.class).guard(context, beans.getBean("cleanUpRun", Step.class));
         Target node = new Target("hosts", "db-1");

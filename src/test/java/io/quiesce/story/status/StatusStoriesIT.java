@@ -24,6 +24,7 @@ import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.Timing;
 import io.quiesce.record.transcript.SeenNodes;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.runbooks.ReadOnlyStarts;
 import io.quiesce.scenario.Desk;
@@ -169,7 +170,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
         StoryRun run = start(SHUTDOWN);
         StatusRuns killed = beanOfAnotherEngine(StatusRuns.class);
         ReflectionTestUtils.setField(
-                killed, "starts", killedAt(ReadOnlyStarts.class, "identity", fatal(ObjectProvider.class)));
+                killed, "starts", killedAt(ReadOnlyStarts.class, "engine", new Engine(fatal(ObjectProvider.class))));
         long before = statusRunsSoFar();
 
         // keeps this engine's own timer out

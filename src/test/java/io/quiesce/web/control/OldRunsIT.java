@@ -9,9 +9,7 @@ import io.quiesce.core.command.ScriptCall;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.seal.Seals;
-import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.Origin;
-import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.support.InEngine;
@@ -48,9 +46,6 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
 
     @Autowired
     RepositoryService repository;
-
-    @Autowired
-    RunMemos records;
 
     @Autowired
     ClusterLocks locks;
@@ -262,28 +257,24 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
         String shutdown = """
                 {"machines": [], "roles": {"m1": "master"}, "services": {}, "known": [], "flushed": false, "failed": [],
                 "leftOut": [], "stopped": []}""";
-        records.change(MemoKind.SHUTDOWN, runs.get(0), "needed", shutdown, text -> text);
-        records.change(MemoKind.SHUTDOWN, runs.get(1), "needed", shutdown, text -> text);
         String leave = """
                 {"node": "vx-1", "groups": [], "applications": [], "mounts": [], "primaries": [], "force": "",
                 "leave": "OUT", "failed": "", "recovered": {}}""";
-        records.change(MemoKind.LEAVE, runs.get(2), "needed", leave, text -> text);
-        records.change(MemoKind.LEAVE, runs.get(3), "needed", leave, text -> text);
         for (int i = 0; i < 4; i++) {
-            for (String table : List.of("shutdown_record", "leave_record")) {
-                execute(
-                        "update " + table + " set made_at = ? where root_id = ?",
-                        NOW.minus(Duration.ofDays(60 - 2 * i)).atOffset(java.time.ZoneOffset.UTC),
-                        runs.get(i));
-            }
+            execute(
+                    "insert into memo (root_id, name, cluster, made_at, body) values (?, ?, 'needed', ?, ?)",
+                    runs.get(i),
+                    i < 2 ? "shutdown" : "leave",
+                    NOW.minus(Duration.ofDays(60 - 2 * i)).atOffset(java.time.ZoneOffset.UTC),
+                    i < 2 ? shutdown : leave);
         }
 
         removeOlderThan(30);
 
         assertThat(tablesWith(runs.get(0))).as("an older shutdown").isEmpty();
-        assertThat(tablesWith(runs.get(1))).as("the last shutdown").contains("shutdown_record", "command");
+        assertThat(tablesWith(runs.get(1))).as("the last shutdown").contains("memo", "command");
         assertThat(tablesWith(runs.get(2))).as("an older leave of the node").isEmpty();
-        assertThat(tablesWith(runs.get(3))).as("the last leave of the node").contains("leave_record", "command");
+        assertThat(tablesWith(runs.get(3))).as("the last leave of the node").contains("memo", "command");
     }
 
     @Test

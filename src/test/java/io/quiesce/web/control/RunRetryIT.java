@@ -172,13 +172,13 @@ class RunRetryIT extends WithPages {
         locks.take(new ClusterLock("test-ovs", run, "oneStep", "olga", "a test", Map.of(), Instant.now()));
         hang.awaitBegun(1);
         execute(
-                "insert into shutdown_record (root_id, cluster, made_at, body) values (?, 'test-ovs', current_timestamp, 'torn')",
+                "insert into memo (root_id, name, cluster, made_at, body) values (?, 'shutdown', 'test-ovs', current_timestamp, 'torn')",
                 run);
         return run;
     }
 
     private void fix(String run) {
-        execute("delete from shutdown_record where root_id = ?", run);
+        execute("delete from memo where root_id = ?", run);
     }
 
     private HttpResponse<String> ask(String person, String run, String what) {

@@ -18,7 +18,7 @@ class EvidenceQueriesTest extends StoreFixture {
 
     @Test
     void readsSamplesFlowsAndNotes() {
-        transcript.recordSample("run", "flush", new Sample(at(1), 2, 3, "volumes", "[]", "Two are left."));
+        transcript.forRun("run").recordSample("flush", new Sample(at(1), 2, 3, "volumes", "[]", "Two are left."));
         transcript.recordFlow("run", "instance", "reboot", "Flow_1");
         transcript.note("run", "Noted.");
 
@@ -63,7 +63,7 @@ class EvidenceQueriesTest extends StoreFixture {
         insert("child_run", "parent_id, child_id", "parent", "run");
         insert("ACT_HI_PROCINST", "ID_, START_TIME_", "phase", at(-9));
         insert("ACT_HI_TASKINST", "ID_, PROC_INST_ID_, TASK_DEF_KEY_", "task", "phase", "Task_Ask");
-        transcript.recordSample("run", "flush", new Sample(at(-1), 2, 3, "volumes", "[]", ""));
+        transcript.forRun("run").recordSample("flush", new Sample(at(-1), 2, 3, "volumes", "[]", ""));
         transcript.recordDecision("run", "task", "Task_Ask", "olga", "force", "late", "{}");
         jdbc.sql("update decision set force_request = '{}', confirm_task_id = 'task', confirmed_by = 'bob'")
                 .update();

@@ -2,7 +2,7 @@ package io.quiesce.web.visitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.record.transcript.Transcript.PointOfNoReturn;
+import io.quiesce.record.transcript.RunTranscript.PointOfNoReturn;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

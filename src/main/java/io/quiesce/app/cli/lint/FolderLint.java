@@ -82,7 +82,7 @@ record FolderLint(List<String> runbooks, List<Violation> violations, List<Folder
     private static DryDeployment deployment(
             StepCatalogue steps, ShippedFiles shipped, Optional<Inventory> inventory, List<String> ids) {
         Inventory nodes = inventory.orElseGet(() -> new Inventory(List.of()));
-        KnownRunbooks known = new KnownRunbooks(BuiltInStacks.supports(), inventory.orElseGet(() -> withStacksOf(ids)));
+        KnownRunbooks known = new KnownRunbooks(BuiltInStacks.declared(), inventory.orElseGet(() -> withStacksOf(ids)));
         return new DryDeployment(new DeploymentCheck(new RunbookRules(steps, nodes, known), shipped), nodes);
     }
 

@@ -3,12 +3,11 @@ package io.quiesce.stacks.vxvm.steps;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.record.transcript.Cautions;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.MembershipResults;
@@ -40,38 +39,28 @@ final class CheckMembers implements Step {
 
     static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
 
-    private final AbsentHosts absent;
     private final NodeChanges changes;
     private final UndoneChanges undone;
     private final Cautions cautions;
-    private final CheckResults results;
     private final ClusterLocks locks;
     private final LeaveRecords records;
 
     CheckMembers(
-            AbsentHosts absent,
-            NodeChanges changes,
-            UndoneChanges undone,
-            Cautions cautions,
-            CheckResults results,
-            ClusterLocks locks,
-            LeaveRecords records) {
+            NodeChanges changes, UndoneChanges undone, Cautions cautions, ClusterLocks locks, LeaveRecords records) {
         this.locks = locks;
         this.records = records;
-        this.absent = absent;
         this.changes = changes;
         this.undone = undone;
         this.cautions = cautions;
-        this.results = results;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String cluster = context.cluster().name();
+    public Outcome run(Run run) {
+        String cluster = run.cluster().name();
         Map<String, Reading<Member>> readings =
-                new ClusterMembers(context).probeStorage(cluster, absent.answering(context));
-        boolean isAnySilent = absent.isAnySilent(context);
-        undone.close(context, readings);
+                new ClusterMembers(run).probeStorage(cluster, AbsentHosts.answering(run));
+        boolean isAnySilent = AbsentHosts.isAnySilent(run);
+        undone.close(run, readings);
         Set<String> notPutBack = notPutBack(cluster, readings.keySet());
         List<CheckResult> found = new ArrayList<>(new MembershipResults(
                         cluster,
@@ -82,8 +71,8 @@ final class CheckMembers implements Step {
                         RejoinPreflightResult.REJOIN)
                 .all());
         found.addAll(new StorageResults(cluster, readings, ASSESS_RECOVERY).all());
-        results.save(context.runId(), found);
-        clearGabCautions(context, readings);
+        run.memory().checks().save(found, run.now());
+        clearGabCautions(run, readings);
         return Outcome.done();
     }
 
@@ -99,24 +88,21 @@ final class CheckMembers implements Step {
         return nodes.stream()
                 .filter(node -> changes.findPending(cluster, node)
                         .map(DatedLeaveRecord::run)
-                        .filter(run ->
-                                locks.runExists(run) && records.findByRun(run).leave() == LeaveProgress.NOT_ASKED)
+                        .filter(earlier -> locks.runExists(earlier)
+                                && records.findByRun(earlier).leave() == LeaveProgress.NOT_ASKED)
                         .isPresent())
                 .collect(Collectors.toSet());
     }
 
     /** Clears the warning about open GAB ports for each node that has closed them, is off, or is a member again. */
-    private void clearGabCautions(StepContext context, Map<String, Reading<Member>> readings) {
-        List<String> over = new ArrayList<>(absent.off(context));
+    private void clearGabCautions(Run run, Map<String, Reading<Member>> readings) {
+        List<String> over = new ArrayList<>(AbsentHosts.off(run));
         Member.answeredAmong(readings).forEach((node, member) -> {
             if (member.membership().isMember() || GabPortCheck.warning(member).isEmpty()) {
                 over.add(node);
             }
         });
         over.forEach(node -> cautions.clear(
-                context.cluster().name(),
-                node,
-                GabPortCheck.TOPIC,
-                context.lock().takenAt()));
+                run.cluster().name(), node, GabPortCheck.TOPIC, run.lock().takenAt()));
     }
 }

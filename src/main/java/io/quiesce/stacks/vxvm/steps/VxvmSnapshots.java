@@ -7,8 +7,8 @@ import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.finalcheck.Intent;
 import io.quiesce.run.finalcheck.Snapshot;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.ServicesOfMembers;
@@ -45,12 +45,12 @@ final class VxvmSnapshots implements StackSnapshots {
     }
 
     @Override
-    public Snapshot take(StepContext context, List<String> answering) {
-        String cluster = context.cluster().name();
-        ClusterMembers probe = new ClusterMembers(context);
+    public Snapshot take(Run run, List<String> answering) {
+        String cluster = run.cluster().name();
+        ClusterMembers probe = new ClusterMembers(run);
         Map<String, Reading<Member>> readings = probe.probeStorage(cluster, answering);
-        undone.close(context, readings);
-        changes.followVisitors(context);
+        undone.close(run, readings);
+        changes.followVisitors(run);
         return new ServicesOfMembers(readings, probe.clusterMounts(cluster, answering))
                 .toSnapshot(new StorageResults(cluster, readings, CheckMembers.ASSESS_RECOVERY));
     }
@@ -60,7 +60,7 @@ final class VxvmSnapshots implements StackSnapshots {
      * restores all groups that it takes offline.
      */
     @Override
-    public Intent intent(StepContext context, RunPurpose purpose, List<Finding> findings, Snapshot after) {
+    public Intent intent(Run run, RunPurpose purpose, List<Finding> findings, Snapshot after) {
         Set<String> groups = new HashSet<>();
         if (purpose == RunPurpose.TAKE_OUT) {
             findings.stream()
@@ -68,8 +68,8 @@ final class VxvmSnapshots implements StackSnapshots {
                     .forEach(finding -> groups.add(finding.subject()));
         } else if (purpose == RunPurpose.BRING_BACK) {
             // the leave of another node has taken these offline, and its rejoin puts them back
-            Cluster cluster = context.cluster();
-            String own = context.lock().settings().get(NodeSelector.NODE);
+            Cluster cluster = run.cluster();
+            String own = run.lock().settings().get(NodeSelector.NODE);
             cluster.nodeNames().stream()
                     .filter(node -> !node.equals(own))
                     .flatMap(node -> changes.findPending(cluster.name(), node).stream())

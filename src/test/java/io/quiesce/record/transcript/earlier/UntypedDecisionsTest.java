@@ -59,7 +59,7 @@ class UntypedDecisionsTest {
     }
 
     private static Set<String> covered(Decisions decisions, String choice) {
-        return decisions.findConfirmed(RUN, choice).orElseThrow().objects();
+        return decisions.forRun(RUN).findConfirmed(choice).orElseThrow().objects();
     }
 
     @Test
@@ -81,7 +81,8 @@ class UntypedDecisionsTest {
 
         assertThat(covered(decisions, "destroy")).containsExactly("n1/web");
         assertThat(covered(decisions, "proceed")).containsExactlyInAnyOrder("vp/a", "vp/b");
-        assertThat(decisions.findConfirmed(RUN, "proceed").orElseThrow().step()).isEqualTo("sampleFlush");
+        assertThat(decisions.forRun(RUN).findConfirmed("proceed").orElseThrow().step())
+                .isEqualTo("sampleFlush");
         assertThat(covered(decisions, "offline-anyway")).containsExactly("dg/v: pid 4");
         assertThat(covered(decisions, "force_boot")).containsExactly("m2");
         assertThat(covered(decisions, "force-off")).containsExactlyInAnyOrder("n1", "n4");
@@ -119,7 +120,7 @@ class UntypedDecisionsTest {
         row("Task_ResolveFailure", "olga", "skip", "{'failure':{'step':'Wait until','objects':['n1']}}");
         row("Task_ConfirmForce", person, answer, request("skip", ""));
 
-        assertThat(upgraded().skipped(RUN)).isEmpty();
+        assertThat(upgraded().forRun(RUN).skipped()).isEmpty();
     }
 
     @ParameterizedTest
@@ -134,7 +135,7 @@ class UntypedDecisionsTest {
     void aSkipBelongsToTheBeanThatHadItsLabel(String label, String bean) {
         row("Task_ResolveFailure", "olga", "skip", "{'failure':{'step':'%s','objects':['n1']}}".formatted(label));
 
-        assertThat(upgraded().skipped(RUN, Set.of(bean))).containsExactly("n1");
+        assertThat(upgraded().forRun(RUN).skipped(Set.of(bean))).containsExactly("n1");
     }
 
     @Test

@@ -4,14 +4,12 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.FlushedVolumes;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lock.Battery;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.steps.support.PresenceProbe;
-import io.quiesce.steps.support.RunParticipants;
-import io.quiesce.steps.support.RunParticipants.Away;
+import io.quiesce.steps.support.Sighting.Away;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,21 +24,19 @@ public final class AbsentOwners {
     private final PresenceProbe presence;
     private final SeenNodes seen;
     private final FlushedVolumes flushed;
-    private final Battery battery;
 
-    AbsentOwners(PresenceProbe presence, SeenNodes seen, FlushedVolumes flushed, Battery battery) {
+    AbsentOwners(PresenceProbe presence, SeenNodes seen, FlushedVolumes flushed) {
         this.presence = presence;
         this.seen = seen;
         this.flushed = flushed;
-        this.battery = battery;
     }
 
     /** Adds the volumes that need no other node, because they were flushed when their own went off. */
-    public PreflightReadings addFlushed(StepContext context, PreflightReadings preflight) {
+    public PreflightReadings addFlushed(Run run, PreflightReadings preflight) {
         Set<String> answering =
                 preflight.facts().keySet().stream().map(Target::node).collect(Collectors.toSet());
         return preflight.withFlushed(
-                find(context, preflight.volumeSample(), answering).flushed().keySet());
+                find(run, preflight.volumeSample(), answering).flushed().keySet());
     }
 
     /**
@@ -50,8 +46,8 @@ public final class AbsentOwners {
      * @param sample the listed volumes, except those whose owner the run already knows
      * @param asked the nodes that were asked for the sample, or that serve no vPool
      */
-    public AbsentVolumes find(StepContext context, VolumeSample sample, Set<String> asked) {
-        Cluster cluster = context.cluster();
+    public AbsentVolumes find(Run run, VolumeSample sample, Set<String> asked) {
+        Cluster cluster = run.cluster();
         flushed.forget(cluster.name(), sample.holders().keySet());
         List<Target> absent = Target.listOf(cluster.name(), OpenVStorage.storageNodes(cluster)).stream()
                 .filter(node -> !asked.contains(node.node())
@@ -64,18 +60,17 @@ public final class AbsentOwners {
         return AbsentVolumes.judge(
                 sample.withoutOwner(),
                 flushed.findOwners(cluster.name()),
-                judge(context, absent),
-                battery.leavesOutAbsent(context.runId()));
+                judge(run, absent),
+                run.power().leavesOutAbsent());
     }
 
     /** Asks these nodes and their BMCs whether they may still be writing. */
-    Map<String, Away> judge(StepContext context, List<Target> nodes) {
+    Map<String, Away> judge(Run run, List<Target> nodes) {
         Map<String, Away> away = new HashMap<>();
         if (!nodes.isEmpty()) {
-            Set<String> shutDown = seen.findShutDown(context.cluster().name());
-            presence.ask(nodes, context.runner())
-                    .forEach((node, now) ->
-                            away.put(node.node(), RunParticipants.judgeAway(now, shutDown.contains(node.node()))));
+            Set<String> shutDown = seen.findShutDown(run.cluster().name());
+            presence.ask(nodes, run.runner())
+                    .forEach((node, now) -> away.put(node.node(), now.judgeAway(shutDown.contains(node.node()))));
         }
         return away;
     }

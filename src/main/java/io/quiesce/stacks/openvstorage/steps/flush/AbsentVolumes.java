@@ -6,7 +6,7 @@ import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.plan.UnflushedWrites;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
-import io.quiesce.steps.support.RunParticipants.Away;
+import io.quiesce.steps.support.Sighting.Away;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.quiesce.stacks.openvstorage.steps.flush;
 
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
@@ -25,41 +25,37 @@ import org.springframework.stereotype.Component;
                 + "the volume. When a snapshot is in the backend, all data written before it is there too.",
         changes = NodeScope.CLUSTER,
         plan = true,
-        owes = "deleteSnapshots")
+        owes = "deleteSnapshots",
+        skipMeans = Absence.SKIPPED_AT_FLUSH)
 @Component
 final class BeginFlush implements Step {
 
     private final FlushRequests requests;
-    private final ShutdownRecords records;
-    private final Decisions decisions;
 
-    BeginFlush(FlushRequests requests, ShutdownRecords records, Decisions decisions) {
+    BeginFlush(FlushRequests requests) {
         this.requests = requests;
-        this.records = records;
-        this.decisions = decisions;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String runId = context.runId();
-        String lastAnswer = decisions
-                .findLatestAbout(runId, FlushRequests.STEPS)
+    public Outcome run(Run run) {
+        String lastAnswer = run.decisions()
+                .findLatestAbout(FlushRequests.STEPS)
                 .map(Decision::choice)
                 .orElse("");
-        if (FlushValidity.hasOutdatedSnapshots(records.findByRun(runId), lastAnswer)) {
-            Outcome removed = requests.end(context).unlessSilent(name(), ended -> Outcome.done());
+        if (FlushValidity.hasOutdatedSnapshots(ShutdownMemo.read(run), lastAnswer)) {
+            Outcome removed = requests.end(run).unlessSilent(name(), ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
             }
         }
-        records.change(runId, record -> record.withFlushed(true));
-        return requests.flush(context, Volumes::createSnapshots).unlessSilent(name(), begun -> {
+        ShutdownMemo.change(run, record -> record.withFlushed(true));
+        return requests.flush(run, Volumes::createSnapshots).unlessSilent(name(), begun -> {
             // a guest that runs now writes after the snapshot; record that here, because the guest may be off again by
             // the time the power-off checks
-            if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, context)
+            if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, run)
                     .running()
                     .isEmpty()) {
-                records.requireSecondFlush(runId, List.of());
+                ShutdownMemo.requireSecondFlush(run, List.of());
             }
             List<Volume> stuck = begun.sample().stuck(begun.leftOut());
             if (stuck.isEmpty()) {

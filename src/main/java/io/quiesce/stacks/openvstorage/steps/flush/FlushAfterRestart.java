@@ -7,7 +7,7 @@ import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.OutstandingItems;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
@@ -39,13 +39,11 @@ public final class FlushAfterRestart {
 
     private final Cautions cautions;
     private final OutstandingItems outstandingItems;
-    private final Waits waits;
     private final FlushResults results;
 
-    FlushAfterRestart(Cautions cautions, OutstandingItems outstandingItems, Waits waits, FlushResults results) {
+    FlushAfterRestart(Cautions cautions, OutstandingItems outstandingItems, FlushResults results) {
         this.cautions = cautions;
         this.outstandingItems = outstandingItems;
-        this.waits = waits;
         this.results = results;
     }
 
@@ -55,42 +53,42 @@ public final class FlushAfterRestart {
      *
      * @return the reason for each node whose data has not arrived; an empty optional if the caller should poll again
      */
-    public Optional<Map<String, String>> verify(StepContext context, RestartPlan plan) {
+    public Optional<Map<String, String>> verify(Run run, RestartPlan plan) {
         if (plan.toVerify().isEmpty()) {
             return Optional.of(Map.of());
         }
         // stored first, so that the clean-up after an abort finds the snapshots
         outstandingItems.save(
-                context.runId(),
+                run.id(),
                 OutstandingKind.SNAPSHOTS,
                 plan.toVerify().stream().flatMap(data -> data.disks().stream()).toList());
-        VolumeSample sample = ask(context, plan, Volumes::snapshotAndPoll);
+        VolumeSample sample = ask(run, plan, Volumes::snapshotAndPoll);
         results.record(
-                context,
+                run,
                 FlushKind.AFTER_RESTART,
-                FlushPoll.ofRestart(LeftoverNames.snapshot(context.runId()), plan.toVerify(), sample));
-        List<String> uploading = context.waited().compareTo(TIMEOUT) >= 0
+                FlushPoll.ofRestart(LeftoverNames.snapshot(run.id()), plan.toVerify(), sample));
+        List<String> uploading = run.waited().compareTo(TIMEOUT) >= 0
                 ? List.of()
                 : plan.toVerify().stream()
                         .filter(data -> FlushProof.isUploading(data, sample))
                         .map(data -> "Not in the backend yet: " + data.description())
                         .toList();
-        waits.show(context, "uploads", uploading);
+        Waits.show(run, "uploads", uploading);
         if (!uploading.isEmpty()) {
             return Optional.empty();
         }
-        results.close(context, FlushKind.AFTER_RESTART);
-        removeSnapshots(context, plan).forEach(context::note);
+        results.close(run, FlushKind.AFTER_RESTART);
+        removeSnapshots(run, plan).forEach(run::note);
         Map<String, String> doubts = new TreeMap<>();
         for (UnflushedWrites data : plan.toVerify()) {
             Optional<String> doubt = FlushProof.doubt(data, sample);
             doubt.ifPresent(why -> doubts.put(data.node().isEmpty() ? plan.cluster() : data.node(), why));
-            keepStatement(context, plan.cluster(), data, doubt);
+            keepStatement(run, plan.cluster(), data, doubt);
         }
         return Optional.of(doubts);
     }
 
-    private void keepStatement(StepContext context, String cluster, UnflushedWrites data, Optional<String> doubt) {
+    private void keepStatement(Run run, String cluster, UnflushedWrites data, Optional<String> doubt) {
         String topic = UnflushedWrites.TOPIC;
         Caution statement = doubt.map(why -> Caution.warning(
                         cluster,
@@ -104,35 +102,35 @@ public final class FlushAfterRestart {
                         "The data that the shutdown left%s has reached the backend: %s."
                                 .formatted(data.node().isEmpty() ? "" : " on " + data.node(), data.description())));
         if (doubt.isEmpty()) {
-            cautions.clear(cluster, data.node(), topic, context.now());
+            cautions.clear(cluster, data.node(), topic, run.now());
         }
-        cautions.save(context.runId(), statement);
-        context.note(statement.text());
+        cautions.save(run.id(), statement);
+        run.note(statement.text());
     }
 
-    boolean mayHaveSnapshots(String runId) {
-        return outstandingItems.findByRuns(List.of(runId)).getOrDefault(runId, List.of()).stream()
+    boolean mayHaveSnapshots(Run run) {
+        return outstandingItems.findByRuns(List.of(run.id())).getOrDefault(run.id(), List.of()).stream()
                 .anyMatch(outstandingItem -> outstandingItem.kind() == OutstandingKind.SNAPSHOTS);
     }
 
     /** Returns a sentence for each place where a snapshot may be left. */
-    List<String> removeSnapshots(StepContext context, RestartPlan plan) {
-        String snapshot = LeftoverNames.snapshot(context.runId());
-        VolumeSample ended = ask(context, plan, Volumes::deleteSnapshots);
+    List<String> removeSnapshots(Run run, RestartPlan plan) {
+        String snapshot = LeftoverNames.snapshot(run.id());
+        VolumeSample ended = ask(run, plan, Volumes::deleteSnapshots);
         List<String> places = new ArrayList<>();
         ended.notRead().keySet().forEach(node -> places.add(node.node()));
         ended.faults().keySet().forEach(node -> places.add(node.node()));
         ended.volumes().stream()
                 .filter(volume -> volume.state().local() && !volume.state().atRest())
                 .forEach(volume -> places.add(volume.key()));
-        outstandingItems.save(context.runId(), OutstandingKind.SNAPSHOTS, places);
+        outstandingItems.save(run.id(), OutstandingKind.SNAPSHOTS, places);
         return places.stream()
                 .map(place -> "%s: a snapshot named %s may be left".formatted(place, snapshot))
                 .toList();
     }
 
-    private static VolumeSample ask(StepContext context, RestartPlan plan, FlushRequest request) {
-        Optional<Cluster> cluster = context.findCluster();
+    private static VolumeSample ask(Run run, RestartPlan plan, FlushRequest request) {
+        Optional<Cluster> cluster = run.findCluster();
         List<String> nodes = cluster.map(Cluster::nodeNames).orElse(List.of()).stream()
                 .filter(node -> !plan.leftAlone().contains(node))
                 .filter(node -> plan.toVerify().stream()
@@ -141,9 +139,9 @@ public final class FlushAfterRestart {
         if (nodes.isEmpty()) {
             return Flush.sample(Map.of());
         }
-        NodeProbe probe = new NodeProbe(context.runner(), context.clock());
-        Map<Target, Reading<NodeFacts>> facts = context.fanOut()
-                .runOnEach(Target.listOf(plan.cluster(), nodes), node -> Reading.readable(() -> probe.read(node)));
+        NodeProbe probe = new NodeProbe(run.runner(), run.clock());
+        Map<Target, Reading<NodeFacts>> facts =
+                run.nodes(Target.listOf(plan.cluster(), nodes)).read(probe::read);
         Map<Target, List<VPoolAccess>> pools = Flush.accessesByNode(
                 NodeReadings.answers(facts), cluster.orElseThrow().vpools());
         Map<Target, Reading<VolumeReport>> reports = new TreeMap<>();
@@ -153,13 +151,10 @@ public final class FlushAfterRestart {
             }
         });
         if (!pools.isEmpty()) {
-            Volumes volumes = new Volumes(context.runner());
-            String snapshot = LeftoverNames.snapshot(context.runId());
-            reports.putAll(context.fanOut()
-                    .runOnEach(
-                            pools.keySet(),
-                            node -> Reading.readable(
-                                    () -> request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot))));
+            Volumes volumes = new Volumes(run.runner());
+            String snapshot = LeftoverNames.snapshot(run.id());
+            reports.putAll(run.nodes(pools.keySet())
+                    .read(node -> request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot)));
         }
         return Flush.sample(reports);
     }

@@ -4,23 +4,22 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.NodeScope;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.steps.state.EarlyFlush;
 import io.quiesce.stacks.openvstorage.steps.state.FlushProgress;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,39 +41,34 @@ import org.springframework.stereotype.Component;
 final class FlushEarly implements Step {
 
     private final FlushRequests requests;
-    private final ShutdownRecords records;
     private final GuestsOfPlan guests;
-    private final Participants participants;
 
-    FlushEarly(FlushRequests requests, ShutdownRecords records, GuestsOfPlan guests, Participants participants) {
+    FlushEarly(FlushRequests requests, GuestsOfPlan guests) {
         this.requests = requests;
-        this.records = records;
         this.guests = guests;
-        this.participants = participants;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String runId = context.runId();
-        RunningGuests now = guests.read(context);
+    public Outcome run(Run run) {
+        RunningGuests now = guests.read(run);
         if (!now.failed().isEmpty()) {
             return Outcome.done();
         }
         Set<String> running = now.asPlanned().stream().map(MachineToStop::name).collect(Collectors.toSet());
-        FlushProgress before = records.findByRun(runId).progress();
+        FlushProgress before = ShutdownMemo.read(run).progress();
         EarlyFlush flush = before.early().orElse(null);
-        if (flush == null || flush.isOutdated(running, context.now())) {
-            flush = begin(context, flush == null ? 1 : flush.number() + 1, running, now.mayHaveNfsClients());
+        if (flush == null || flush.isOutdated(running, run.now())) {
+            flush = begin(run, flush == null ? 1 : flush.number() + 1, running, now.mayHaveNfsClients());
         }
         requests.flush(
-                context,
+                run,
                 FlushKind.EARLY,
                 Volumes::snapshotAndPoll,
-                LeftoverNames.earlySnapshot(runId, flush.number()),
+                LeftoverNames.earlySnapshot(run.id(), flush.number()),
                 flush.idle()::contains);
-        FlushProgress after = records.findByRun(runId).progress();
+        FlushProgress after = ShutdownMemo.read(run).progress();
         if (after.inBackend().size() > before.inBackend().size()) {
-            context.note("Flushed while guests still run: %d of %s."
+            run.note("Flushed while guests still run: %d of %s."
                     .formatted(
                             after.inBackend().size(),
                             Naming.counted(after.owners().size(), "volume")));
@@ -82,24 +76,18 @@ final class FlushEarly implements Step {
         return Outcome.done();
     }
 
-    private EarlyFlush begin(StepContext context, int number, Set<String> running, boolean mayHaveNfsClients) {
+    private EarlyFlush begin(Run run, int number, Set<String> running, boolean mayHaveNfsClients) {
         Map<Target, List<VPoolAccess>> pools = PlannedFlush.pools(
-                context.approvedPlan(ShutdownPreflightResult.class).plan());
-        Set<String> lost = participants.forRun(context.runId()).absentFor(Absence.LOST);
+                run.approvedPlan(ShutdownPreflightResult.class).plan());
+        Set<String> lost = run.participants().absentFor(Absence.LOST);
         pools.keySet().removeIf(node -> lost.contains(node.node()));
-        Volumes volumes = new Volumes(context.runner());
-        Map<Target, Reading<VolumeReport>> listings = pools.isEmpty()
-                ? Map.of()
-                : context.fanOut()
-                        .runOnEach(
-                                pools.keySet(),
-                                node -> Reading.readable(
-                                        () -> volumes.list(node, pools.getOrDefault(node, List.of()))));
-        EarlyFlush flush = new EarlyFlush(
-                number, context.now(), running, EarlyFlush.findIdle(listings, running, mayHaveNfsClients));
-        records.change(context.runId(), record -> record.withFlushed(true));
-        records.changeProgress(
-                context.runId(), progress -> progress.afterWrites(lost).withEarly(flush));
+        Volumes volumes = new Volumes(run.runner());
+        Map<Target, Reading<VolumeReport>> listings =
+                run.nodes(pools.keySet()).ifAny().read(node -> volumes.list(node, pools.getOrDefault(node, List.of())));
+        EarlyFlush flush =
+                new EarlyFlush(number, run.now(), running, EarlyFlush.findIdle(listings, running, mayHaveNfsClients));
+        ShutdownMemo.change(run, record -> record.withFlushed(true));
+        ShutdownMemo.changeProgress(run, progress -> progress.afterWrites(lost).withEarly(flush));
         return flush;
     }
 }

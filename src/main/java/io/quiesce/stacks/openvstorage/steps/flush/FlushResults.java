@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.flush;
 import io.quiesce.record.results.ResultRow;
 import io.quiesce.record.results.ResultTable;
 import io.quiesce.record.results.StepResults;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -19,24 +19,24 @@ final class FlushResults {
         this.results = results;
     }
 
-    void record(StepContext context, FlushKind kind, FlushPoll poll) {
-        change(context, kind, table -> table.updatedWith(poll, context.now()));
+    void record(Run run, FlushKind kind, FlushPoll poll) {
+        change(run, kind, table -> table.updatedWith(poll, run.now()));
     }
 
-    void markDecisions(StepContext context, Set<String> forced, Set<String> skipped) {
-        change(context, FlushKind.FIRST, table -> table.withDecisions(forced, skipped));
+    void markDecisions(Run run, Set<String> forced, Set<String> skipped) {
+        change(run, FlushKind.FIRST, table -> table.withDecisions(forced, skipped));
     }
 
     /** Ends the result. A later flush of this kind has new snapshots, and gets a new result. */
-    void close(StepContext context, FlushKind kind) {
-        results.close(context.origin(), kind.id);
+    void close(Run run, FlushKind kind) {
+        results.close(run.origin(), kind.id);
     }
 
-    private void change(StepContext context, FlushKind kind, Function<FlushTable, ResultTable> change) {
-        List<ResultRow> before = results.findOpenRows(context.runId(), kind.id);
+    private void change(Run run, FlushKind kind, Function<FlushTable, ResultTable> change) {
+        List<ResultRow> before = results.findOpenRows(run.id(), kind.id);
         ResultTable after = change.apply(new FlushTable(kind, before));
         if (!after.rows().equals(before)) {
-            results.save(context.origin(), after);
+            results.save(run.origin(), after);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.quiesce.stacks.openvstorage.steps.flush;
 
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.plan.PoolToFlush;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
@@ -35,13 +35,11 @@ public final class PlannedFlush {
      * single-node plan, the sample holds only the volumes that this node owns.
      */
     public static VolumeSample askNodes(
-            ShutdownPlan plan, FanOut fanOut, BiFunction<Target, List<VPoolAccess>, Reading<VolumeReport>> request) {
+            ShutdownPlan plan, Run run, BiFunction<Target, List<VPoolAccess>, Reading<VolumeReport>> request) {
         Map<Target, List<VPoolAccess>> pools = pools(plan);
-        Map<Target, Reading<VolumeReport>> readings = pools.isEmpty()
-                ? Map.of()
-                : fanOut.runOnEach(
-                        pools.keySet(),
-                        target -> Reading.readable(() -> request.apply(target, pools.getOrDefault(target, List.of()))));
+        Map<Target, Reading<VolumeReport>> readings = run.nodes(pools.keySet())
+                .ifAny()
+                .read(target -> request.apply(target, pools.getOrDefault(target, List.of())));
         return plan.coversOneNode()
                 ? Flush.ownOnly(readings, volume -> isStillOwn(plan, volume))
                 : Flush.sample(readings);

@@ -3,11 +3,12 @@ package io.quiesce.stacks.openvstorage.steps.flush;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.ObjectLists;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
@@ -31,7 +32,8 @@ import org.springframework.stereotype.Component;
         plan = true,
         needs = "beginFlush",
         doneWhen = "drained",
-        polls = true)
+        polls = true,
+        skipMeans = Absence.SKIPPED_AT_FLUSH)
 @Component
 public final class SampleFlush implements Step {
 
@@ -48,27 +50,27 @@ public final class SampleFlush implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        FlushAnswers answers = requests.flush(context, Volumes::snapshotAndPoll);
-        Set<String> excused = requests.findExcused(context, answers);
+    public Outcome run(Run run) {
+        FlushAnswers answers = requests.flush(run, Volumes::snapshotAndPoll);
+        Set<String> excused = requests.findExcused(run, answers);
         List<DrainRow> rows = UploadProgress.addTo(
                 PlannedFlush.rows(answers.plan(), answers.sample(), excused),
-                previousRows(context),
+                previousRows(run),
                 answers.plan().disks(),
-                context.now());
+                run.now());
         Optional<Failure> silence = answers.findSilenceFailure(name());
         if (silence.isEmpty()) {
             return drains.recordSample(
-                    context, DRAIN, "volumes", rows, answers.plan().owners().size(), answers.isWaitingUseless(excused));
+                    run, DRAIN, "volumes", rows, answers.plan().owners().size(), answers.isWaitingUseless(excused));
         }
         // lets the run page keep showing the progress of the other nodes
-        drains.saveSample(context, DRAIN, "volumes", rows);
+        drains.saveSample(run, DRAIN, "volumes", rows);
         String others = FlushSentences.progressOfOthers(answers.sample(), excused);
         return Outcome.transientFailure(silence.get().withSentence(others));
     }
 
-    private List<DrainRow> previousRows(StepContext context) {
-        return lists.findLatest(context.runId(), DRAIN).stream()
+    private List<DrainRow> previousRows(Run run) {
+        return lists.findLatest(run.id(), DRAIN).stream()
                 .flatMap(list -> list.objects().stream())
                 .map(object -> Json.read("a row of the flush", object.row(), DrainRow.class))
                 .toList();

@@ -6,11 +6,11 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushRequests.FlushRequest;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VPoolAccess;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
@@ -28,11 +28,9 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SecondFlush {
 
-    private final ShutdownRecords records;
     private final FlushResults results;
 
-    SecondFlush(ShutdownRecords records, FlushResults results) {
-        this.records = records;
+    SecondFlush(FlushResults results) {
         this.results = results;
     }
 
@@ -42,10 +40,10 @@ public final class SecondFlush {
      * @param excused the nodes, vPools and volumes (as {@code vpool/id}) that need no flush
      * @return why the flush is not over; empty if it is
      */
-    public Optional<Failure> advance(StepContext context, String step, ShutdownPlan plan, Set<String> excused) {
-        records.change(context.runId(), record -> record.withFlushed(true));
-        Map<Target, Reading<VolumeReport>> reports = ask(context, plan, excused, Volumes::snapshotAndPoll);
-        recordResult(context, plan, excused, Flush.sample(reports));
+    public Optional<Failure> advance(Run run, String step, ShutdownPlan plan, Set<String> excused) {
+        ShutdownMemo.change(run, record -> record.withFlushed(true));
+        Map<Target, Reading<VolumeReport>> reports = ask(run, plan, excused, Volumes::snapshotAndPoll);
+        recordResult(run, plan, excused, Flush.sample(reports));
         return FlushAnswers.judgeSecondFlush(
                         step,
                         plan,
@@ -53,10 +51,10 @@ public final class SecondFlush {
                         reports,
                         FLUSH_UNFINISHED,
                         "Writes since the first flush are not in the backend yet: %s.")
-                .or(() -> deleteSnapshots(context, step, plan, excused));
+                .or(() -> deleteSnapshots(run, step, plan, excused));
     }
 
-    private void recordResult(StepContext context, ShutdownPlan plan, Set<String> excused, VolumeSample sample) {
+    private void recordResult(Run run, ShutdownPlan plan, Set<String> excused, VolumeSample sample) {
         Map<String, String> owners = plan.owners();
         owners.values().removeAll(excused);
         Set<String> elsewhere = sample.volumes().stream()
@@ -64,52 +62,48 @@ public final class SecondFlush {
                 .map(Volume::key)
                 .collect(Collectors.toSet());
         FlushPoll poll = new FlushPoll(
-                LeftoverNames.snapshot(context.runId()),
+                LeftoverNames.snapshot(run.id()),
                 sample.without(elsewhere),
                 plan.disks(),
                 owners,
                 FlushPoll.findUnlisted(owners, sample),
                 any -> true);
-        results.record(context, FlushKind.SECOND, poll);
+        results.record(run, FlushKind.SECOND, poll);
     }
 
     /** Deletes the run's snapshots. Returns a failure if any may be left. */
-    public Optional<Failure> deleteSnapshots(StepContext context, String step, ShutdownPlan plan, Set<String> excused) {
-        if (!records.findByRun(context.runId()).flushed()) {
+    public Optional<Failure> deleteSnapshots(Run run, String step, ShutdownPlan plan, Set<String> excused) {
+        if (!ShutdownMemo.read(run).flushed()) {
             return Optional.empty();
         }
         Optional<Failure> left = FlushAnswers.judgeSecondFlush(
                 step,
                 plan,
                 excused,
-                ask(context, plan, excused, Volumes::deleteSnapshots),
+                ask(run, plan, excused, Volumes::deleteSnapshots),
                 SNAPSHOTS_LEFT,
                 "The snapshot of this run could not be deleted: %s.");
         if (left.isEmpty()) {
-            results.close(context, FlushKind.SECOND);
-            records.change(context.runId(), record -> record.withFlushed(false));
+            results.close(run, FlushKind.SECOND);
+            ShutdownMemo.change(run, record -> record.withFlushed(false));
         }
         return left;
     }
 
     private Map<Target, Reading<VolumeReport>> ask(
-            StepContext context, ShutdownPlan plan, Set<String> excused, FlushRequest request) {
-        Volumes volumes = new Volumes(context.runner());
-        String snapshot = LeftoverNames.snapshot(context.runId());
+            Run run, ShutdownPlan plan, Set<String> excused, FlushRequest request) {
+        Volumes volumes = new Volumes(run.runner());
+        String snapshot = LeftoverNames.snapshot(run.id());
         Map<Target, List<VPoolAccess>> pools = PlannedFlush.pools(plan);
         pools.keySet().removeIf(node -> excused.contains(node.node()));
-        Map<Target, Reading<VolumeReport>> reports = pools.isEmpty()
-                ? Map.of()
-                : context.fanOut()
-                        .runOnEach(
-                                pools.keySet(),
-                                node -> Reading.readable(() -> request.ask(
-                                        volumes.expecting(PlannedFlush.expectedOn(plan, node)),
-                                        node,
-                                        pools.getOrDefault(node, List.of()),
-                                        snapshot)));
-        records.changeProgress(
-                context.runId(), progress -> progress.updatedWith(plan, Flush.sample(reports), any -> true));
+        Map<Target, Reading<VolumeReport>> reports = run.nodes(pools.keySet())
+                .ifAny()
+                .read(node -> request.ask(
+                        volumes.expecting(PlannedFlush.expectedOn(plan, node)),
+                        node,
+                        pools.getOrDefault(node, List.of()),
+                        snapshot));
+        ShutdownMemo.changeProgress(run, progress -> progress.updatedWith(plan, Flush.sample(reports), any -> true));
         return reports;
     }
 }

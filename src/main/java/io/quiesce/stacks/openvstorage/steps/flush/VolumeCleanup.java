@@ -4,20 +4,19 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.stacks.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 import io.quiesce.steps.planning.NewPlans;
-import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.steps.support.StackRemains;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,57 +30,48 @@ import org.springframework.stereotype.Component;
 public final class VolumeCleanup {
 
     private final NewPlans plans;
-    private final ShutdownRecords records;
-    private final RecordPerRun<HealthRecord> healthRecords;
     private final FlushAfterRestart flushAfterRestart;
 
-    VolumeCleanup(
-            NewPlans plans,
-            ShutdownRecords records,
-            RecordPerRun<HealthRecord> healthRecords,
-            FlushAfterRestart flushAfterRestart) {
+    VolumeCleanup(NewPlans plans, FlushAfterRestart flushAfterRestart) {
         this.plans = plans;
-        this.records = records;
-        this.healthRecords = healthRecords;
         this.flushAfterRestart = flushAfterRestart;
     }
 
-    public StackRemains remove(StepContext context) {
+    public StackRemains remove(Run run) {
         List<String> done = new ArrayList<>();
         List<String> left = new ArrayList<>();
-        removeSnapshots(context, done, left);
-        removeSnapshotsOfRestart(context, left);
-        removeProbeFiles(context, done, left);
+        removeSnapshots(run, done, left);
+        removeSnapshotsOfRestart(run, left);
+        removeProbeFiles(run, done, left);
         return new StackRemains(done, left);
     }
 
-    private void removeSnapshots(StepContext context, List<String> done, List<String> left) {
-        String runId = context.runId();
-        if (!records.findByRun(runId).flushed()) {
+    private void removeSnapshots(Run run, List<String> done, List<String> left) {
+        if (!ShutdownMemo.read(run).flushed()) {
             return;
         }
         Optional<ShutdownPlan> plan =
-                plans.findLatest(runId, ShutdownPreflightResult.class).map(ShutdownPreflightResult::plan);
+                plans.findLatest(run.id(), ShutdownPreflightResult.class).map(ShutdownPreflightResult::plan);
         if (plan.isEmpty()) {
             return;
         }
-        String snapshot = LeftoverNames.snapshot(runId);
-        Volumes volumes = new Volumes(context.runner());
+        String snapshot = LeftoverNames.snapshot(run.id());
+        Volumes volumes = new Volumes(run.runner());
         VolumeSample ended = PlannedFlush.askNodes(
-                plan.get(), context.fanOut(), (target, pools) -> volumes.deleteSnapshots(target, pools, snapshot));
+                plan.get(), run, (target, pools) -> volumes.deleteSnapshots(target, pools, snapshot));
 
         List<String> doubts = new ArrayList<>(FlushSentences.snapshotsOnSilentNodes(ended, snapshot));
         // the volumes of a node that was off all along have no snapshot of this run
         Set<String> untouched = new HashSet<>(ended.withoutOwner());
         untouched.removeAll(
-                records.findByRun(runId).progress().lastOwners(plan.get()).keySet());
+                ShutdownMemo.read(run).progress().lastOwners(plan.get()).keySet());
         untouched.addAll(plan.get().leftOut());
         for (Volume volume : ended.unflushedVolumes(untouched)) {
             doubts.add(volume.key() + ": a snapshot named " + snapshot + " may be left: "
                     + volume.state().word());
         }
         if (doubts.isEmpty()) {
-            records.change(runId, record -> record.withFlushed(false));
+            ShutdownMemo.change(run, record -> record.withFlushed(false));
             done.add("no snapshot of this run is left");
         }
         left.addAll(doubts);
@@ -91,23 +81,20 @@ public final class VolumeCleanup {
      * Removes the snapshots with which a restart verifies a flush. Skips runs with a shutdown record: they are not
      * restarts.
      */
-    private void removeSnapshotsOfRestart(StepContext context, List<String> left) {
-        String runId = context.runId();
-        if (flushAfterRestart.mayHaveSnapshots(runId)
-                && records.findByRun(runId).equals(ShutdownRecord.EMPTY)) {
-            plans.findLatest(runId, RestartPreflightResult.class)
-                    .ifPresent(restart -> left.addAll(flushAfterRestart.removeSnapshots(context, restart.plan())));
+    private void removeSnapshotsOfRestart(Run run, List<String> left) {
+        if (flushAfterRestart.mayHaveSnapshots(run) && ShutdownMemo.read(run).equals(ShutdownRecord.EMPTY)) {
+            plans.findLatest(run.id(), RestartPreflightResult.class)
+                    .ifPresent(restart -> left.addAll(flushAfterRestart.removeSnapshots(run, restart.plan())));
         }
     }
 
-    private void removeProbeFiles(StepContext context, List<String> done, List<String> left) {
-        String runId = context.runId();
-        List<String> places = healthRecords.find(runId).probed();
+    private void removeProbeFiles(Run run, List<String> done, List<String> left) {
+        List<String> places = run.memory().get(HealthRecord.MEMO).probed();
         if (places.isEmpty()) {
             return;
         }
-        String clusterName = context.lock().cluster();
-        Optional<Cluster> cluster = context.findCluster();
+        String clusterName = run.clusterName();
+        Optional<Cluster> cluster = run.findCluster();
         if (cluster.isEmpty()) {
             places.forEach(place -> left.add(
                     "%s: test files may be left: the inventory has no cluster %s".formatted(place, clusterName)));
@@ -115,19 +102,19 @@ public final class VolumeCleanup {
         }
         List<String> notGone = new ArrayList<>();
         for (String place : places) {
-            removeProbeFilesAt(place, cluster.get(), context).ifPresent(problem -> {
+            removeProbeFilesAt(place, cluster.get(), run).ifPresent(problem -> {
                 notGone.add(place);
                 left.add(problem);
             });
         }
-        healthRecords.update(runId, record -> record.withProbed(notGone));
+        run.memory().change(HealthRecord.MEMO, record -> record.withProbed(notGone));
         if (notGone.isEmpty()) {
             done.add("no test file is left on a vPool");
         }
     }
 
     /** Cleans one {@code node/vpool}. Returns a sentence if files may remain there. */
-    static Optional<String> removeProbeFilesAt(String place, Cluster cluster, StepContext context) {
+    static Optional<String> removeProbeFilesAt(String place, Cluster cluster, Run run) {
         Target target = new Target(cluster.name(), place.substring(0, place.indexOf('/')));
         String name = place.substring(place.indexOf('/') + 1);
         Optional<VPool> vpool = cluster.vpools().stream()
@@ -136,8 +123,8 @@ public final class VolumeCleanup {
         if (vpool.isEmpty()) {
             return Optional.of(place + ": test files may be left: the inventory has no vPool " + name);
         }
-        VPoolProbe probe = new VPoolProbe(context.runner());
-        String mark = LeftoverNames.runMark(context.runId());
+        VPoolProbe probe = new VPoolProbe(run.runner());
+        String mark = LeftoverNames.runMark(run.id());
         Reading<List<String>> reading = Reading.readable(() -> probe.remove(target, vpool.get(), mark));
         if (reading instanceof Reading.NotRead<?> failed) {
             return Optional.of(place + ": test files may be left: " + failed.why());

@@ -1,8 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Question;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
@@ -31,15 +30,15 @@ enum AfterHealthCheck {
         this.afterAbandon = afterAbandon;
     }
 
-    static AfterHealthCheck of(StepContext context, Decisions decisions) {
-        String runbook = context.lock().runbook();
-        if (decisions
-                .findLatest(context.runId(), decision -> decision.question() == Question.REVIEW_DIFFERENCES)
+    static AfterHealthCheck of(Run run) {
+        String runbook = run.lock().runbook();
+        if (run.decisions()
+                .findLatest(decision -> decision.question() == Question.REVIEW_DIFFERENCES)
                 .isPresent()) {
             return COMPARISON;
         }
         if (Originals.isOriginalOrCopy(runbook, RestartPreflightResult.RESTART)
-                || ShutdownPreflightResult.findApprovedReboot(context).isPresent()) {
+                || ShutdownPreflightResult.findApprovedReboot(run).isPresent()) {
             return GUESTS;
         }
         return Originals.isOriginalOrCopy(runbook, "open-vstorage-health-check") ? END : AS_DRAWN;

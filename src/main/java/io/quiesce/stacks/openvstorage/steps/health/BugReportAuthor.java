@@ -4,8 +4,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
-import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.health.BugReport;
 import io.quiesce.stacks.openvstorage.health.BugReportDecision;
 import io.quiesce.stacks.openvstorage.health.BugReportHost;
@@ -34,14 +33,12 @@ final class BugReportAuthor {
     private static final int MAX_DECISIONS = 50;
 
     private final ReportedCommands commands;
-    private final Transcript transcript;
 
-    BugReportAuthor(ReportedCommands commands, Transcript transcript) {
+    BugReportAuthor(ReportedCommands commands) {
         this.commands = commands;
-        this.transcript = transcript;
     }
 
-    Map<Target, NodeDossier> askNodes(Cluster cluster, List<Problem> problems, StepContext context) {
+    Map<Target, NodeDossier> askNodes(Cluster cluster, List<Problem> problems, Run run) {
         Set<String> nodes = new LinkedHashSet<>(cluster.nodeNames());
         Map<Target, WantedLogs> wanted = new LinkedHashMap<>();
         OpenVStorage.targets(cluster)
@@ -50,15 +47,13 @@ final class BugReportAuthor {
                 .filter(logs -> logs.concerned() || !logs.anywhere().isEmpty())
                 .count());
         List<String> vpools = cluster.vpools().stream().map(VPool::name).toList();
-        BugReportProbe inquiry = new BugReportProbe(context.runner(), context.clock());
-        return context.fanOut()
-                .runOnEach(
-                        wanted.keySet(),
-                        target -> inquiry.collect(
-                                target, vpools, wanted.getOrDefault(target, WantedLogs.NOTHING), kibPerLog));
+        BugReportProbe inquiry = new BugReportProbe(run.runner(), run.clock());
+        return run.nodes(wanted.keySet())
+                .ask(target ->
+                        inquiry.collect(target, vpools, wanted.getOrDefault(target, WantedLogs.NOTHING), kibPerLog));
     }
 
-    BugReport report(String runId, Cluster cluster, HealthRecord record, Map<Target, NodeDossier> answers) {
+    BugReport report(Run run, Cluster cluster, HealthRecord record, Map<Target, NodeDossier> answers) {
         List<BugReportHost> hosts = new ArrayList<>();
         Map<String, String> logs = new TreeMap<>();
         Map<String, String> missing = new TreeMap<>();
@@ -71,11 +66,11 @@ final class BugReportAuthor {
         return new BugReport(
                 "Services and vPools have open issues: " + headline,
                 summary(record, answers.values()),
-                "Written by the run %s of Quiesce on the cluster %s.".formatted(runId, cluster.name()),
+                "Written by the run %s of Quiesce on the cluster %s.".formatted(run.id(), cluster.name()),
                 hosts,
                 record.problems(),
-                decisions(runId),
-                commands.findRelevant(runId, record.problems(), new LinkedHashSet<>(cluster.nodeNames())),
+                decisions(run),
+                commands.findRelevant(run, record.problems(), new LinkedHashSet<>(cluster.nodeNames())),
                 logs,
                 missing);
     }
@@ -96,8 +91,8 @@ final class BugReportAuthor {
      * Returns the decisions made at <i>Resolve services</i>, the earliest first. Only the run's last
      * {@link #MAX_DECISIONS} decisions are searched.
      */
-    private List<BugReportDecision> decisions(String runId) {
-        List<BugReportDecision> decisions = new ArrayList<>(transcript.lastDecisions(runId, MAX_DECISIONS).stream()
+    private List<BugReportDecision> decisions(Run run) {
+        List<BugReportDecision> decisions = new ArrayList<>(run.transcript().lastDecisions(MAX_DECISIONS).stream()
                 .filter(decision -> decision.task().equals(RESOLVE))
                 .map(decision ->
                         new BugReportDecision(decision.at(), decision.person(), decision.choice(), decision.comment()))

@@ -5,11 +5,10 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.lock.CheckResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.health.StatusResults;
@@ -43,36 +42,26 @@ public final class CheckEnvironment implements Step {
 
     public static final String HEALTH_CHECK = "open-vstorage-health-check";
 
-    private final AbsentHosts absent;
     private final LastShutdown lastShutdown;
     private final ShutdownRecords records;
-    private final CheckResults results;
     private final ChangesInEffect changes;
 
-    CheckEnvironment(
-            AbsentHosts absent,
-            LastShutdown lastShutdown,
-            ShutdownRecords records,
-            CheckResults results,
-            ChangesInEffect changes) {
-        this.absent = absent;
+    CheckEnvironment(LastShutdown lastShutdown, ShutdownRecords records, ChangesInEffect changes) {
         this.lastShutdown = lastShutdown;
         this.records = records;
-        this.results = results;
         this.changes = changes;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Cluster cluster = context.cluster();
+    public Outcome run(Run run) {
+        Cluster cluster = run.cluster();
         List<CheckResult> found = new ArrayList<>();
         // report stopped guests first, because the restart that is offered for them also repairs services
         List<MachineToStart> stopped = stoppedByRuns(cluster);
         if (!stopped.isEmpty()) {
-            VirtualMachines guests = new VirtualMachines(context.runner());
-            Map<Target, Reading<MachineListing>> listings =
-                    ask(context, node -> Reading.readable(() -> guests.list(node)));
-            changes.closeGuests(context, listings);
+            VirtualMachines guests = new VirtualMachines(run.runner());
+            Map<Target, Reading<MachineListing>> listings = ask(run, node -> Reading.readable(() -> guests.list(node)));
+            changes.closeGuests(run, listings);
             found.add(StoppedGuests.check(
                     cluster.name(),
                     stopped,
@@ -80,20 +69,19 @@ public final class CheckEnvironment implements Step {
                     NodeReadings.failures(listings),
                     new Remedy(RestartPreflightResult.RESTART, null)));
         }
-        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
-        ClusterAnswers answers =
-                new ClusterAnswers(cluster, ask(context, node -> examiner.probe(node, cluster.vpools())));
+        NodeExaminer examiner = new NodeExaminer(run.runner(), run.clock());
+        ClusterAnswers answers = new ClusterAnswers(cluster, ask(run, node -> examiner.probe(node, cluster.vpools())));
         found.addAll(new StatusResults(
                         answers,
-                        absent.isAnySilent(context),
+                        AbsentHosts.isAnySilent(run),
                         new Remedy(HEALTH_CHECK, null),
                         lastShutdown.findDiskNames(cluster.name()))
                 .all());
-        List<String> withoutLog = changes.noteVolumes(context, answers.volumeSample());
+        List<String> withoutLog = changes.noteVolumes(run, answers.volumeSample());
         if (!withoutLog.isEmpty()) {
             found.add(StatusResults.reportLostLogs(cluster.name(), withoutLog));
         }
-        results.save(context.runId(), found);
+        run.memory().checks().save(found, run.now());
         return Outcome.done();
     }
 
@@ -110,8 +98,8 @@ public final class CheckEnvironment implements Step {
                 .toList();
     }
 
-    private <T> Map<Target, T> ask(StepContext context, Function<Target, T> probe) {
-        List<Target> nodes = Target.listOf(context.cluster().name(), absent.answering(context));
-        return nodes.isEmpty() ? Map.of() : context.fanOut().runOnEach(nodes, probe);
+    private <T> Map<Target, T> ask(Run run, Function<Target, T> probe) {
+        List<Target> nodes = Target.listOf(run.cluster().name(), AbsentHosts.answering(run));
+        return run.nodes(nodes).ifAny().ask(probe);
     }
 }

@@ -4,7 +4,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
 import io.quiesce.stacks.openvstorage.health.Diagnosis;
 import io.quiesce.stacks.openvstorage.health.NodeAnswers;
@@ -15,7 +15,6 @@ import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
 import io.quiesce.steps.machines.BmcVerifier;
-import io.quiesce.steps.support.RecordPerRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,16 +28,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class ClusterExaminer {
 
-    private final RecordPerRun<HealthRecord> healthRecords;
     private final BmcVerifier bmcVerifier;
-    private final VPoolWrites writes;
     private final RestartScope scope;
 
-    ClusterExaminer(
-            RecordPerRun<HealthRecord> healthRecords, BmcVerifier bmcVerifier, VPoolWrites writes, RestartScope scope) {
-        this.healthRecords = healthRecords;
+    ClusterExaminer(BmcVerifier bmcVerifier, RestartScope scope) {
         this.bmcVerifier = bmcVerifier;
-        this.writes = writes;
         this.scope = scope;
     }
 
@@ -46,28 +40,27 @@ final class ClusterExaminer {
      * Probes the nodes. Returns empty if it has only taken the first sample of the queues. The caller must then call
      * again, because only a second sample shows whether they grow.
      */
-    Optional<ClusterAnswers> probeNodes(Cluster cluster, StepContext context) {
-        String runId = context.runId();
-        if (healthRecords.find(runId).since().isEmpty()) {
-            bmcVerifier.saveIdentities(cluster.name(), context.runner());
+    Optional<ClusterAnswers> probeNodes(Cluster cluster, Run run) {
+        if (run.memory().get(HealthRecord.MEMO).since().isEmpty()) {
+            bmcVerifier.saveIdentities(cluster.name(), run.runner());
         }
-        healthRecords.update(runId, record -> record.begunAt(context.now()));
-        HealthRecord earlier = healthRecords.find(runId);
+        run.memory().change(HealthRecord.MEMO, record -> record.begunAt(run.now()));
+        HealthRecord earlier = run.memory().get(HealthRecord.MEMO);
         if (earlier.queues().isEmpty()) {
             // take the first sample only on the masters, which usually run the brokers, to save probing the others
             // twice
             List<String> masters =
                     cluster.nodes(OpenVStorage.MASTER).stream().map(Node::name).toList();
-            Optional<QueueSample> first = probe(cluster, Target.listOf(cluster.name(), masters), context)
-                    .queues();
+            Optional<QueueSample> first =
+                    probe(cluster, Target.listOf(cluster.name(), masters), run).queues();
             if (first.isPresent()) {
-                healthRecords.update(runId, record -> record.withQueues(first, context.now()));
+                run.memory().change(HealthRecord.MEMO, record -> record.withQueues(first, run.now()));
                 return Optional.empty();
             }
         }
-        ClusterAnswers current = probe(cluster, OpenVStorage.targets(cluster), context);
-        Instant now = context.now();
-        healthRecords.update(runId, record -> record.withQueues(current.queues(), context.now()));
+        ClusterAnswers current = probe(cluster, OpenVStorage.targets(cluster), run);
+        Instant now = run.now();
+        run.memory().change(HealthRecord.MEMO, record -> record.withQueues(current.queues(), run.now()));
         if (earlier.queues().isEmpty()) {
             return current.queues().isPresent() ? Optional.empty() : Optional.of(current);
         }
@@ -75,10 +68,9 @@ final class ClusterExaminer {
         return Optional.of(withFirstSample(current, earlier.queues().get(), apart));
     }
 
-    private static ClusterAnswers probe(Cluster cluster, List<Target> nodes, StepContext context) {
-        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
-        return new ClusterAnswers(
-                cluster, context.fanOut().runOnEach(nodes, target -> examiner.probe(target, cluster.vpools())));
+    private static ClusterAnswers probe(Cluster cluster, List<Target> nodes, Run run) {
+        NodeExaminer examiner = new NodeExaminer(run.runner(), run.clock());
+        return new ClusterAnswers(cluster, run.nodes(nodes).ask(target -> examiner.probe(target, cluster.vpools())));
     }
 
     /** Returns the answers with {@code first} as the first sample of the queues, and the current one as the second. */
@@ -95,20 +87,20 @@ final class ClusterExaminer {
      * Stores the problems in the health record. Tests the vPools with a write, but only when everything else is
      * healthy, because the probe volume needs all services.
      */
-    Diagnosis diagnose(ClusterAnswers answers, StepContext context) {
-        Set<String> oldProblems = scope.oldProblems(context);
+    Diagnosis diagnose(ClusterAnswers answers, Run run) {
+        Set<String> oldProblems = scope.oldProblems(run);
         Diagnosis services = Diagnosis.of(answers, oldProblems);
-        Diagnosis diagnosis = services.healthy() ? Diagnosis.of(probeVPools(answers, context), oldProblems) : services;
-        healthRecords.update(context.runId(), record -> record.withProblems(diagnosis.problems()));
+        Diagnosis diagnosis = services.healthy() ? Diagnosis.of(probeVPools(answers, run), oldProblems) : services;
+        run.memory().change(HealthRecord.MEMO, record -> record.withProblems(diagnosis.problems()));
         return diagnosis;
     }
 
-    private ClusterAnswers probeVPools(ClusterAnswers answers, StepContext context) {
+    private ClusterAnswers probeVPools(ClusterAnswers answers, Run run) {
         return new ClusterAnswers(
                 answers.cluster(),
                 answers.nodes(),
                 answers.later(),
                 answers.apart(),
-                writes.probe(context, answers.facts()));
+                VPoolWrites.probe(run, answers.facts()));
     }
 }

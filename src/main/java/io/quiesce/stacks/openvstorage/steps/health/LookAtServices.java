@@ -2,12 +2,11 @@ package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
 import io.quiesce.stacks.openvstorage.health.Diagnosis;
@@ -19,7 +18,6 @@ import io.quiesce.stacks.openvstorage.health.RepairOrder;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
 import io.quiesce.steps.support.Pauses;
-import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,28 +66,21 @@ public final class LookAtServices implements Step {
     private static final Duration MAX_AFTER_AN_HOUR = Duration.ofMinutes(5);
 
     private final ClusterExaminer examiner;
-    private final RecordPerRun<HealthRecord> healthRecords;
-    private final Waits waits;
-    private final Decisions decisions;
 
-    LookAtServices(
-            ClusterExaminer examiner, RecordPerRun<HealthRecord> healthRecords, Waits waits, Decisions decisions) {
+    LookAtServices(ClusterExaminer examiner) {
         this.examiner = examiner;
-        this.healthRecords = healthRecords;
-        this.waits = waits;
-        this.decisions = decisions;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        ClusterLock lock = context.lock();
-        Optional<ClusterAnswers> answers = examiner.probeNodes(context.cluster(), context);
+    public Outcome run(Run run) {
+        ClusterLock lock = run.lock();
+        Optional<ClusterAnswers> answers = examiner.probeNodes(run.cluster(), run);
         if (answers.isEmpty()) {
             return Outcome.again(BETWEEN_SAMPLES);
         }
-        Diagnosis diagnosis = examiner.diagnose(answers.get(), context);
-        waits.showRows(
-                context,
+        Diagnosis diagnosis = examiner.diagnose(answers.get(), run);
+        Waits.showRows(
+                run,
                 "problems",
                 "services",
                 diagnosis.problems().stream()
@@ -97,26 +88,24 @@ public final class LookAtServices implements Step {
                         .map(problem -> new Waits.Obstacle(
                                 problem.where().equals(lock.cluster()) ? "" : problem.where(), problem.sentence()))
                         .toList());
-        return outcome(context, lock, answers.get(), diagnosis);
+        return outcome(run, lock, answers.get(), diagnosis);
     }
 
-    private Outcome outcome(StepContext context, ClusterLock lock, ClusterAnswers answers, Diagnosis diagnosis) {
-        HealthRecord record = healthRecords.find(context.runId());
+    private Outcome outcome(Run run, ClusterLock lock, ClusterAnswers answers, Diagnosis diagnosis) {
+        HealthRecord record = run.memory().get(HealthRecord.MEMO);
         RepairOrder.NextRepairs next = RepairOrder.next(diagnosis.problems(), record.tries());
-        Instant now = context.now();
+        Instant now = run.now();
         Duration waited = Duration.between(record.since().orElse(now), now);
         boolean withinLimit = waited.compareTo(Duration.parse(lock.setting("drainLimit"))) < 0;
         boolean repairable = !next.batch().isEmpty();
         boolean worthWaiting = next.worthWaiting() && withinLimit;
         boolean healthy = diagnosis.healthy();
         boolean needsPerson = !healthy && !repairable && !worthWaiting;
-        String logLines = needsPerson ? FailingServiceLogs.tail(answers.nodes(), diagnosis.problems(), context) : "";
+        String logLines = needsPerson ? FailingServiceLogs.tail(answers.nodes(), diagnosis.problems(), run) : "";
         String pause = pause(waited).toString();
         return Outcome.done(
                 Map.of("healthy", healthy, "repairable", repairable, "worthWaiting", worthWaiting, "nextLook", pause),
-                Map.of(
-                        "services",
-                        ServicesView.of(diagnosis.problems(), now, logLines, AfterHealthCheck.of(context, decisions))));
+                Map.of("services", ServicesView.of(diagnosis.problems(), now, logLines, AfterHealthCheck.of(run))));
     }
 
     /** A tenth of the time waited so far, within bounds. */
@@ -134,7 +123,7 @@ public final class LookAtServices implements Step {
         private record FailingServices(NodeFacts facts, List<String> services) {}
 
         /** Returns the log lines under a heading per node and service; empty if no reachable node has a failing service. */
-        static String tail(Map<Target, NodeAnswers> nodes, List<Problem> problems, StepContext context) {
+        static String tail(Map<Target, NodeAnswers> nodes, List<Problem> problems, Run run) {
             Map<Target, FailingServices> troubles = new TreeMap<>();
             nodes.forEach((target, node) -> node.facts().ifPresent(facts -> {
                 List<String> services = problems.stream()
@@ -150,11 +139,9 @@ public final class LookAtServices implements Step {
             if (troubles.isEmpty()) {
                 return "";
             }
-            Logs logs = new Logs(context.runner());
-            Map<Target, String> lines = context.fanOut()
-                    .runOnEach(
-                            troubles.keySet(),
-                            target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))));
+            Logs logs = new Logs(run.runner());
+            Map<Target, String> lines = run.nodes(troubles.keySet())
+                    .ask(target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))));
             return String.join("", lines.values()).strip();
         }
 

@@ -6,8 +6,9 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.record.mask.MaskedNames;
 import io.quiesce.record.mask.PersonToMask;
 import io.quiesce.record.mask.StackNames;
+import io.quiesce.run.Engine;
 import io.quiesce.run.lock.NodeMachines;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.health.BugReportDecision;
 import io.quiesce.stacks.openvstorage.health.KnownNames;
 import io.quiesce.stacks.openvstorage.health.OpenVStorageNames;
@@ -25,8 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.camunda.bpm.engine.IdentityService;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Collects the names to mask in a report. They come from the nodes, from earlier runs and from the user accounts. */
@@ -41,12 +40,12 @@ final class NamesForMask implements StackNames {
 
     private final NodeMachines machines;
     private final ShutdownRecords shutdowns;
-    private final ObjectProvider<IdentityService> identity;
+    private final Engine engine;
 
-    NamesForMask(NodeMachines machines, ShutdownRecords shutdowns, ObjectProvider<IdentityService> identity) {
+    NamesForMask(NodeMachines machines, ShutdownRecords shutdowns, Engine engine) {
         this.machines = machines;
         this.shutdowns = shutdowns;
-        this.identity = identity;
+        this.engine = engine;
     }
 
     @Override
@@ -70,25 +69,22 @@ final class NamesForMask implements StackNames {
      * @param decisions supply the names of people who decided, because their accounts may have been deleted
      */
     KnownNames collect(
-            Cluster cluster,
-            Map<Target, NodeFacts> facts,
-            Collection<BugReportDecision> decisions,
-            StepContext context) {
+            Cluster cluster, Map<Target, NodeFacts> facts, Collection<BugReportDecision> decisions, Run run) {
         Map<String, String> hosts = new HashMap<>();
         machines.findLastApproved(cluster.name()).forEach((node, machine) -> hosts.put(node, machine.name()));
-        return new KnownNames(hosts, machineNames(cluster, facts, context), people(decisions, context));
+        return new KnownNames(hosts, machineNames(cluster, facts, run), people(decisions, run));
     }
 
-    private Set<String> machineNames(Cluster cluster, Map<Target, NodeFacts> facts, StepContext context) {
+    private Set<String> machineNames(Cluster cluster, Map<Target, NodeFacts> facts, Run run) {
         Set<String> names = new TreeSet<>(shutdowns.machineNames(cluster.name()));
         List<Target> hypervisors = facts.entrySet().stream()
                 .filter(node -> !node.getValue().role().equals(Optional.of(OpenVStorage.BACKEND)))
                 .map(Map.Entry::getKey)
                 .toList();
         if (!hypervisors.isEmpty()) {
-            VirtualMachines libvirt = new VirtualMachines(context.runner());
+            VirtualMachines libvirt = new VirtualMachines(run.runner());
             Map<Target, Reading<MachineListing>> listings =
-                    context.fanOut().runOnEach(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
+                    run.nodes(hypervisors).read(libvirt::list);
             for (Reading<MachineListing> listing : listings.values()) {
                 if (listing instanceof Reading.Read<MachineListing> read) {
                     read.value().machines().forEach(machine -> names.add(machine.name()));
@@ -98,9 +94,9 @@ final class NamesForMask implements StackNames {
         return names;
     }
 
-    private List<PersonToMask> people(Collection<BugReportDecision> decisions, StepContext context) {
+    private List<PersonToMask> people(Collection<BugReportDecision> decisions, Run run) {
         List<PersonToMask> people = new ArrayList<>();
-        identity.getObject()
+        engine.identity()
                 .createUserQuery()
                 .listPage(0, MAX_PEOPLE)
                 .forEach(user -> people.add(new PersonToMask(
@@ -108,7 +104,7 @@ final class NamesForMask implements StackNames {
                         Objects.requireNonNullElse(user.getFirstName(), ""),
                         Objects.requireNonNullElse(user.getLastName(), ""),
                         Objects.requireNonNullElse(user.getEmail(), ""))));
-        people.add(PersonToMask.of(context.person()));
+        people.add(PersonToMask.of(run.origin().person()));
         decisions.forEach(decision -> people.add(PersonToMask.of(decision.person())));
         return people;
     }

@@ -8,14 +8,13 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.finalcheck.Intent;
 import io.quiesce.run.finalcheck.Services;
 import io.quiesce.run.finalcheck.Services.Instance;
 import io.quiesce.run.finalcheck.Services.Placement;
 import io.quiesce.run.finalcheck.Snapshot;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.ClusterAnswers;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.health.Problem;
@@ -34,7 +33,6 @@ import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.finalcheck.StackSnapshots;
-import io.quiesce.steps.support.RecordPerRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,20 +47,11 @@ final class OpenVStorageSnapshots implements StackSnapshots {
 
     private final ChangesInEffect changes;
     private final LastShutdown lastShutdown;
-    private final Decisions decisions;
-    private final RecordPerRun<HealthRecord> health;
     private final ShutdownRecords records;
 
-    OpenVStorageSnapshots(
-            ChangesInEffect changes,
-            LastShutdown lastShutdown,
-            Decisions decisions,
-            RecordPerRun<HealthRecord> health,
-            ShutdownRecords records) {
+    OpenVStorageSnapshots(ChangesInEffect changes, LastShutdown lastShutdown, ShutdownRecords records) {
         this.changes = changes;
         this.lastShutdown = lastShutdown;
-        this.decisions = decisions;
-        this.health = health;
         this.records = records;
     }
 
@@ -72,17 +61,16 @@ final class OpenVStorageSnapshots implements StackSnapshots {
     }
 
     @Override
-    public Snapshot take(StepContext context, List<String> answering) {
-        Cluster cluster = context.cluster();
+    public Snapshot take(Run run, List<String> answering) {
+        Cluster cluster = run.cluster();
         List<Target> nodes = Target.listOf(cluster.name(), answering);
-        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
-        ClusterAnswers answers = new ClusterAnswers(
-                cluster, context.fanOut().runOnEach(nodes, node -> examiner.probe(node, cluster.vpools())));
-        VirtualMachines libvirt = new VirtualMachines(context.runner());
-        Map<Target, Reading<MachineListing>> listings =
-                context.fanOut().runOnEach(nodes, node -> Reading.readable(() -> libvirt.list(node)));
-        changes.closeGuests(context, listings);
-        changes.noteVolumes(context, answers.volumeSample());
+        NodeExaminer examiner = new NodeExaminer(run.runner(), run.clock());
+        ClusterAnswers answers =
+                new ClusterAnswers(cluster, run.nodes(nodes).ask(node -> examiner.probe(node, cluster.vpools())));
+        VirtualMachines libvirt = new VirtualMachines(run.runner());
+        Map<Target, Reading<MachineListing>> listings = run.nodes(nodes).read(libvirt::list);
+        changes.closeGuests(run, listings);
+        changes.noteVolumes(run, answers.volumeSample());
 
         Map<String, Reading<List<String>>> guests = new TreeMap<>();
         listings.forEach((target, listing) -> guests.put(target.node(), listing.map(OpenVStorageSnapshots::running)));
@@ -141,24 +129,23 @@ final class OpenVStorageSnapshots implements StackSnapshots {
      * nodes that a restart leaves off. If such a node is on after all, its stopped guests are not excused.
      */
     @Override
-    public Intent intent(StepContext context, RunPurpose purpose, List<Finding> findings, Snapshot after) {
+    public Intent intent(Run run, RunPurpose purpose, List<Finding> findings, Snapshot after) {
         Set<String> leftOff = findings.stream()
                 .filter(finding -> RestartCode.LEFT_ALONE.id().equals(finding.code()))
                 .map(Finding::subject)
                 .filter(node -> !after.hosts().contains(node))
                 .collect(Collectors.toSet());
-        boolean hasAccepted = decisions
-                .findLatest(context.runId(), decision -> decision.is("accept"))
-                .isPresent();
+        boolean hasAccepted =
+                run.decisions().findLatest(decision -> decision.is("accept")).isPresent();
         Set<String> accepted = hasAccepted
-                ? health.find(context.runId()).problems().stream()
+                ? run.memory().get(HealthRecord.MEMO).problems().stream()
                         .map(Problem::key)
                         .collect(Collectors.toSet())
                 : Set.of();
         Set<Instance> ofOpenStack = Stream.concat(
                         findings.stream(),
                         CopyCode.findOfOpenStack(
-                                records.lastSeenGuests(context.cluster().name()))
+                                records.lastSeenGuests(run.cluster().name()))
                                 .stream())
                 .filter(finding -> CopyCode.LEFT_TO_OPENSTACK.id().equals(finding.code()))
                 .flatMap(note -> note.values().getOrDefault("vms", List.of()).stream()

@@ -5,14 +5,13 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.RepairOrder;
 import io.quiesce.stacks.openvstorage.node.Repair;
 import io.quiesce.stacks.openvstorage.node.RepairOutcome;
 import io.quiesce.stacks.openvstorage.node.ServiceStarter;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
-import io.quiesce.steps.support.RecordPerRun;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,27 +30,21 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RepairServices implements Step {
 
-    private final RecordPerRun<HealthRecord> healthRecords;
-
-    RepairServices(RecordPerRun<HealthRecord> healthRecords) {
-        this.healthRecords = healthRecords;
-    }
-
     @Override
-    public Outcome run(StepContext context) {
-        HealthRecord record = healthRecords.find(context.runId());
+    public Outcome run(Run run) {
+        HealthRecord record = run.memory().get(HealthRecord.MEMO);
         List<Repair> batch = RepairOrder.next(record.problems(), record.tries()).batch();
         if (batch.isEmpty()) {
             return Outcome.done();
         }
         Map<Target, List<Repair>> byNode =
                 batch.stream().collect(Collectors.groupingBy(Repair::target, TreeMap::new, Collectors.toList()));
-        ServiceStarter starter = new ServiceStarter(context.runner());
-        context.fanOut()
-                .runOnEach(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
+        ServiceStarter starter = new ServiceStarter(run.runner());
+        run.nodes(byNode.keySet())
+                .ask(target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
                 .values()
-                .forEach(notes -> notes.forEach(context::note));
-        healthRecords.update(context.runId(), before -> before.withTried(batch));
+                .forEach(notes -> notes.forEach(run::note));
+        run.memory().change(HealthRecord.MEMO, before -> before.withTried(batch));
         return Outcome.done();
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.health;
 
 import io.quiesce.record.transcript.SentCommands;
 import io.quiesce.record.transcript.SentCommands.Sent;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.health.BugReportCommand;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.health.ProblemSeverity;
@@ -34,7 +35,7 @@ final class ReportedCommands {
      *
      * @param nodes the names of all nodes of the cluster
      */
-    List<BugReportCommand> findRelevant(String runId, List<Problem> problems, Set<String> nodes) {
+    List<BugReportCommand> findRelevant(Run run, List<Problem> problems, Set<String> nodes) {
         List<Problem> serious = problems.stream()
                 .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
                 .toList();
@@ -42,8 +43,8 @@ final class ReportedCommands {
         serious.forEach(
                 problem -> affectedNodes.addAll(nodes.contains(problem.where()) ? Set.of(problem.where()) : nodes));
         return select(
-                sent.findChanges(runId, REPAIR, affectedNodes, MAX_READ),
-                sent.findInLastWork(runId, CHECK, affectedNodes, MAX_READ),
+                sent.findChanges(run.id(), REPAIR, affectedNodes, MAX_READ),
+                sent.findInLastWork(run.id(), CHECK, affectedNodes, MAX_READ),
                 serious,
                 nodes);
     }

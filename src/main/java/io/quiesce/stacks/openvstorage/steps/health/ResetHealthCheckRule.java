@@ -1,9 +1,9 @@
 package io.quiesce.stacks.openvstorage.steps.health;
 
+import io.quiesce.run.lock.Memos;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
-import io.quiesce.steps.support.RecordPerRun;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,13 +14,13 @@ final class ResetHealthCheckRule implements DecisionRule {
 
     private final String task;
     private final Set<String> choices;
-    private final RecordPerRun<HealthRecord> healthRecords;
+    private final Memos memos;
     private final Clock clock;
 
-    ResetHealthCheckRule(String task, Set<String> choices, RecordPerRun<HealthRecord> healthRecords, Clock clock) {
+    ResetHealthCheckRule(String task, Set<String> choices, Memos memos, Clock clock) {
         this.task = task;
         this.choices = choices;
-        this.healthRecords = healthRecords;
+        this.memos = memos;
         this.clock = clock;
     }
 
@@ -32,7 +32,8 @@ final class ResetHealthCheckRule implements DecisionRule {
     @Override
     public Optional<String> whyNot(String runId, String choice) {
         return choice.equals(RestartVolumes.CHOICE)
-                        && healthRecords.find(runId).problems().stream().noneMatch(Problem::listsStuckVolumes)
+                        && memos.forRun(runId).get(HealthRecord.MEMO).problems().stream()
+                                .noneMatch(Problem::listsStuckVolumes)
                 ? Optional.of("The check has found no stopped volume.")
                 : Optional.empty();
     }
@@ -40,7 +41,7 @@ final class ResetHealthCheckRule implements DecisionRule {
     @Override
     public void answered(String runId, String choice, String person) {
         if (choices.contains(choice)) {
-            healthRecords.update(runId, record -> record.resetAt(Instant.now(clock)));
+            memos.forRun(runId).change(HealthRecord.MEMO, record -> record.resetAt(Instant.now(clock)));
         }
     }
 }

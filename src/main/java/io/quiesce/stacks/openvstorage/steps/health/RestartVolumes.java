@@ -7,13 +7,12 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Question;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
@@ -53,36 +52,34 @@ final class RestartVolumes implements Step {
 
     private static final int NAMED = 5;
 
-    private final Decisions decisions;
     private final RestartScope scope;
 
-    RestartVolumes(Decisions decisions, RestartScope scope) {
-        this.decisions = decisions;
+    RestartVolumes(RestartScope scope) {
         this.scope = scope;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        mustBeChosen(context);
-        restart(context).forEach(context::note);
+    public Outcome run(Run run) {
+        mustBeChosen(run);
+        restart(run).forEach(run::note);
         return Outcome.done();
     }
 
     /** Tries one node after the other until each vPool is done. Returns notes about the results. */
-    private List<String> restart(StepContext context) {
-        Cluster cluster = context.cluster();
-        Volumes volumes = new Volumes(context.runner());
+    private List<String> restart(Run run) {
+        Cluster cluster = run.cluster();
+        Volumes volumes = new Volumes(run.runner());
         Set<String> toDo = new TreeSet<>();
         cluster.vpools().forEach(vpool -> toDo.add(vpool.name()));
         List<String> notes = new ArrayList<>();
-        poolsByNode(cluster, context).forEach((target, served) -> {
+        poolsByNode(cluster, run).forEach((target, served) -> {
             List<VPoolAccess> pools =
                     served.stream().filter(pool -> toDo.contains(pool.vpool())).toList();
             if (pools.isEmpty()) {
                 return;
             }
             Reading<VolumeReport> reading = Reading.readable(
-                    () -> volumes.restart(target, pools, idsStoppedBefore(scope.oldProblems(context), pools)));
+                    () -> volumes.restart(target, pools, idsStoppedBefore(scope.oldProblems(run), pools)));
             if (reading instanceof Reading.Read<VolumeReport> read) {
                 toDo.removeAll(read.value().listed());
                 notes.addAll(resultNotes(read.value()));
@@ -94,26 +91,24 @@ final class RestartVolumes implements Step {
         return notes;
     }
 
-    private void mustBeChosen(StepContext context) {
-        boolean chosen = decisions
-                .findLatest(
-                        context.runId(),
-                        decision ->
-                                decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES)
+    private void mustBeChosen(Run run) {
+        boolean chosen = run.decisions()
+                .findLatest(decision ->
+                        decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES)
                 .filter(decision -> decision.is(CHOICE))
                 .isPresent();
         if (!chosen) {
             throw new StepRefusedException(
-                    Failure.of(NOT_CONFIRMED, context.step(), "The last answer was not '%s'.".formatted(CHOICE))
+                    Failure.of(NOT_CONFIRMED, run.step(), "The last answer was not '%s'.".formatted(CHOICE))
                             .withSkipMeaning("The volumes stay as they are."));
         }
     }
 
-    private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, StepContext context) {
-        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+    private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, Run run) {
+        NodeExaminer examiner = new NodeExaminer(run.runner(), run.clock());
         Map<Target, NodeFacts> nodes = new TreeMap<>();
-        context.fanOut()
-                .runOnEach(OpenVStorage.targets(cluster), examiner::facts)
+        run.nodes(OpenVStorage.targets(cluster))
+                .ask(examiner::facts)
                 .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
         return Flush.accessesByNode(nodes, cluster.vpools());
     }

@@ -7,14 +7,13 @@ import io.quiesce.record.transcript.BugReportText;
 import io.quiesce.record.transcript.BugReports;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.BugReport;
 import io.quiesce.stacks.openvstorage.health.BugReportProbe.NodeDossier;
 import io.quiesce.stacks.openvstorage.health.OpenVStorageNames;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
-import io.quiesce.steps.support.RecordPerRun;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -36,36 +35,32 @@ import org.springframework.stereotype.Component;
 @Component
 final class WriteBugReport implements Step {
 
-    private final RecordPerRun<HealthRecord> healthRecords;
     private final BugReportAuthor author;
     private final NamesForMask names;
     private final BugReports reports;
 
-    WriteBugReport(
-            RecordPerRun<HealthRecord> healthRecords, BugReportAuthor author, NamesForMask names, BugReports reports) {
-        this.healthRecords = healthRecords;
+    WriteBugReport(BugReportAuthor author, NamesForMask names, BugReports reports) {
         this.author = author;
         this.names = names;
         this.reports = reports;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String runId = context.runId();
-        String clusterName = context.lock().cluster();
-        Optional<Cluster> found = context.findCluster();
+    public Outcome run(Run run) {
+        String clusterName = run.clusterName();
+        Optional<Cluster> found = run.findCluster();
         if (found.isEmpty()) {
-            context.note("No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
+            run.note("No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
             return Outcome.done();
         }
         Cluster cluster = found.get();
-        HealthRecord record = healthRecords.find(runId);
-        Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), context);
-        BugReport report = author.report(runId, cluster, record, answers);
+        HealthRecord record = run.memory().get(HealthRecord.MEMO);
+        Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), run);
+        BugReport report = author.report(run, cluster, record, answers);
         Map<Target, NodeFacts> facts = facts(answers);
-        Mask mask = OpenVStorageNames.reportMask(
-                cluster, facts, names.collect(cluster, facts, report.decisions(), context));
-        reports.save(runId, context.since(), text(report), text(report.masked(mask)), number -> note(number, report));
+        Mask mask =
+                OpenVStorageNames.reportMask(cluster, facts, names.collect(cluster, facts, report.decisions(), run));
+        reports.save(run.id(), run.since(), text(report), text(report.masked(mask)), number -> note(number, report));
         return Outcome.done();
     }
 

@@ -5,10 +5,9 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.DecisionScope;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
@@ -42,13 +41,11 @@ final class AutostartGuard implements DecisionRule {
 
     private final ShutdownRecords records;
     private final NewPlans plans;
-    private final Decisions decisions;
     private final PresenceProbe presence;
 
-    AutostartGuard(ShutdownRecords records, NewPlans plans, Decisions decisions, PresenceProbe presence) {
+    AutostartGuard(ShutdownRecords records, NewPlans plans, PresenceProbe presence) {
         this.records = records;
         this.plans = plans;
-        this.decisions = decisions;
         this.presence = presence;
     }
 
@@ -62,9 +59,9 @@ final class AutostartGuard implements DecisionRule {
     }
 
     /** Returns those of these nodes that must stay off, each with the copies that run. */
-    Map<Target, List<Copy>> findHeld(StepContext context, Collection<Target> nodes) {
-        String cluster = context.cluster().name();
-        Set<String> forced = decisions.objects(context.runId(), decision -> decision.isConfirmed(POWER_ON));
+    Map<Target, List<Copy>> findHeld(Run run, Collection<Target> nodes) {
+        String cluster = run.cluster().name();
+        Set<String> forced = run.decisions().objects(decision -> decision.isConfirmed(POWER_ON));
         List<MachineToStop> guests = findGuests(
                 cluster,
                 nodes.stream()
@@ -76,17 +73,17 @@ final class AutostartGuard implements DecisionRule {
         }
         // each node that is known to be off would cost a timeout
         Set<String> off = records.findStoppingRuns(cluster).keySet();
-        List<String> others = OpenVStorage.storageNodes(context.cluster()).stream()
+        List<String> others = OpenVStorage.storageNodes(run.cluster()).stream()
                 .filter(node -> !off.contains(node))
                 .toList();
         Map<Target, List<Copy>> held = new GuestCopies(
-                        listGuests(context, others), guests, context.cluster().vpools())
+                        listGuests(run, others), guests, run.cluster().vpools())
                 .findAtBoot(guests).stream()
                         .filter(Copy::isSameGuest)
                         .collect(Collectors.groupingBy(
                                 copy -> new Target(cluster, copy.guest().node()), TreeMap::new, Collectors.toList()));
         if (!held.isEmpty()) {
-            presence.ask(List.copyOf(held.keySet()), context.runner()).forEach((node, now) -> {
+            presence.ask(List.copyOf(held.keySet()), run.runner()).forEach((node, now) -> {
                 if (now.presence() == NodePresence.UP) {
                     held.remove(node);
                 }
@@ -95,14 +92,9 @@ final class AutostartGuard implements DecisionRule {
         return held;
     }
 
-    static Map<Target, Reading<MachineListing>> listGuests(StepContext context, List<String> nodes) {
-        VirtualMachines libvirt = new VirtualMachines(context.runner());
-        return nodes.isEmpty()
-                ? Map.of()
-                : context.fanOut()
-                        .runOnEach(
-                                Target.listOf(context.cluster().name(), nodes),
-                                node -> Reading.readable(() -> libvirt.list(node)));
+    static Map<Target, Reading<MachineListing>> listGuests(Run run, List<String> nodes) {
+        VirtualMachines libvirt = new VirtualMachines(run.runner());
+        return run.nodesNamed(nodes).ifAny().read(libvirt::list);
     }
 
     static Failure failure(String step, Map<Target, List<Copy>> held) {

@@ -5,13 +5,12 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.OutstandingItems;
 import io.quiesce.run.finalcheck.FinalChecks;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.RestartComparison;
 import io.quiesce.stacks.openvstorage.plan.RestartComparison.Difference;
@@ -58,7 +57,6 @@ final class CompareWithBefore implements Step {
     private final OutstandingItems outstandingItems;
     private final FlushAfterRestart flushAfterRestart;
     private final LostLogs lostLogs;
-    private final Decisions decisions;
     private final FinalChecks finalChecks;
     private final RestartScope scope;
 
@@ -67,54 +65,50 @@ final class CompareWithBefore implements Step {
             OutstandingItems outstandingItems,
             FlushAfterRestart flushAfterRestart,
             LostLogs lostLogs,
-            Decisions decisions,
             FinalChecks finalChecks,
             RestartScope scope) {
         this.records = records;
         this.outstandingItems = outstandingItems;
         this.flushAfterRestart = flushAfterRestart;
         this.lostLogs = lostLogs;
-        this.decisions = decisions;
         this.finalChecks = finalChecks;
         this.scope = scope;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        RestartPlan plan = scope.plan(context);
-        Optional<Map<String, String>> unflushed = flushAfterRestart.verify(context, plan);
+    public Outcome run(Run run) {
+        RestartPlan plan = scope.plan(run);
+        Optional<Map<String, String>> unflushed = flushAfterRestart.verify(run, plan);
         if (unflushed.isEmpty()) {
-            return Outcome.again(Pauses.after(context.waited(), Duration.ofSeconds(1), Duration.ofSeconds(10)));
+            return Outcome.again(Pauses.after(run.waited(), Duration.ofSeconds(1), Duration.ofSeconds(10)));
         }
         List<Difference> differences = new ArrayList<>();
         unflushed
                 .get()
                 .forEach((where, why) -> differences.add(new Difference(
                         where, "unflushed data", "only on the node", "not confirmed in the backend: " + why, false)));
-        differences.addAll(lostLogs.find(context, plan));
+        differences.addAll(lostLogs.find(run, plan));
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.findByRun(plan.shutdown());
         boolean hasRecord = !record.services().isEmpty();
         // without a record, skip this if a person has accepted open issues: they would be asked about them twice
         if (hasRecord
-                || decisions
-                        .findLatest(context.runId(), decision -> decision.is("accept"))
-                        .isEmpty()) {
-            CurrentNodeStates now = CurrentNodeStates.probe(targets(context.cluster(), plan, record), context);
+                || run.decisions().findLatest(decision -> decision.is("accept")).isEmpty()) {
+            CurrentNodeStates now = CurrentNodeStates.probe(targets(run.cluster(), plan, record), run);
             GuestCopies copies = new GuestCopies(
                     now.machines(),
                     records.lastSeenGuests(plan.cluster()),
-                    context.cluster().vpools());
+                    run.cluster().vpools());
             // without a record, report only what is missing, because every node that answers would count as new
             RestartComparison.findDifferences(before(plan, record), now.facts(), now.machines(), copies).stream()
                     .filter(difference -> hasRecord || !difference.isMore())
                     .forEach(differences::add);
         }
         if (!hasRecord && differences.isEmpty()) {
-            return report(context, List.of(), DifferencesView.WITHOUT_RECORD);
+            return report(run, List.of(), DifferencesView.WITHOUT_RECORD);
         }
         Optional<Instant> shutdown =
                 record.stopped().stream().map(ShutdownRecord.Stopped::at).min(Comparator.naturalOrder());
-        return report(context, differences, DifferencesView.of(differences, shutdown));
+        return report(run, differences, DifferencesView.of(differences, shutdown));
     }
 
     private static StateBeforeShutdown before(RestartPlan plan, ShutdownRecord record) {
@@ -138,20 +132,20 @@ final class CompareWithBefore implements Step {
                 .toList();
     }
 
-    private Outcome report(StepContext context, List<Difference> differences, DifferencesView view) {
+    private Outcome report(Run run, List<Difference> differences, DifferencesView view) {
         List<String> missing = differences.stream()
                 .filter(difference -> !difference.isMore())
                 .map(difference -> difference.where() + ", " + difference.subject())
                 .toList();
-        outstandingItems.save(context.runId(), OutstandingKind.DIFFERENT, missing);
+        outstandingItems.save(run.id(), OutstandingKind.DIFFERENT, missing);
         finalChecks.save(finalChecks
-                .find(context.runId())
+                .find(run.id())
                 .withReviewed(differences.stream()
                         .filter(difference -> !difference.isMore())
                         .map(CompareWithBefore::asReviewed)
                         .toList()));
-        context.note(view.headline());
-        differences.forEach(difference -> context.note(difference.sentence()));
+        run.note(view.headline());
+        differences.forEach(difference -> run.note(difference.sentence()));
         return Outcome.done(
                 Map.of("differs", !view.rows().isEmpty(), "comparison", view.headline()), Map.of("differences", view));
     }

@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
@@ -25,17 +25,16 @@ record CurrentNodeStates(Map<Target, Reading<NodeFacts>> facts, Map<Target, Read
 
     private record FactsAndGuests(Reading<NodeFacts> facts, Optional<Reading<MachineListing>> machines) {}
 
-    static CurrentNodeStates probe(Collection<Target> targets, StepContext context) {
+    static CurrentNodeStates probe(Collection<Target> targets, Run run) {
         Map<Target, Reading<NodeFacts>> facts = new TreeMap<>();
         Map<Target, Reading<MachineListing>> machines = new TreeMap<>();
-        if (!targets.isEmpty()) {
-            context.fanOut()
-                    .runOnEach(targets, target -> visit(target, context.runner(), context.clock()))
-                    .forEach((target, visit) -> {
-                        facts.put(target, visit.facts());
-                        visit.machines().ifPresent(reading -> machines.put(target, reading));
-                    });
-        }
+        run.nodes(targets)
+                .ifAny()
+                .ask(target -> visit(target, run.runner(), run.clock()))
+                .forEach((target, visit) -> {
+                    facts.put(target, visit.facts());
+                    visit.machines().ifPresent(reading -> machines.put(target, reading));
+                });
         return new CurrentNodeStates(facts, machines);
     }
 

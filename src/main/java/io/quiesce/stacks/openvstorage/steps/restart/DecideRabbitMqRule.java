@@ -1,9 +1,9 @@
 package io.quiesce.stacks.openvstorage.steps.restart;
 
 import io.quiesce.core.refusal.RequestRefused;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
-import io.quiesce.steps.support.RecordPerRun;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,11 +13,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class DecideRabbitMqRule implements DecisionRule {
 
-    private final RecordPerRun<RabbitRecord> rabbitRecords;
+    private final Memos memos;
     private final Clock clock;
 
-    DecideRabbitMqRule(RecordPerRun<RabbitRecord> rabbitRecords, Clock clock) {
-        this.rabbitRecords = rabbitRecords;
+    DecideRabbitMqRule(Memos memos, Clock clock) {
+        this.memos = memos;
         this.clock = clock;
     }
 
@@ -29,7 +29,7 @@ final class DecideRabbitMqRule implements DecisionRule {
     @Override
     public void answered(String runId, String choice, String person) {
         if (choice.equals("retry")) {
-            rabbitRecords.update(runId, record -> record.resetAt(Instant.now(clock)));
+            memos.forRun(runId).change(RabbitRecord.MEMO, record -> record.resetAt(Instant.now(clock)));
         }
         whyNot(runId, choice).ifPresent(why -> {
             throw RequestRefused.wrong(why);
@@ -38,7 +38,8 @@ final class DecideRabbitMqRule implements DecisionRule {
 
     @Override
     public Optional<String> whyNot(String runId, String choice) {
-        return choice.equals("force_boot") && rabbitRecords.find(runId).force().isEmpty()
+        return choice.equals("force_boot")
+                        && memos.forRun(runId).get(RabbitRecord.MEMO).force().isEmpty()
                 ? Optional.of("Cannot force a boot: either a broker is running, which the others must join, or no"
                         + " broker is confirmed to be down.")
                 : Optional.empty();

@@ -7,7 +7,7 @@ import io.quiesce.run.lock.Battery;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.PastShutdown;
 import io.quiesce.stacks.openvstorage.plan.RestartCode;
@@ -99,7 +99,7 @@ final class EarlierRuns {
     }
 
     /** Warns of the copies of the guests that the run is to start, or that libvirt starts when their node boots. */
-    List<Finding> findSecondCopies(StepContext context, RestartPlan plan, List<String> answering) {
+    List<Finding> findSecondCopies(Run run, RestartPlan plan, List<String> answering) {
         List<MachineToStop> recorded = records.lastSeenGuests(plan.cluster());
         List<String> booting = Stream.concat(plan.masters().stream(), plan.extras().stream())
                 .filter(node -> !answering.contains(node))
@@ -111,9 +111,9 @@ final class EarlierRuns {
                 .filter(guest -> booting.contains(guest.node()) && !shutDown.contains(guest.node()))
                 .forEach(atBoot::add);
         GuestCopies copies = new GuestCopies(
-                AutostartGuard.listGuests(context, answering),
+                AutostartGuard.listGuests(run, answering),
                 Stream.concat(recorded.stream(), atBoot.stream()).toList(),
-                context.cluster().vpools());
+                run.cluster().vpools());
         List<Finding> findings = new ArrayList<>(CopyCode.find(plan.cluster(), copies, plan.machines()));
         for (Copy copy : copies.findAtBoot(atBoot)) {
             MachineToStart guest = copy.guest();

@@ -5,12 +5,11 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.BrokerStart;
 import io.quiesce.stacks.openvstorage.node.ForcedBoot;
 import io.quiesce.stacks.openvstorage.node.ForcedBoot.BootOutcome;
@@ -20,7 +19,6 @@ import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.drain.ConfirmedForce;
 import io.quiesce.steps.support.Failures;
-import io.quiesce.steps.support.RecordPerRun;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,42 +37,32 @@ import org.springframework.stereotype.Component;
 @Component
 final class ForceBootRabbitMq implements Step {
 
-    private final Decisions decisions;
-    private final Brokers brokers;
-    private final RecordPerRun<RabbitRecord> rabbitRecords;
-
-    ForceBootRabbitMq(Decisions decisions, Brokers brokers, RecordPerRun<RabbitRecord> rabbitRecords) {
-        this.decisions = decisions;
-        this.brokers = brokers;
-        this.rabbitRecords = rabbitRecords;
-    }
-
     @Override
-    public Outcome run(StepContext context) {
-        Set<String> confirmed = ConfirmedForce.objects(decisions, context, "force_boot");
-        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
+    public Outcome run(Run run) {
+        Set<String> confirmed = ConfirmedForce.objects(run, "force_boot");
+        RestartPlan plan = run.approvedPlan(RestartPreflightResult.class).plan();
 
-        Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.probe(plan, context));
+        Optional<Target> target = BrokerStart.forcedBootCandidate(Brokers.probe(plan, run));
         if (target.isEmpty() || !confirmed.contains(target.get().node())) {
             String text = "RabbitMQ was not force-booted, since its state has changed after the confirmation";
-            context.note(confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
+            run.note(confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
             return Outcome.done();
         }
-        Reading<BootOutcome> reading = new ForcedBoot(context.runner()).force(target.get());
+        Reading<BootOutcome> reading = new ForcedBoot(run.runner()).force(target.get());
         return reading instanceof Reading.NotRead<BootOutcome> failed
                 ? Outcome.transientFailure(failure(target.get(), failed.why()))
-                : recordOutcome(context, target.get(), reading.orElseThrow());
+                : recordOutcome(run, target.get(), reading.orElseThrow());
     }
 
-    private Outcome recordOutcome(StepContext context, Target target, BootOutcome outcome) {
+    private Outcome recordOutcome(Run run, Target target, BootOutcome outcome) {
         if (outcome instanceof BootOutcome.BootRefused refused) {
             return Outcome.failed(failure(target, refused.why()));
         }
         String text = outcome instanceof BootOutcome.BootForced forced
                 ? "RabbitMQ was force-booted; " + startSentence(forced.start())
                 : "RabbitMQ was not force-booted, since it is running";
-        context.note(target.node() + ": " + text);
-        rabbitRecords.update(context.runId(), record -> record.resetAt(context.now()));
+        run.note(target.node() + ": " + text);
+        run.memory().change(RabbitRecord.MEMO, record -> record.resetAt(run.now()));
         return Outcome.done();
     }
 

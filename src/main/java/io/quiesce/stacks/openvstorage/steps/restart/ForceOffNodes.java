@@ -4,11 +4,10 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
 import io.quiesce.steps.drain.ConfirmedForce;
@@ -44,33 +43,29 @@ final class ForceOffNodes implements Step {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final String SKIPPING = "These nodes stay as they are; the run continues with the rest.";
 
-    private final Decisions decisions;
     private final PowerCut powerCut;
     private final RestartTimeouts timeouts;
-    private final Waits waits;
 
-    ForceOffNodes(Decisions decisions, PowerCut powerCut, RestartTimeouts timeouts, Waits waits) {
-        this.decisions = decisions;
+    ForceOffNodes(PowerCut powerCut, RestartTimeouts timeouts) {
         this.powerCut = powerCut;
         this.timeouts = timeouts;
-        this.waits = waits;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Set<String> confirmed = ConfirmedForce.objects(decisions, context, "force-off");
+    public Outcome run(Run run) {
+        Set<String> confirmed = ConfirmedForce.objects(run, "force-off");
 
-        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
-        List<Target> chosen = RestartSelection.select(plan, context).stream()
+        RestartPlan plan = run.approvedPlan(RestartPreflightResult.class).plan();
+        List<Target> chosen = RestartSelection.select(plan, run).stream()
                 .filter(target -> confirmed.contains(target.node()))
                 .toList();
-        PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, context);
-        Duration waited = context.waited();
+        PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, run);
+        Duration waited = run.waited();
         if (!powered.notYet().isEmpty() && waited.compareTo(timeouts.offWithin()) < 0) {
-            waits.showNodes(context, "nodes", powered.notYet());
+            Waits.showNodes(run, "nodes", powered.notYet());
             return Outcome.again(PAUSE);
         }
-        waits.end(context, "nodes");
+        Waits.end(run, "nodes");
         Map<Target, String> reasons = new TreeMap<>(powered.byHand());
         reasons.putAll(powered.notYet());
         return reasons.isEmpty()

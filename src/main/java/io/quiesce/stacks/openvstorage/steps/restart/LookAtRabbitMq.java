@@ -2,11 +2,10 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.ListedObject;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.node.Broker;
 import io.quiesce.stacks.openvstorage.node.BrokerStart;
@@ -16,7 +15,6 @@ import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.health.LookAtServices;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
-import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,47 +46,33 @@ import org.springframework.stereotype.Component;
 @Component
 final class LookAtRabbitMq implements Step {
 
-    private final Brokers brokers;
-    private final RecordPerRun<RabbitRecord> rabbitRecords;
     private final RabbitSettings settings;
-    private final Transcript transcript;
-    private final Waits waits;
 
-    LookAtRabbitMq(
-            Brokers brokers,
-            RecordPerRun<RabbitRecord> rabbitRecords,
-            RabbitSettings settings,
-            Transcript transcript,
-            Waits waits) {
-        this.brokers = brokers;
-        this.rabbitRecords = rabbitRecords;
+    LookAtRabbitMq(RabbitSettings settings) {
         this.settings = settings;
-        this.transcript = transcript;
-        this.waits = waits;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String runId = context.runId();
-        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
-        rabbitRecords.update(runId, record -> record.begunAt(context.now()));
-        List<Broker> states = brokers.probe(plan, context);
-        Instant now = context.now();
-        RabbitRecord record = rabbitRecords.find(runId);
+    public Outcome run(Run run) {
+        RestartPlan plan = run.approvedPlan(RestartPreflightResult.class).plan();
+        run.memory().change(RabbitRecord.MEMO, record -> record.begunAt(run.now()));
+        List<Broker> states = Brokers.probe(plan, run);
+        Instant now = run.now();
+        RabbitRecord record = run.memory().get(RabbitRecord.MEMO);
         Duration quiet = record.quietTime(now);
         BrokerAction next = BrokerStart.next(states, record.tried(), quiet, settings.timeouts());
         // read the configuration only before starting a broker or asking a person: it is slow while masters boot
         if ((next instanceof BrokerAction.Begin || next instanceof BrokerAction.AskAboutBrokers)
-                && brokers.areElsewhere(states, context)) {
-            context.note("RabbitMQ runs on other hosts, so none is started on the masters");
+                && Brokers.areElsewhere(states, run)) {
+            run.note("RabbitMQ runs on other hosts, so none is started on the masters");
             next = new BrokerAction.AllRun();
         }
         List<Repair> due = next instanceof BrokerAction.Begin begin ? begin.repairs() : List.of();
         String forced =
                 BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
-        rabbitRecords.update(runId, before -> before.afterCheck(due, forced));
-        waits.show(
-                context,
+        run.memory().change(RabbitRecord.MEMO, before -> before.afterCheck(due, forced));
+        Waits.show(
+                run,
                 "brokers",
                 next instanceof BrokerAction.AllRun
                         ? List.of()
@@ -98,12 +82,13 @@ final class LookAtRabbitMq implements Step {
                                         .formatted(broker.node().node(), broker.description()))
                                 .toList());
         RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
-        transcript.recordList(
-                context.workId(),
-                "rabbit",
-                view.what().stream()
-                        .map(row -> ListedObject.of(row.node(), row))
-                        .toList());
+        run.transcript()
+                .recordList(
+                        run.workId(),
+                        "rabbit",
+                        view.what().stream()
+                                .map(row -> ListedObject.of(row.node(), row))
+                                .toList());
         return Outcome.done(
                 Map.of(
                         "rabbitRuns", next instanceof BrokerAction.AllRun,

@@ -5,12 +5,12 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.TimeFormat;
-import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.NodeBasics;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
@@ -56,31 +56,28 @@ import org.springframework.stereotype.Component;
                     text = "the pending nodes, for the form of Switch on by hand")
         },
         doneWhen = "nodesUp",
-        needs = "switchOnNodes")
+        needs = "switchOnNodes",
+        skipMeans = Absence.SKIPPED_AT_POWER_ON)
 @Component
 final class LookForNodes implements Step {
 
     private final PowerWait power;
-    private final Transcript transcript;
-    private final Waits waits;
     private final AutostartGuard autostart;
 
-    LookForNodes(PowerWait power, Transcript transcript, Waits waits, AutostartGuard autostart) {
+    LookForNodes(PowerWait power, AutostartGuard autostart) {
         this.power = power;
-        this.transcript = transcript;
-        this.waits = waits;
         this.autostart = autostart;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String group = context.input("group");
-        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
-        List<Target> targets = RestartSelection.select(plan, context);
+    public Outcome run(Run run) {
+        String group = run.input("group");
+        RestartPlan plan = run.approvedPlan(RestartPreflightResult.class).plan();
+        List<Target> targets = RestartSelection.select(plan, run);
         Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
-        power.notUpYet(context, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
+        power.notUpYet(run, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
         Map<Target, Reading<NodeBasics>> readings = probe(
-                targets.stream().filter(target -> !missing.containsKey(target)).toList(), group, context);
+                targets.stream().filter(target -> !missing.containsKey(target)).toList(), group, run);
         readings.forEach((target, reading) -> obstacle(group, target, reading, Set.copyOf(plan.known()))
                 .ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
         Map<Target, String> unreadable = unreadable(readings, group);
@@ -91,23 +88,23 @@ final class LookForNodes implements Step {
                     unreadable,
                     "The run continues without knowing whether these nodes are ready."));
         }
-        Map<Target, List<Copy>> held = autostart.findHeld(context, missing.keySet());
+        Map<Target, List<Copy>> held = autostart.findHeld(run, missing.keySet());
         missing.keySet().removeAll(held.keySet());
         if (missing.isEmpty() && !held.isEmpty()) {
             return Outcome.failed(AutostartGuard.failure(name(), held));
         }
-        waits.show(
-                context,
+        Waits.show(
+                run,
                 "nodes",
                 missing.values().stream()
                         .map(row -> row.node() + ": " + row.state())
                         .toList());
 
-        Duration waited = Duration.between(Instant.parse(context.input("waitingSince")), context.now());
+        Duration waited = Duration.between(Instant.parse(run.input("waitingSince")), run.now());
         String headline = "%d of %d not ready yet".formatted(missing.size(), targets.size());
         NodesView view = new NodesView(
-                headline, Durations.text(waited), TimeFormat.text(context.now()), List.copyOf(missing.values()));
-        transcript.recordList(context.workId(), NodesView.NAME, view.silent());
+                headline, Durations.text(waited), TimeFormat.text(run.now()), List.copyOf(missing.values()));
+        run.transcript().recordList(run.workId(), NodesView.NAME, view.silent());
         return Outcome.done(
                 Map.of(
                         "nodesUp",
@@ -118,11 +115,11 @@ final class LookForNodes implements Step {
     }
 
     /** Probes masters and backend nodes. An extra node needs no probe, because it is ready once it answers. */
-    private static Map<Target, Reading<NodeBasics>> probe(List<Target> up, String group, StepContext context) {
-        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
-        return up.isEmpty() || group.equals("extras")
+    private static Map<Target, Reading<NodeBasics>> probe(List<Target> up, String group, Run run) {
+        NodeExaminer examiner = new NodeExaminer(run.runner(), run.clock());
+        return group.equals("extras")
                 ? Map.of()
-                : context.fanOut().runOnEach(up, target -> Reading.readable(() -> examiner.basics(target, List.of())));
+                : run.nodes(up).ifAny().read(target -> examiner.basics(target, List.of()));
     }
 
     private static Map<Target, String> unreadable(Map<Target, Reading<NodeBasics>> readings, String group) {

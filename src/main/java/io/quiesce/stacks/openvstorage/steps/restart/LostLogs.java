@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
@@ -37,19 +37,19 @@ final class LostLogs {
     }
 
     /** Returns a difference for each lost log, and records the loss as an open change. */
-    List<Difference> find(StepContext context, RestartPlan plan) {
+    List<Difference> find(Run run, RestartPlan plan) {
         Optional<ShutdownPreflightResult> before = Optional.of(plan.shutdown())
-                .filter(run -> !run.isEmpty())
-                .flatMap(run -> plans.findLatest(run, ShutdownPreflightResult.class))
+                .filter(earlier -> !earlier.isEmpty())
+                .flatMap(earlier -> plans.findLatest(earlier, ShutdownPreflightResult.class))
                 .filter(preflightResult -> !preflightResult.withLog().isEmpty());
         if (before.isEmpty()) {
             return List.of();
         }
         ShutdownPlan stop = before.get().plan();
-        VolumeSample now = volumes(context);
+        VolumeSample now = volumes(run);
         List<String> lost = Dtl.lost(now, before.get().withLog());
-        changes.recordLostLogs(context, stop.server(), lost);
-        changes.noteVolumes(context, now);
+        changes.recordLostLogs(run, stop.server(), lost);
+        changes.noteVolumes(run, now);
         return lost.stream()
                 .map(key -> new Difference(
                         plan.cluster(),
@@ -60,20 +60,15 @@ final class LostLogs {
                 .toList();
     }
 
-    private static VolumeSample volumes(StepContext context) {
-        Cluster cluster = context.cluster();
-        NodeProbe probe = new NodeProbe(context.runner(), context.clock());
-        Map<Target, Reading<NodeFacts>> facts = context.fanOut()
-                .runOnEach(OpenVStorage.targets(cluster), node -> Reading.readable(() -> probe.read(node)));
+    private static VolumeSample volumes(Run run) {
+        Cluster cluster = run.cluster();
+        NodeProbe probe = new NodeProbe(run.runner(), run.clock());
+        Map<Target, Reading<NodeFacts>> facts =
+                run.nodes(OpenVStorage.targets(cluster)).read(probe::read);
         Map<Target, List<VPoolAccess>> pools = Flush.accessesByNode(NodeReadings.answers(facts), cluster.vpools());
-        Volumes volumes = new Volumes(context.runner());
-        return Flush.sample(
-                pools.isEmpty()
-                        ? Map.of()
-                        : context.fanOut()
-                                .runOnEach(
-                                        pools.keySet(),
-                                        node -> Reading.readable(
-                                                () -> volumes.list(node, pools.getOrDefault(node, List.of())))));
+        Volumes volumes = new Volumes(run.runner());
+        return Flush.sample(run.nodes(pools.keySet())
+                .ifAny()
+                .read(node -> volumes.list(node, pools.getOrDefault(node, List.of()))));
     }
 }

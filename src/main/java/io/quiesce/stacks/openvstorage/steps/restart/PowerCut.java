@@ -6,7 +6,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.remote.power.Power;
 import io.quiesce.remote.power.PowerState;
 import io.quiesce.remote.power.SwitchResult;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
@@ -33,45 +33,39 @@ final class PowerCut {
     /** The nodes that may still have power, each with the reason. Waiting helps only those in {@code notYet}. */
     record StillPowered(Map<Target, String> byHand, Map<Target, String> notYet) {}
 
-    StillPowered cutSilentNodes(List<Target> targets, StepContext context) {
+    StillPowered cutSilentNodes(List<Target> targets, Run run) {
         StillPowered powered = new StillPowered(new TreeMap<>(), new TreeMap<>());
-        Map<Target, Sighting> silent = presenceProbe.silentNodes(targets, context.runner());
+        Map<Target, Sighting> silent = presenceProbe.silentNodes(targets, run.runner());
         if (silent.isEmpty()) {
             return powered;
         }
-        Power power = new Power(context.runner());
-        List<Target> toCut = candidates(silent, power, powered, context);
-        powered.byHand().putAll(bmcs.powerOffRefusals(toCut, context.runner()));
+        Power power = new Power(run.runner());
+        List<Target> toCut = candidates(silent, power, powered, run);
+        powered.byHand().putAll(bmcs.powerOffRefusals(toCut, run.runner()));
         toCut.removeAll(powered.byHand().keySet());
         // checking the BMCs takes time, so spare any node that has come up meanwhile
-        toCut.retainAll(presenceProbe.silentNodes(toCut, context.runner()).keySet());
-        if (!toCut.isEmpty()) {
-            context.fanOut()
-                    .runOnEach(toCut, target -> cutOff(target, power))
-                    .forEach((target, why) ->
-                            why.ifPresent(text -> powered.notYet().put(target, text)));
-        }
+        toCut.retainAll(presenceProbe.silentNodes(toCut, run.runner()).keySet());
+        run.nodes(toCut)
+                .ifAny()
+                .ask(target -> cutOff(target, power))
+                .forEach((target, why) -> why.ifPresent(text -> powered.notYet().put(target, text)));
         return powered;
     }
 
     /** Returns the nodes that {@link PowerCutVerdict} allows to cut. Adds those with an obstacle to {@code powered}. */
-    private static List<Target> candidates(
-            Map<Target, Sighting> silent, Power power, StillPowered powered, StepContext context) {
-        Cluster cluster = context.cluster();
+    private static List<Target> candidates(Map<Target, Sighting> silent, Power power, StillPowered powered, Run run) {
+        Cluster cluster = run.cluster();
         List<Target> candidates = new ArrayList<>();
-        context.fanOut()
-                .runOnEach(silent.keySet(), target -> state(cluster, target, power))
-                .forEach((target, state) -> {
-                    PowerCutVerdict powerCutVerdict =
-                            PowerCutVerdict.of(Objects.requireNonNull(silent.get(target)), state);
-                    if (powerCutVerdict instanceof PowerCutVerdict.OnlyByHand byHand) {
-                        powered.byHand().put(target, byHand.why());
-                    } else if (powerCutVerdict instanceof PowerCutVerdict.NotNow notNow) {
-                        powered.notYet().put(target, notNow.why());
-                    } else if (powerCutVerdict instanceof PowerCutVerdict.MayBeCut) {
-                        candidates.add(target);
-                    }
-                });
+        run.nodes(silent.keySet()).ask(target -> state(cluster, target, power)).forEach((target, state) -> {
+            PowerCutVerdict powerCutVerdict = PowerCutVerdict.of(Objects.requireNonNull(silent.get(target)), state);
+            if (powerCutVerdict instanceof PowerCutVerdict.OnlyByHand byHand) {
+                powered.byHand().put(target, byHand.why());
+            } else if (powerCutVerdict instanceof PowerCutVerdict.NotNow notNow) {
+                powered.notYet().put(target, notNow.why());
+            } else if (powerCutVerdict instanceof PowerCutVerdict.MayBeCut) {
+                candidates.add(target);
+            }
+        });
         return candidates;
     }
 

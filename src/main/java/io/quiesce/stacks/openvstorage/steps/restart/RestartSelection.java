@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.restart;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.shutdown.PowerOffSelection;
@@ -34,8 +34,8 @@ final class RestartSelection {
 
     private RestartSelection() {}
 
-    static List<Target> select(RestartPlan plan, StepContext context) {
-        return select(plan, context.input("group"), context.inputs().getOrDefault("position", ""));
+    static List<Target> select(RestartPlan plan, Run run) {
+        return select(plan, run.input("group"), run.inputs().getOrDefault("position", ""));
     }
 
     /**

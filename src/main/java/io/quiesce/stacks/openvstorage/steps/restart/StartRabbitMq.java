@@ -4,15 +4,14 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.Repair;
 import io.quiesce.stacks.openvstorage.node.ServiceStarter;
 import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.health.RepairServices;
 import io.quiesce.stacks.openvstorage.steps.state.RabbitRecord;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
-import io.quiesce.steps.support.RecordPerRun;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,31 +29,23 @@ import org.springframework.stereotype.Component;
 @Component
 final class StartRabbitMq implements Step {
 
-    private final RecordPerRun<RabbitRecord> rabbitRecords;
-
-    StartRabbitMq(RecordPerRun<RabbitRecord> rabbitRecords) {
-        this.rabbitRecords = rabbitRecords;
-    }
-
     @Override
-    public Outcome run(StepContext context) {
-        String runId = context.runId();
-        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
+    public Outcome run(Run run) {
+        RestartPlan plan = run.approvedPlan(RestartPreflightResult.class).plan();
         Map<Target, Repair> due = new LinkedHashMap<>();
-        rabbitRecords.find(runId).due().stream()
+        run.memory().get(RabbitRecord.MEMO).due().stream()
                 .filter(repair -> repair.target().cluster().equals(plan.cluster())
                         && plan.masters().contains(repair.target().node()))
                 .forEach(repair -> due.put(repair.target(), repair));
         if (due.isEmpty()) {
             return Outcome.done();
         }
-        ServiceStarter starter = new ServiceStarter(context.runner());
-        context.fanOut()
-                .runOnEach(
-                        due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), starter))
+        ServiceStarter starter = new ServiceStarter(run.runner());
+        run.nodes(due.keySet())
+                .ask(target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), starter))
                 .values()
-                .forEach(context::note);
-        rabbitRecords.update(runId, record -> record.withTried(List.copyOf(due.values()), context.now()));
+                .forEach(run::note);
+        run.memory().change(RabbitRecord.MEMO, record -> record.withTried(List.copyOf(due.values()), run.now()));
         return Outcome.done();
     }
 }

@@ -6,9 +6,10 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Participants;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.PastShutdown;
 import io.quiesce.stacks.openvstorage.plan.PresenceBeforeRestart;
@@ -26,9 +27,7 @@ import io.quiesce.steps.machines.BmcVerifier;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
-import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.PresenceProbe;
-import io.quiesce.steps.support.RunParticipants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +58,6 @@ final class SurveyBeforeRestart implements PreflightStep {
     private final HostCheck hosts;
     private final OutstandingOfShutdown outstanding;
     private final ChangesInEffect changes;
-    private final Participants participants;
     private final EarlierRuns earlier;
 
     SurveyBeforeRestart(
@@ -70,7 +68,6 @@ final class SurveyBeforeRestart implements PreflightStep {
             HostCheck hosts,
             OutstandingOfShutdown outstanding,
             ChangesInEffect changes,
-            Participants participants,
             EarlierRuns earlier) {
         this.lastShutdown = lastShutdown;
         this.presenceProbe = presenceProbe;
@@ -79,7 +76,6 @@ final class SurveyBeforeRestart implements PreflightStep {
         this.hosts = hosts;
         this.outstanding = outstanding;
         this.changes = changes;
-        this.participants = participants;
         this.earlier = earlier;
     }
 
@@ -94,20 +90,20 @@ final class SurveyBeforeRestart implements PreflightStep {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        ClusterLock lock = context.lock();
-        Cluster cluster = context.cluster();
+    public Outcome run(Run run) {
+        ClusterLock lock = run.lock();
+        Cluster cluster = run.cluster();
         Map<String, PresenceBeforeRestart> states = new TreeMap<>();
         List<String> answering = new ArrayList<>();
-        presenceProbe.ask(OpenVStorage.targets(cluster), context.runner()).forEach((target, seen) -> {
+        presenceProbe.ask(OpenVStorage.targets(cluster), run.runner()).forEach((target, seen) -> {
             states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state()));
             if (seen.answers()) {
                 answering.add(target.node());
             }
         });
         Optional<PastShutdown> before = lastShutdown.find(cluster.name());
-        RunParticipants run = participants.forRun(context.runId());
-        Set<String> staysOff = run.leftAloneByRestart(downAtShutdown(cluster, before, states));
+        Participants taking = run.participants();
+        Set<String> staysOff = taking.leftAloneByRestart(downAtShutdown(cluster, before, states));
         RestartPlan recorded = RestartPlan.of(
                 cluster,
                 before,
@@ -128,20 +124,17 @@ final class SurveyBeforeRestart implements PreflightStep {
         lastShutdown
                 .findWhole(cluster.name())
                 .ifPresent(whole -> findings.addAll(RestartFindings.findLateNodes(plan, whole, before, states)));
-        run.leftOut().stream()
+        taking.leftOut().stream()
                 .filter(name -> answering.contains(name) || cluster.node(name).isEmpty())
                 .forEach(name -> findings.add(Finding.blocks(name, RestartCode.CANNOT_BE_LEFT_OUT)));
         findings.addAll(CopyCode.findOfOpenStack(ofOpenStack));
         findings.addAll(earlier.describeUnfinishedShutdown(lock));
-        findings.addAll(earlier.findSecondCopies(context, plan, answering));
-        findings.addAll(bmcs.beforeRestart(cluster.name(), context.runner()));
+        findings.addAll(earlier.findSecondCopies(run, plan, answering));
+        findings.addAll(bmcs.beforeRestart(cluster.name(), run.runner()));
         RestartPreflightResult preflightResult =
-                new RestartPreflightResult(plan, hosts.addTo(findings, context, answering, List.of()));
+                new RestartPreflightResult(plan, hosts.addTo(findings, run, answering, List.of()));
         ShownPlan shown = plans.save(
-                context.runId(),
-                preflightResult,
-                this,
-                RestartWording.view(lock, cluster, preflightResult, before, states));
+                run.id(), preflightResult, this, RestartWording.view(lock, cluster, preflightResult, before, states));
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),
                 Map.of("planView", shown.view()));

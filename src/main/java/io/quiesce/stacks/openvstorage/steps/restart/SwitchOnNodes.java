@@ -5,8 +5,8 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.steps.state.RestartPreflightResult;
@@ -53,23 +53,23 @@ final class SwitchOnNodes implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
-        List<Target> nodes = new ArrayList<>(RestartSelection.select(plan, context));
+    public Outcome run(Run run) {
+        RestartPlan plan = run.approvedPlan(RestartPreflightResult.class).plan();
+        List<Target> nodes = new ArrayList<>(RestartSelection.select(plan, run));
         // the next step asks about these, once the others are ready
-        nodes.removeAll(autostart.findHeld(context, nodes).keySet());
-        Map<Target, SwitchOnProgress> answers = request.send(context, nodes);
+        nodes.removeAll(autostart.findHeld(run, nodes).keySet());
+        Map<Target, SwitchOnProgress> answers = request.send(run, nodes);
         StringBuilder notes = new StringBuilder();
         answers.forEach((target, answer) -> {
             if (!answer.remark().isEmpty()) {
                 String text = target.node() + ": " + answer.remark();
-                context.note(text);
+                run.note(text);
                 notes.append(text).append(".\n");
             }
         });
         boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
         Duration limit = underWay ? timeouts.answerWithin() : Duration.ZERO;
-        String now = context.now().toString();
+        String now = run.now().toString();
         String remarks = Excerpt.truncate(notes.toString().strip(), MAX_LENGTH);
         return Outcome.done(Map.of("answerLimit", limit.toString(), "waitingSince", now, "controlsSaid", remarks));
     }

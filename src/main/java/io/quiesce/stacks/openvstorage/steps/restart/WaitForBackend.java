@@ -4,8 +4,8 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.node.NodeProbe;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
@@ -33,37 +33,29 @@ final class WaitForBackend implements Step {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    private final Waits waits;
-
-    WaitForBackend(Waits waits) {
-        this.waits = waits;
-    }
-
     @Override
-    public Outcome run(StepContext context) {
-        RestartPlan plan = context.approvedPlan(RestartPreflightResult.class).plan();
+    public Outcome run(Run run) {
+        RestartPlan plan = run.approvedPlan(RestartPreflightResult.class).plan();
         if (plan.backends().isEmpty()) {
             return Outcome.done();
         }
-        NodeProbe probe = new NodeProbe(context.runner(), context.clock());
-        Map<Target, Reading<NodeFacts>> readings = context.fanOut()
-                .runOnEach(
-                        Target.listOf(plan.cluster(), plan.backends()),
-                        target -> Reading.readable(() -> probe.read(target)));
+        NodeProbe probe = new NodeProbe(run.runner(), run.clock());
+        Map<Target, Reading<NodeFacts>> readings =
+                run.nodes(Target.listOf(plan.cluster(), plan.backends())).read(probe::read);
         List<String> obstacles = readings.entrySet().stream()
                 .flatMap(node -> obstacle(node.getKey().node(), node.getValue(), plan).stream())
                 .sorted()
                 .toList();
         // the health check that follows asks a person about an unreadable node
-        int givenUp = context.round() < Waits.RETRIES_IF_UNREADABLE
+        int givenUp = run.round() < Waits.RETRIES_IF_UNREADABLE
                 ? 0
                 : NodeReadings.unreadable(readings).size();
-        boolean isWaiting = obstacles.size() > givenUp && context.waited().compareTo(LIMIT) < 0;
-        waits.show(context, "backend nodes", isWaiting ? obstacles : List.of());
+        boolean isWaiting = obstacles.size() > givenUp && run.waited().compareTo(LIMIT) < 0;
+        Waits.show(run, "backend nodes", isWaiting ? obstacles : List.of());
         if (isWaiting) {
-            return Outcome.again(PowerWait.pauseUntilUp(context.waited()));
+            return Outcome.again(PowerWait.pauseUntilUp(run.waited()));
         }
-        obstacles.forEach(context::note);
+        obstacles.forEach(run::note);
         return Outcome.done();
     }
 

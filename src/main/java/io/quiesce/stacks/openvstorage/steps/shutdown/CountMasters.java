@@ -4,8 +4,8 @@ import io.quiesce.core.basics.Excerpt;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.plan.QuorumGuard;
@@ -33,21 +33,21 @@ final class CountMasters implements Step {
     private static final int MAX_REASON = 3900;
 
     @Override
-    public Outcome run(StepContext context) {
-        ShutdownPlan plan = context.approvedPlan(ShutdownPreflightResult.class).plan();
+    public Outcome run(Run run) {
+        ShutdownPlan plan = run.approvedPlan(ShutdownPreflightResult.class).plan();
         Target node = new Target(plan.cluster(), plan.server());
-        QuorumVerdict quorum = MasterCount.checkQuorumWithout(node, context);
+        QuorumVerdict quorum = MasterCount.checkQuorumWithout(node, run);
         if (quorum instanceof QuorumVerdict.MustStayOn refused) {
-            String reason = noteKeptOnline(context, node.node(), refused.why());
+            String reason = noteKeptOnline(run, node.node(), refused.why());
             return Outcome.done(Map.of("quorumStays", false, "keptOnline", reason));
         }
-        context.note(QuorumGuard.sentence(quorum, node.node()));
+        run.note(QuorumGuard.sentence(quorum, node.node()));
         return Outcome.done(Map.of("quorumStays", true));
     }
 
     /** Notes why the node was not stopped. Returns the reason, shortened to fit a process variable. */
-    static String noteKeptOnline(StepContext context, String node, String why) {
-        context.note(node + " was not stopped: " + why);
+    static String noteKeptOnline(Run run, String node, String why) {
+        run.note(node + " was not stopped: " + why);
         return Excerpt.truncate(why, MAX_REASON);
     }
 }

@@ -5,7 +5,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Role;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.health.NodeBasics;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.Arakoon;
@@ -53,18 +53,18 @@ final class EnvironmentProbe {
             Optional<Reading<Map<String, MemberState>>> arakoon,
             Optional<Reading<RabbitState>> rabbit) {}
 
-    PreflightReadings probeAll(Cluster cluster, StepContext context) {
-        return probe(cluster, context, true);
+    PreflightReadings probeAll(Cluster cluster, Run run) {
+        return probe(cluster, run, true);
     }
 
     /** Like {@link #probeAll}, but asks neither Arakoon nor RabbitMQ nor a BMC. */
-    PreflightReadings probeClients(Cluster cluster, StepContext context) {
-        return probe(cluster, context, false);
+    PreflightReadings probeClients(Cluster cluster, Run run) {
+        return probe(cluster, run, false);
     }
 
-    private PreflightReadings probe(Cluster cluster, StepContext context, boolean isFull) {
-        Map<Target, ProbedNode> visits = context.fanOut()
-                .runOnEach(OpenVStorage.targets(cluster), target -> probeNode(cluster, target, context, isFull));
+    private PreflightReadings probe(Cluster cluster, Run run, boolean isFull) {
+        Map<Target, ProbedNode> visits =
+                run.nodes(OpenVStorage.targets(cluster)).ask(target -> probeNode(cluster, target, run, isFull));
         return new PreflightReadings(
                 cluster,
                 readings(visits, visit -> Optional.of(visit.node().map(NodeBasics::facts))),
@@ -74,20 +74,18 @@ final class EnvironmentProbe {
                 readings(visits, ProbedNode::rabbit),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::daemons)),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::disks)),
-                isFull ? provedOff(visits, context) : Set.of(),
+                isFull ? provedOff(visits, run) : Set.of(),
                 Set.of());
     }
 
     /** Lists only the volumes, for a wait that polls. A silent node is left out if another one lists its volumes. */
-    Map<Target, Reading<VolumeReport>> listVolumes(Cluster cluster, StepContext context) {
+    Map<Target, Reading<VolumeReport>> listVolumes(Cluster cluster, Run run) {
         Map<Target, Reading<VolumeReport>> reports = new TreeMap<>();
         Map<Target, Reading<VolumeReport>> silent = new TreeMap<>();
-        NodeProbe probe = new NodeProbe(context.runner(), context.clock());
-        Map<Target, Reading<Optional<Reading<VolumeReport>>>> visits = context.fanOut()
-                .runOnEach(
-                        OpenVStorage.targets(cluster),
-                        target -> Reading.readable(() -> probe.read(target))
-                                .map(facts -> volumes(cluster, target, facts, context.runner())));
+        NodeProbe probe = new NodeProbe(run.runner(), run.clock());
+        Map<Target, Reading<Optional<Reading<VolumeReport>>>> visits = run.nodes(OpenVStorage.targets(cluster))
+                .ask(target -> Reading.readable(() -> probe.read(target))
+                        .map(facts -> volumes(cluster, target, facts, run.runner())));
         visits.forEach((target, visit) -> {
             if (visit instanceof Reading.NotRead<?> failed) {
                 (NodeReadings.isUnreadable(failed) ? reports : silent)
@@ -107,7 +105,7 @@ final class EnvironmentProbe {
     }
 
     /** Only its BMC proves that a silent node is off. A closed SSH port may also mean that the host hangs. */
-    private Set<Target> provedOff(Map<Target, ProbedNode> visits, StepContext context) {
+    private Set<Target> provedOff(Map<Target, ProbedNode> visits, Run run) {
         Set<Target> silent = visits.entrySet().stream()
                 .filter(visit -> visit.getValue().node() instanceof Reading.NotRead<NodeBasics> failed
                         && Sighting.mayBeOff(failed.result()))
@@ -116,15 +114,15 @@ final class EnvironmentProbe {
         if (silent.isEmpty()) {
             return Set.of();
         }
-        Map<Target, Sighting> sightings = new TreeMap<>(presenceProbe.ask(silent, context.runner()));
+        Map<Target, Sighting> sightings = new TreeMap<>(presenceProbe.ask(silent, run.runner()));
         sightings.values().removeIf(sighting -> !sighting.isProvedOff());
         return sightings.keySet();
     }
 
-    private static ProbedNode probeNode(Cluster cluster, Target target, StepContext context, boolean isFull) {
-        CommandRunner runner = context.runner();
+    private static ProbedNode probeNode(Cluster cluster, Target target, Run run, boolean isFull) {
+        CommandRunner runner = run.runner();
         Reading<NodeBasics> node =
-                new NodeExaminer(runner, context.clock()).basicsAndConfiguration(target, cluster.vpools());
+                new NodeExaminer(runner, run.clock()).basicsAndConfiguration(target, cluster.vpools());
         if (!(node instanceof Reading.Read<NodeBasics> read)) {
             // still run the probes that need no facts, so that one plan reports all unreadable output at once
             Set<Role> roles = NodeReadings.isUnreadable(node)

@@ -3,12 +3,9 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lock.Battery;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.plan.Clients;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
@@ -28,38 +25,31 @@ final class LateClients {
     private static final int MAX_NAMED = 5;
 
     private final EnvironmentProbe probe;
-    private final Transcript transcript;
-    private final Decisions decisions;
-    private final Battery battery;
 
-    LateClients(EnvironmentProbe probe, Transcript transcript, Decisions decisions, Battery battery) {
+    LateClients(EnvironmentProbe probe) {
         this.probe = probe;
-        this.transcript = transcript;
-        this.decisions = decisions;
-        this.battery = battery;
     }
 
     /** Returns a failure if there are clients that nobody has accepted. */
-    Optional<Failure> find(StepContext context, ShutdownPlan plan) {
-        String runId = context.runId();
-        if (plan.coversOneNode() || !transcript.powerOffRequests(runId).isEmpty()) {
+    Optional<Failure> find(Run run, ShutdownPlan plan) {
+        if (plan.coversOneNode() || !run.transcript().powerOffRequests().isEmpty()) {
             return Optional.empty();
         }
         Set<String> known =
-                Clients.keys(context.approvedPlan(ShutdownPreflightResult.class).findings());
-        decisions.findByRun(runId).stream()
+                Clients.keys(run.approvedPlan(ShutdownPreflightResult.class).findings());
+        run.decisions().all().stream()
                 .filter(decision -> decision.is(Decision.RETRY))
                 .forEach(retry -> known.addAll(retry.unclear()));
         List<Target> leaving = Stream.concat(plan.extras().stream(), plan.masters().stream())
                 .map(node -> new Target(plan.cluster(), node.node()))
                 .toList();
-        List<Finding> found = new Clients(probe.probeClients(context.cluster(), context), known).find(leaving);
+        List<Finding> found = new Clients(probe.probeClients(run.cluster(), run), known).find(leaving);
         if (found.isEmpty()) {
             return Optional.empty();
         }
         String text = "This is new since the plan. " + Finding.sentences(found, MAX_NAMED);
-        if (battery.isBatteryShutdown(runId) && found.stream().noneMatch(Finding::countsOnBattery)) {
-            context.note(text);
+        if (run.power().isBatteryShutdown() && found.stream().noneMatch(Finding::countsOnBattery)) {
+            run.note(text);
             return Optional.empty();
         }
         return Optional.of(Failure.of(OpenVStorageFailureReason.NEW_CLIENTS, Step.nameOf(PowerOffNodes.class), text)

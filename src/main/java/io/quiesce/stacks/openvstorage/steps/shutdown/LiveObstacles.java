@@ -3,9 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
-import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.gate.PlanCheck;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.plan.Clients;
 import io.quiesce.stacks.openvstorage.plan.NodeStopCode;
@@ -18,8 +16,8 @@ import io.quiesce.stacks.openvstorage.steps.flush.AbsentOwners;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.steps.support.StopObstacles;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,22 +36,11 @@ public final class LiveObstacles {
             VPoolCode.OUTSIDE_CLIENTS.id(),
             VPoolCode.LOCAL_CLIENTS.id());
 
-    private final PlanCheck plans;
     private final EnvironmentProbe probe;
-    private final ShutdownRecords records;
-    private final Transcript transcript;
     private final AbsentOwners absentOwners;
 
-    LiveObstacles(
-            PlanCheck plans,
-            EnvironmentProbe probe,
-            ShutdownRecords records,
-            Transcript transcript,
-            AbsentOwners absentOwners) {
-        this.plans = plans;
+    LiveObstacles(EnvironmentProbe probe, AbsentOwners absentOwners) {
         this.probe = probe;
-        this.records = records;
-        this.transcript = transcript;
         this.absentOwners = absentOwners;
     }
 
@@ -61,20 +48,19 @@ public final class LiveObstacles {
      * Probes the cluster. Also marks a second flush as due if the first has begun and the storage of the node is still
      * in use from elsewhere.
      */
-    public StopObstacles find(StepContext context, Collection<Target> going) {
+    public StopObstacles find(Run run, Collection<Target> going) {
         if (going.size() != 1) {
-            List<String> nodes = going.stream().map(Target::node).toList();
-            return new StopObstacles(
-                    List.of(Finding.blocks(context.cluster().name(), NodeStopCode.ONE_AT_A_TIME, nodes)));
+            List<String> nodes = Target.names(going);
+            return new StopObstacles(List.of(Finding.blocks(run.cluster().name(), NodeStopCode.ONE_AT_A_TIME, nodes)));
         }
         Target nodeToStop = going.iterator().next();
-        PreflightReadings preflight = absentOwners.addFlushed(context, probe.probeAll(context.cluster(), context));
-        return new StopObstacles(findings(context, nodeToStop, preflight), preflight.unreadable());
+        PreflightReadings preflight = absentOwners.addFlushed(run, probe.probeAll(run.cluster(), run));
+        return new StopObstacles(findings(run, nodeToStop, preflight), preflight.unreadable());
     }
 
-    private List<Finding> findings(StepContext context, Target nodeToStop, PreflightReadings preflight) {
+    private List<Finding> findings(Run run, Target nodeToStop, PreflightReadings preflight) {
         QuorumVerdict quorum = MasterCount.checkQuorumWithout(nodeToStop, preflight);
-        if (!(plans.requireApproved(context.runId()) instanceof ShutdownPreflightResult preflightResult)) {
+        if (!(run.approvedPlan() instanceof ShutdownPreflightResult preflightResult)) {
             // keep only what blocks: a plan of another kind has no such warnings, so nobody could have accepted them
             return NodeStopObstacles.find(preflight, nodeToStop, quorum, Set.of()).stream()
                     .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
@@ -84,8 +70,8 @@ public final class LiveObstacles {
                 NodeStopObstacles.find(preflight, nodeToStop, quorum, volumesOf(nodeToStop, preflightResult.plan())));
         findings.addAll(new Clients(preflight, Clients.keys(preflightResult.findings())).find(List.of(nodeToStop)));
         if (findings.stream().map(Finding::code).anyMatch(WRITERS::contains)
-                && !transcript.samples(context.runId(), SampleFlush.DRAIN).isEmpty()) {
-            records.change(context.runId(), record -> record.withSecondFlush(SecondFlushState.DUE));
+                && !run.transcript().samples(SampleFlush.DRAIN).isEmpty()) {
+            ShutdownMemo.change(run, record -> record.withSecondFlush(SecondFlushState.DUE));
         }
         if (preflightResult.reboot() != null) {
             findings.addAll(new RebootFindings(preflight, nodeToStop).faultsOfOthers());
@@ -94,8 +80,8 @@ public final class LiveObstacles {
     }
 
     /** Returns a finding for each guest on the staying nodes that uses a volume of a node that goes off. */
-    List<Finding> guestsOn(Set<String> staying, StepContext context, ShutdownPlan plan, Collection<Target> going) {
-        PreflightReadings preflight = probe.probeAll(context.cluster(), context);
+    List<Finding> guestsOn(Set<String> staying, Run run, ShutdownPlan plan, Collection<Target> going) {
+        PreflightReadings preflight = probe.probeAll(run.cluster(), run);
         return going.stream()
                 .flatMap(nodeToStop -> NodeStopObstacles.find(
                         preflight,

@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.Arakoon;
 import io.quiesce.stacks.openvstorage.node.ArakoonCensus;
@@ -29,13 +29,13 @@ final class MasterCount {
     }
 
     /** Decides by asking every node now. */
-    static QuorumVerdict checkQuorumWithout(Target nodeToStop, StepContext context) {
-        Cluster cluster = context.cluster();
+    static QuorumVerdict checkQuorumWithout(Target nodeToStop, Run run) {
+        Cluster cluster = run.cluster();
 
         Map<Target, Reading<NodeFacts>> nodes = new TreeMap<>();
         Map<Target, Reading<Map<String, MemberState>>> masters = new TreeMap<>();
-        context.fanOut()
-                .runOnEach(OpenVStorage.targets(cluster), target -> read(target, context))
+        run.nodes(OpenVStorage.targets(cluster))
+                .ask(target -> read(target, run))
                 .forEach((target, readings) -> {
                     nodes.put(target, readings.node());
                     readings.masters().ifPresent(reading -> masters.put(target, reading));
@@ -45,11 +45,11 @@ final class MasterCount {
 
     private record QuorumReadings(Reading<NodeFacts> node, Optional<Reading<Map<String, MemberState>>> masters) {}
 
-    private static QuorumReadings read(Target target, StepContext context) {
-        Reading<NodeFacts> node = new NodeExaminer(context.runner(), context.clock()).facts(target);
+    private static QuorumReadings read(Target target, Run run) {
+        Reading<NodeFacts> node = new NodeExaminer(run.runner(), run.clock()).facts(target);
         return new QuorumReadings(
                 node,
                 node.asOptional()
-                        .map(facts -> Reading.readable(() -> new Arakoon(context.runner()).members(target, facts))));
+                        .map(facts -> Reading.readable(() -> new Arakoon(run.runner()).members(target, facts))));
     }
 }

@@ -8,10 +8,13 @@ import io.quiesce.core.facts.OutstandingKind;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.Plans;
+import io.quiesce.run.step.Absence;
+import io.quiesce.run.step.Participants;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.plan.PoolToFlush;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.plan.UnflushedWrites;
@@ -19,6 +22,7 @@ import io.quiesce.stacks.openvstorage.steps.flush.FlushValidity;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.state.HealthRecord;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
@@ -26,10 +30,7 @@ import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.planning.NewPlans;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.RecordPerRun;
-import io.quiesce.steps.support.RunParticipants;
+import io.quiesce.steps.support.StoredAbsences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,27 +47,27 @@ public final class OutstandingOfShutdown {
 
     private final NewPlans plans;
     private final ShutdownRecords records;
-    private final RecordPerRun<HealthRecord> healthRecords;
+    private final Memos memos;
     private final Transcript transcript;
     private final Drains drains;
     private final Cautions cautions;
     private final NodeReboots reboots;
     private final Plans stored;
-    private final Participants participants;
+    private final StoredAbsences participants;
 
     OutstandingOfShutdown(
             NewPlans plans,
             ShutdownRecords records,
-            RecordPerRun<HealthRecord> healthRecords,
+            Memos memos,
             Transcript transcript,
             Drains drains,
             Cautions cautions,
             NodeReboots reboots,
             Plans stored,
-            Participants participants) {
+            StoredAbsences participants) {
         this.plans = plans;
         this.records = records;
-        this.healthRecords = healthRecords;
+        this.memos = memos;
         this.transcript = transcript;
         this.drains = drains;
         this.cautions = cautions;
@@ -79,7 +80,8 @@ public final class OutstandingOfShutdown {
         List<OutstandingItem> outstandingItems = new ArrayList<>();
         plan(runId).ifPresent(plan -> outstandingItems.addAll(findForPlan(runId, plan)));
         OutstandingItem.of(
-                        OutstandingKind.PROBE_FILES, healthRecords.find(runId).probed())
+                        OutstandingKind.PROBE_FILES,
+                        memos.forRun(runId).get(HealthRecord.MEMO).probed())
                 .ifPresent(outstandingItems::add);
         return outstandingItems;
     }
@@ -91,7 +93,7 @@ public final class OutstandingOfShutdown {
                 .map(plan -> FlushValidity.nodesWithDataAtStake(
                         plan.document().stackPlan(ShutdownPreflightResult.class).plan(),
                         records.findByRun(runId),
-                        transcript.samples(runId, SampleFlush.DRAIN)))
+                        transcript.forRun(runId).samples(SampleFlush.DRAIN)))
                 .orElse(Set.of());
     }
 
@@ -124,25 +126,25 @@ public final class OutstandingOfShutdown {
      * upload its data again.
      */
     private boolean isAnyNodeOff(String runId) {
-        return !transcript.powerOffRequests(runId).isEmpty()
+        return !transcript.forRun(runId).powerOffRequests().isEmpty()
                 || reboots.findByRuns(List.of(runId)).stream()
                         .anyMatch(reboot -> reboot.requestedAt() != null && !reboot.isOver());
     }
 
     private Optional<Sample> lastSample(String runId) {
-        return transcript.samples(runId, SampleFlush.DRAIN).stream().reduce((earlier, later) -> later);
+        return transcript.forRun(runId).samples(SampleFlush.DRAIN).stream().reduce((earlier, later) -> later);
     }
 
     private OutstandingAtEnd atEnd(String runId, ShutdownPlan plan) {
-        RunParticipants run = participants.forRun(runId);
-        Set<String> notDeleted = run.absentFor(Absence.SKIPPED_AT_SNAPSHOT_DELETION);
-        Set<String> lost = run.absentFor(Absence.LOST);
+        Participants taking = participants.forRun(runId);
+        Set<String> notDeleted = taking.absentFor(Absence.SKIPPED_AT_SNAPSHOT_DELETION);
+        Set<String> lost = taking.absentFor(Absence.LOST);
         plan.pools().stream()
                 .filter(pool -> lost.contains(pool.node()))
                 .flatMap(PlannedFlush::volumeKeys)
                 .forEach(notDeleted::add);
         return new OutstandingAtEnd(
-                plan, records.findByRun(runId), run.absentFor(Absence.SKIPPED_AT_FLUSH), notDeleted);
+                plan, records.findByRun(runId), taking.absentFor(Absence.SKIPPED_AT_FLUSH), notDeleted);
     }
 
     /** Returns what the run left unflushed or unverified on nodes that are off. */
@@ -188,14 +190,14 @@ public final class OutstandingOfShutdown {
      */
     public List<UnflushedWrites> stillUnflushed(String cluster, Optional<String> toUndo) {
         Map<String, UnflushedWrites> byNode = new TreeMap<>();
-        toUndo.filter(run -> cautions.findByRun(run).isEmpty())
-                .ifPresent(run -> unflushed(run).forEach(data -> byNode.put(data.node(), data)));
-        for (String run : cautions.findRunsWithWarning(cluster, UnflushedWrites.TOPIC)) {
-            List<String> open = cautions.findByRun(run).stream()
+        toUndo.filter(earlier -> cautions.findByRun(earlier).isEmpty())
+                .ifPresent(earlier -> unflushed(earlier).forEach(data -> byNode.put(data.node(), data)));
+        for (String earlier : cautions.findRunsWithWarning(cluster, UnflushedWrites.TOPIC)) {
+            List<String> open = cautions.findByRun(earlier).stream()
                     .filter(Caution::stillHolds)
                     .map(Caution::node)
                     .toList();
-            unflushed(run).stream()
+            unflushed(earlier).stream()
                     .filter(data -> open.contains(data.node()))
                     .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::mergedWith));
         }
@@ -203,13 +205,13 @@ public final class OutstandingOfShutdown {
     }
 
     /** Returns the recorded virtual machines that run on no node now. Omits those of nodes in an unknown state. */
-    public List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
-        ShutdownRecord record = records.findByRun(context.runId());
-        Optional<ShutdownPlan> plan = plan(context.runId());
+    public List<String> machinesOff(Run run, Map<String, NodePresence> nodes) {
+        ShutdownRecord record = ShutdownMemo.read(run);
+        Optional<ShutdownPlan> plan = plan(run.id());
         if (plan.isEmpty() || record.machines().isEmpty()) {
             return List.of();
         }
-        RunningGuests now = RunningGuests.read(plan.get(), node -> nodes.get(node) != NodePresence.UP, context);
+        RunningGuests now = RunningGuests.read(plan.get(), node -> nodes.get(node) != NodePresence.UP, run);
         Set<String> running = now.asPlanned().stream().map(MachineToStop::name).collect(Collectors.toSet());
         Set<String> silent = now.notRead().keySet().stream().map(Target::node).collect(Collectors.toSet());
         nodes.forEach((node, presence) -> {

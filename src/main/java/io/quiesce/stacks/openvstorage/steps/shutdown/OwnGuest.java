@@ -2,7 +2,7 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.run.lock.Battery;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
 import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
@@ -17,25 +17,23 @@ import org.springframework.stereotype.Component;
 final class OwnGuest {
 
     private final EngineHost engineHost;
-    private final Battery battery;
 
-    OwnGuest(EngineHost engineHost, Battery battery) {
+    OwnGuest(EngineHost engineHost) {
         this.engineHost = engineHost;
-        this.battery = battery;
     }
 
     /**
      * Adds a finding if the plan would stop the guest in which Quiesce runs. The finding blocks the plan. On battery
      * under the policy {@code go-on}, it is only a warning.
      */
-    List<Finding> addTo(List<Finding> findings, String runId, PreflightReadings preflight, ShutdownPlan plan) {
+    List<Finding> addTo(List<Finding> findings, Run run, PreflightReadings preflight, ShutdownPlan plan) {
         Stream<Finding> own = plan.machines().stream()
                 .map(MachineToStop::node)
                 .distinct()
                 .flatMap(node -> preflight.machinesToStop(new Target(plan.cluster(), node)).stream()
                         .filter(guest ->
                                 guest.uuid().filter(engineHost::hasUuid).isPresent())
-                        .map(guest -> battery.hasGoOnPolicy(runId)
+                        .map(guest -> run.power().hasGoOnPolicy()
                                 ? Finding.needsConsent(node, ShutdownCode.VM_STAYS_ON, guest.name())
                                 : Finding.blocks(node, ShutdownCode.VM_RUNS_QUIESCE, guest.name())));
         return Stream.concat(findings.stream(), own).sorted().toList();

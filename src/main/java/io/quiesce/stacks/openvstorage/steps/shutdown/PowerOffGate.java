@@ -3,16 +3,14 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
 
 import io.quiesce.core.command.Target;
-import io.quiesce.run.gate.PlanCheck;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Failure;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -25,22 +23,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class PowerOffGate {
 
-    private final PlanCheck plans;
-    private final ShutdownRecords records;
     private final PowerOffProbe probe;
-    private final Participants participants;
     private final LateClients clients;
 
-    PowerOffGate(
-            PlanCheck plans,
-            ShutdownRecords records,
-            PowerOffProbe probe,
-            Participants participants,
-            LateClients clients) {
-        this.plans = plans;
-        this.records = records;
+    PowerOffGate(PowerOffProbe probe, LateClients clients) {
         this.probe = probe;
-        this.participants = participants;
         this.clients = clients;
     }
 
@@ -51,39 +38,37 @@ public final class PowerOffGate {
      * Returns the first unmet precondition; empty if the nodes may be powered off. If it finds a running guest or a
      * failover after the flush, it also records that a second flush is due.
      */
-    Optional<UnmetPrecondition> findUnmetPrecondition(StepContext context, ShutdownPlan plan, Set<String> going) {
-        String runId = context.runId();
-        PowerOffPreconditions before = preconditions(runId, plan);
+    Optional<UnmetPrecondition> findUnmetPrecondition(Run run, ShutdownPlan plan, Set<String> going) {
+        PowerOffPreconditions before = preconditions(run, plan);
         // listing the clients may take minutes, so the guests are listed afterwards
-        Optional<Failure> newClients = clients.find(context, plan);
-        BeforePowerOff seen = probe.read(going, before, context);
+        Optional<Failure> newClients = clients.find(run, plan);
+        BeforePowerOff seen = probe.read(going, before, run);
         List<MachineToStop> writers = before.unexcused(seen.guests()).asPlanned();
         boolean hasFailedOver = seen.volumes()
-                .filter(now ->
-                        before.hasLateFailover(now, participants.forRun(runId).absentFor(Absence.LOST)))
+                .filter(now -> before.hasLateFailover(now, run.participants().absentFor(Absence.LOST)))
                 .isPresent();
         if ((hasFailedOver || !writers.isEmpty()) && !seen.flush().isEmpty()) {
-            records.requireSecondFlush(runId, writers);
+            ShutdownMemo.requireSecondFlush(run, writers);
         }
-        PowerOffPreconditions current = hasFailedOver ? preconditions(runId, plan) : before;
+        PowerOffPreconditions current = hasFailedOver ? preconditions(run, plan) : before;
         return current.findFirstUnmet(seen)
                 .or(() -> newClients)
                 .map(failure -> new UnmetPrecondition(failure, current.mayClearByWaiting(seen)));
     }
 
-    PowerOffPreconditions preconditions(String runId, ShutdownPlan plan) {
-        return PowerOffPreconditions.of(plan, records.findByRun(runId), participants.forRun(runId));
+    static PowerOffPreconditions preconditions(Run run, ShutdownPlan plan) {
+        return PowerOffPreconditions.of(plan, ShutdownMemo.read(run), run.participants());
     }
 
     /** The check for shared steps. Nodes of other stacks pass; Open vStorage nodes need a shutdown plan. */
-    public Optional<Failure> findUnmetPrecondition(StepContext context, Collection<Target> going) {
+    public Optional<Failure> findUnmetPrecondition(Run run, Collection<Target> going) {
 
-        if (!context.cluster().stack().equals(OpenVStorage.STACK)) {
+        if (!run.cluster().stack().equals(OpenVStorage.STACK)) {
             return Optional.empty();
         }
         Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
-        if (plans.requireApproved(context.runId()) instanceof ShutdownPreflightResult preflightResult) {
-            return findUnmetPrecondition(context, preflightResult.plan(), nodes).map(UnmetPrecondition::failure);
+        if (run.approvedPlan() instanceof ShutdownPreflightResult preflightResult) {
+            return findUnmetPrecondition(run, preflightResult.plan(), nodes).map(UnmetPrecondition::failure);
         }
         String text =
                 "Cannot verify that the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";

@@ -5,6 +5,8 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.Participants;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.run.step.Step;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
@@ -18,8 +20,6 @@ import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
-import io.quiesce.steps.support.RunPart;
-import io.quiesce.steps.support.RunParticipants;
 import io.quiesce.steps.support.Sighting;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
         leftOut = Set.copyOf(leftOut);
     }
 
-    static PowerOffPreconditions of(ShutdownPlan plan, ShutdownRecord record, RunParticipants run) {
+    static PowerOffPreconditions of(ShutdownPlan plan, ShutdownRecord record, Participants run) {
         Set<String> leftOut = run.exemptFrom(RunPart.POWER_OFF_CHECKS);
         // a skip excuses only nodes: a volume or a vPool needs the consent of two people
         leftOut.removeIf(name -> name.contains("/"));

@@ -3,8 +3,8 @@ package io.quiesce.stacks.openvstorage.steps.shutdown;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Sample;
-import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Absence;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsents;
 import io.quiesce.stacks.openvstorage.steps.flush.PlannedFlush;
@@ -14,8 +14,6 @@ import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.steps.support.SkippedHosts;
@@ -33,33 +31,27 @@ final class PowerOffProbe {
     private static final Reading<VolumeReport> NOTHING =
             new Reading.Read<>(new VolumeReport(Set.of(), List.of(), List.of()));
 
-    private final Transcript transcript;
     private final FlushConsents consents;
     private final PresenceProbe presenceProbe;
-    private final Participants participants;
 
-    PowerOffProbe(
-            Transcript transcript, FlushConsents consents, PresenceProbe presenceProbe, Participants participants) {
-        this.transcript = transcript;
+    PowerOffProbe(FlushConsents consents, PresenceProbe presenceProbe) {
         this.consents = consents;
         this.presenceProbe = presenceProbe;
-        this.participants = participants;
     }
 
-    BeforePowerOff read(Set<String> going, PowerOffPreconditions preconditions, StepContext context) {
+    BeforePowerOff read(Set<String> going, PowerOffPreconditions preconditions, Run run) {
         ShutdownPlan plan = preconditions.plan();
-        String runId = context.runId();
-        Set<String> off = transcript.powerOffRequests(runId).keySet();
-        List<Sample> flush = transcript.samples(runId, SampleFlush.DRAIN);
+        Set<String> off = run.transcript().powerOffRequests().keySet();
+        List<Sample> flush = run.transcript().samples(SampleFlush.DRAIN);
         Optional<VolumeSample> volumes =
-                preconditions.canVolumesBeAsked() ? Optional.of(volumes(plan, off, context)) : Optional.empty();
+                preconditions.canVolumesBeAsked() ? Optional.of(volumes(plan, off, run)) : Optional.empty();
         // reading the volumes may take minutes, so list the guests afterwards: a person may have started one
-        RunningGuests machines = RunningGuests.read(plan, preconditions.record()::isStopped, context);
-        List<Target> earlier = SkippedHosts.without(
-                participants.forRun(runId).absentFor(Absence.KEPT_ON), preconditions.nodesBefore(going));
+        RunningGuests machines = RunningGuests.read(plan, preconditions.record()::isStopped, run);
+        List<Target> earlier =
+                SkippedHosts.without(run.participants().absentFor(Absence.KEPT_ON), preconditions.nodesBefore(going));
 
-        Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, context.runner());
-        return new BeforePowerOff(flush, consents.find(runId, flush), off, volumes, machines, sightings);
+        Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, run.runner());
+        return new BeforePowerOff(flush, consents.find(run, flush), off, volumes, machines, sightings);
     }
 
     /**
@@ -67,15 +59,15 @@ final class PowerOffProbe {
      * Skips up to {@link Volumes#MAX_IDS} volumes of nodes that were asked to go off; an old client may wait for each
      * further one.
      */
-    private VolumeSample volumes(ShutdownPlan plan, Set<String> off, StepContext context) {
-        Volumes volumes = new Volumes(context.runner());
-        String snapshot = LeftoverNames.snapshot(context.runId());
+    private VolumeSample volumes(ShutdownPlan plan, Set<String> off, Run run) {
+        Volumes volumes = new Volumes(run.runner());
+        String snapshot = LeftoverNames.snapshot(run.id());
         Set<String> volumesOfOffNodes = plan.pools().stream()
                 .filter(pool -> off.contains(pool.node()))
                 .flatMap(pool -> pool.volumes().stream())
                 .limit(Volumes.MAX_IDS)
                 .collect(Collectors.toSet());
-        return PlannedFlush.askNodes(plan, context.fanOut(), (target, pools) -> {
+        return PlannedFlush.askNodes(plan, run, (target, pools) -> {
             if (off.contains(target.node())) {
                 return NOTHING;
             }

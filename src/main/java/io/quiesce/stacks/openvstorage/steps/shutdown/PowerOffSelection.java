@@ -5,14 +5,14 @@ import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.InputKind;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecord;
-import io.quiesce.steps.support.RunPart;
-import io.quiesce.steps.support.RunParticipants;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -46,10 +46,11 @@ public final class PowerOffSelection {
     private PowerOffSelection() {}
 
     /** Returns the selected nodes that the run has not seen down yet, and that neither a person nor the plan leaves on. */
-    static List<NodeToPowerOff> stillOn(
-            ShutdownPlan plan, ShutdownRecord record, RunParticipants run, StepContext context) {
-        Set<String> exempt = run.exemptFrom(plan.coversOneNode() ? RunPart.SINGLE_POWER_OFF : RunPart.POWER_OFF);
-        return select(plan, context.input("group"), context.inputs().getOrDefault("position", "")).stream()
+    static List<NodeToPowerOff> stillOn(Run run, ShutdownPlan plan) {
+        ShutdownRecord record = ShutdownMemo.read(run);
+        Set<String> exempt =
+                run.participants().exemptFrom(plan.coversOneNode() ? RunPart.SINGLE_POWER_OFF : RunPart.POWER_OFF);
+        return select(plan, run.input("group"), run.inputs().getOrDefault("position", "")).stream()
                 .filter(node -> !record.isStopped(node.node()) && !exempt.contains(node.node()))
                 .toList();
     }

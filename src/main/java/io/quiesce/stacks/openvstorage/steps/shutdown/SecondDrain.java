@@ -5,16 +5,14 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.Sample;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.plan.PoolToFlush;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.flush.FlushConsents;
@@ -22,12 +20,11 @@ import io.quiesce.stacks.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.stacks.openvstorage.steps.flush.SecondFlush;
 import io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.stacks.openvstorage.steps.state.SecondFlushState;
-import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.stacks.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.support.MayStop;
-import io.quiesce.steps.support.Participants;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
@@ -51,87 +48,63 @@ final class SecondDrain {
     private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
-    private final PowerOffGate gate;
-    private final ShutdownRecords records;
-    private final Transcript transcript;
-    private final Decisions decisions;
     private final FlushConsents consents;
     private final NodeReboots reboots;
     private final GuestsOfPlan guests;
     private final SecondFlush flush;
     private final MayStop mayStop;
-    private final Waits waits;
-    private final Participants participants;
 
-    SecondDrain(
-            PowerOffGate gate,
-            ShutdownRecords records,
-            Transcript transcript,
-            Decisions decisions,
-            FlushConsents consents,
-            NodeReboots reboots,
-            GuestsOfPlan guests,
-            SecondFlush flush,
-            MayStop mayStop,
-            Waits waits,
-            Participants participants) {
-        this.gate = gate;
-        this.records = records;
-        this.transcript = transcript;
-        this.decisions = decisions;
+    SecondDrain(FlushConsents consents, NodeReboots reboots, GuestsOfPlan guests, SecondFlush flush, MayStop mayStop) {
         this.consents = consents;
         this.reboots = reboots;
         this.guests = guests;
         this.flush = flush;
         this.mayStop = mayStop;
-        this.waits = waits;
-        this.participants = participants;
     }
 
     /**
      * Does one poll's work. Returns the outcome for the calling step, or empty if that step may go on to its checks.
      */
-    Optional<Outcome> advance(StepContext context, String step, ShutdownPlan plan, List<String> going) {
-        String runId = context.runId();
-        boolean isPatched = reboots.findByRuns(List.of(runId)).stream().anyMatch(NodeReboot::patched);
-        List<Sample> firstFlush = transcript.samples(runId, SampleFlush.DRAIN);
+    Optional<Outcome> advance(Run run, String step, ShutdownPlan plan, List<String> going) {
+        boolean isPatched = reboots.findByRuns(List.of(run.id())).stream().anyMatch(NodeReboot::patched);
+        List<Sample> firstFlush = run.transcript().samples(SampleFlush.DRAIN);
         if (firstFlush.isEmpty()) {
             return Optional.empty();
         }
-        Set<String> askedOff = transcript.powerOffRequests(runId).keySet();
+        Set<String> askedOff = run.transcript().powerOffRequests().keySet();
         SecondDrainRules rules = new SecondDrainRules(
-                context.round() == 0,
+                run.round() == 0,
                 isPatched,
                 askedOff,
-                decisions.findLatestAbout(runId, STEPS).map(Decision::choice).orElse(""),
-                askedOff.isEmpty() ? recovered(context, plan) : Set.of());
+                run.decisions().findLatestAbout(STEPS).map(Decision::choice).orElse(""),
+                askedOff.isEmpty() ? recovered(run, plan) : Set.of());
         if (rules.mayHaveMissedWrites()) {
             // a skipped node may still have its first snapshot
-            records.change(
-                    runId,
+            ShutdownMemo.change(
+                    run,
                     record -> record.withFlushed(
                             record.flushed() || !rules.recovered().isEmpty()));
-            records.requireSecondFlush(runId, List.of());
+            ShutdownMemo.requireSecondFlush(run, List.of());
         }
-        if (!rules.mustFlush(records.findByRun(runId).secondFlush())) {
+        if (!rules.mustFlush(ShutdownMemo.read(run).secondFlush())) {
             return Optional.empty();
         }
         Set<String> excused =
-                rules.excused(gate.preconditions(runId, plan).leftOut(), consents.find(runId, firstFlush));
-        Optional<Outcome> outcome = new Round(context, step, plan, going, excused).run(rules);
+                rules.excused(PowerOffGate.preconditions(run, plan).leftOut(), consents.find(run, firstFlush));
+        Optional<Outcome> outcome = new Round(run, step, plan, going, excused).run(rules);
         if (outcome.filter(Outcome.Again.class::isInstance).isEmpty()) {
-            waits.show(context, WAIT, List.of());
+            Waits.show(run, WAIT, List.of());
         }
         return outcome;
     }
 
     /** The nodes that were skipped in the drain or lost on battery, and that answer again. They would go off without a flush. */
-    private Set<String> recovered(StepContext context, ShutdownPlan plan) {
-        Set<String> nodes = participants.forRun(context.runId()).toDrainIfBack();
+    private Set<String> recovered(Run run, ShutdownPlan plan) {
+        Set<String> nodes = run.participants().toDrainIfBack();
         nodes.retainAll(plan.pools().stream().map(PoolToFlush::node).toList());
 
         if (!nodes.isEmpty()) {
-            RunningGuests.read(plan, node -> !nodes.contains(node), context)
+            RunningGuests.read(plan, node -> !nodes.contains(node), run)
                     .notRead()
                     .forEach((target, why) -> nodes.remove(target.node()));
         }
@@ -140,14 +113,14 @@ final class SecondDrain {
 
     private final class Round {
 
-        private final StepContext context;
+        private final Run run;
         private final String step;
         private final ShutdownPlan plan;
         private final List<String> going;
         private final Set<String> excused;
 
-        Round(StepContext context, String step, ShutdownPlan plan, List<String> going, Set<String> excused) {
-            this.context = context;
+        Round(Run run, String step, ShutdownPlan plan, List<String> going, Set<String> excused) {
+            this.run = run;
             this.step = step;
             this.plan = plan;
             this.going = going;
@@ -155,23 +128,23 @@ final class SecondDrain {
         }
 
         Optional<Outcome> run(SecondDrainRules rules) {
-            RunningGuests running = RunningGuests.read(plan, excused::contains, context);
+            RunningGuests running = RunningGuests.read(plan, excused::contains, run);
             if (rules.needsNewSnapshots(running)) {
-                Optional<Failure> left = flush.deleteSnapshots(context, step, plan, excused);
+                Optional<Failure> left = flush.deleteSnapshots(run, step, plan, excused);
                 if (left.isPresent()) {
                     return left.map(failure -> Outcome.transientFailure(aboutGoing(failure)));
                 }
             }
             if (SecondDrainRules.mayWrite(running)) {
-                records.requireSecondFlush(context.runId(), running.asPlanned());
+                ShutdownMemo.requireSecondFlush(run, running.asPlanned());
                 return rules.mayStop(running) ? Optional.of(stop(running)) : Optional.empty();
             }
-            guests.noteStopped(context, plan, running);
+            guests.noteStopped(run, plan, running);
             return otherWriters().or(() -> flush(rules.afterFlush()));
         }
 
         private Outcome stop(RunningGuests running) {
-            Outcome asked = guests.stopAgain(context, running, step);
+            Outcome asked = guests.stopAgain(run, running, step);
             if (asked instanceof Outcome.Failed failed) {
                 return new Outcome.Failed(aboutGoing(failed.failure()), failed.mayPass(), failed.learned());
             }
@@ -193,20 +166,20 @@ final class SecondDrain {
          * might still write, and the flush would prove nothing.
          */
         private Optional<Outcome> otherWriters() {
-            if (records.findByRun(context.runId()).flushed()) {
+            if (ShutdownMemo.read(run).flushed()) {
                 return Optional.empty();
             }
             return plan.coversOneNode()
-                    ? mayStop.ask(context, step, Target.listOf(plan.cluster(), going))
+                    ? mayStop.ask(run, step, Target.listOf(plan.cluster(), going))
                     : Optional.empty();
         }
 
         private Optional<Outcome> flush(SecondFlushState next) {
-            Optional<Failure> unfinished = flush.advance(context, step, plan, excused);
+            Optional<Failure> unfinished = flush.advance(run, step, plan, excused);
             if (unfinished.isEmpty()) {
 
-                records.change(context.runId(), record -> record.withSecondFlush(next));
-                context.note("The volumes were flushed again.");
+                ShutdownMemo.change(run, record -> record.withSecondFlush(next));
+                run.note("The volumes were flushed again.");
             }
             return unfinished.map(failure -> waitFor(
                     "The second flush has not finished, so %s must stay up".formatted(Naming.all(going)), failure));
@@ -216,12 +189,12 @@ final class SecondDrain {
             if (OpenVStorageFailureReason.OUTPUT_UNREADABLE.code().equals(atTimeout.code())) {
                 return Outcome.transientFailure(aboutGoing(atTimeout));
             }
-            if (context.waited().compareTo(Waits.limit(context)) < 0) {
-                waits.show(context, WAIT, List.of(obstacle));
-                return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+            if (run.waited().compareTo(Waits.limit(run)) < 0) {
+                Waits.show(run, WAIT, List.of(obstacle));
+                return Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));
             }
-            flush.deleteSnapshots(context, step, plan, excused)
-                    .ifPresent(left -> context.note("A snapshot of this run may be left on a volume."));
+            flush.deleteSnapshots(run, step, plan, excused)
+                    .ifPresent(left -> run.note("A snapshot of this run may be left on a volume."));
             return Outcome.failed(aboutGoing(atTimeout));
         }
 

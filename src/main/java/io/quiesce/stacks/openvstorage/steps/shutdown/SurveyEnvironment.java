@@ -9,8 +9,8 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
@@ -24,7 +24,6 @@ import io.quiesce.steps.machines.BatteryPlans;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
-import io.quiesce.steps.support.Participants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,6 @@ final class SurveyEnvironment implements PreflightStep {
     private final HostCheck hosts;
     private final ChangesInEffect changes;
     private final BatteryPlans battery;
-    private final Participants participants;
     private final OwnGuest ownGuest;
     private final AbsentOwners absentOwners;
     private final SeenNodes seen;
@@ -63,7 +61,6 @@ final class SurveyEnvironment implements PreflightStep {
             HostCheck hosts,
             ChangesInEffect changes,
             BatteryPlans battery,
-            Participants participants,
             OwnGuest ownGuest,
             AbsentOwners absentOwners,
             SeenNodes seen) {
@@ -72,7 +69,6 @@ final class SurveyEnvironment implements PreflightStep {
         this.hosts = hosts;
         this.changes = changes;
         this.battery = battery;
-        this.participants = participants;
         this.ownGuest = ownGuest;
         this.absentOwners = absentOwners;
         this.seen = seen;
@@ -89,20 +85,20 @@ final class SurveyEnvironment implements PreflightStep {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        battery.leaveOutAbsent(context);
-        ClusterLock lock = context.lock();
-        Cluster cluster = context.cluster();
-        PreflightReadings preflight = probe.probeAll(cluster, context);
-        changes.closeUndone(context, preflight);
+    public Outcome run(Run run) {
+        battery.leaveOutAbsent(run);
+        ClusterLock lock = run.lock();
+        Cluster cluster = run.cluster();
+        PreflightReadings preflight = probe.probeAll(cluster, run);
+        changes.closeUndone(run, preflight);
         ShutdownPlan whole =
                 ShutdownPlan.of(preflight, lock.setting("powerOffBackend").equals("true"));
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
-        Set<String> leftOut = participants.forRun(context.runId()).leftOut();
+        Set<String> leftOut = run.participants().leftOut();
         leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
         List<String> answering =
                 preflight.facts().keySet().stream().map(Target::node).toList();
-        AbsentVolumes absent = absentOwners.find(context, preflight.volumeSample(), Set.copyOf(answering));
+        AbsentVolumes absent = absentOwners.find(run, preflight.volumeSample(), Set.copyOf(answering));
         ShutdownPlan plan =
                 whole.without(leftOut).withFlushedBefore(absent.flushed().keySet());
         List<Finding> ofStack = new ArrayList<>(absent.findings(plan));
@@ -113,11 +109,9 @@ final class SurveyEnvironment implements PreflightStep {
                 .flatMap(List::stream)
                 .map(NodeToPowerOff::node)
                 .toList();
-        List<Finding> findings =
-                hosts.addTo(ownGuest.addTo(ofStack, context.runId(), preflight, plan), context, answering, goingOff);
+        List<Finding> findings = hosts.addTo(ownGuest.addTo(ofStack, run, preflight, plan), run, answering, goingOff);
         ShutdownPreflightResult preflightResult = ShutdownPreflightResult.of(plan, findings, preflight);
-        ShownPlan shown =
-                plans.save(context.runId(), preflightResult, this, ShutdownWording.view(lock, preflightResult));
+        ShownPlan shown = plans.save(run.id(), preflightResult, this, ShutdownWording.view(lock, preflightResult));
         int masterCount = plan.masters().size();
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));

@@ -8,8 +8,8 @@ import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.openvstorage.node.QuorumVerdict;
 import io.quiesce.stacks.openvstorage.plan.NodeStopFindings;
@@ -79,24 +79,24 @@ final class SurveyServer implements PreflightStep {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        ClusterLock lock = context.lock();
-        Cluster cluster = context.cluster();
+    public Outcome run(Run run) {
+        ClusterLock lock = run.lock();
+        Cluster cluster = run.cluster();
         Target node = new Target(cluster.name(), lock.setting("node"));
-        PreflightReadings preflight = absentOwners.addFlushed(context, probe.probeAll(cluster, context));
-        changes.closeUndone(context, preflight);
+        PreflightReadings preflight = absentOwners.addFlushed(run, probe.probeAll(cluster, run));
+        changes.closeUndone(run, preflight);
         QuorumVerdict quorum = MasterCount.checkQuorumWithout(node, preflight);
         boolean stopsMachines = lock.setting("vms").equals("stop");
         ShutdownPlan stop = ShutdownPlan.ofNode(preflight, node);
-        List<Finding> nodeFindings = ownGuest.addTo(
-                NodeStopFindings.find(preflight, node, stopsMachines, quorum), context.runId(), preflight, stop);
+        List<Finding> nodeFindings =
+                ownGuest.addTo(NodeStopFindings.find(preflight, node, stopsMachines, quorum), run, preflight, stop);
         List<String> answering =
                 preflight.facts().keySet().stream().map(Target::node).toList();
-        List<Finding> findings = hosts.addTo(nodeFindings, context, answering, List.of(node.node()));
+        List<Finding> findings = hosts.addTo(nodeFindings, run, answering, List.of(node.node()));
         ShutdownPreflightResult plan = ShutdownPreflightResult.of(stop, findings, preflight);
-        ShownPlan shown = plans.save(context.runId(), plan, this, ShutdownWording.view(lock, plan));
+        ShownPlan shown = plans.save(run.id(), plan, this, ShutdownWording.view(lock, plan));
         String obstacles = obstacles(findings, node);
-        String reason = obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(context, node.node(), obstacles);
+        String reason = obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(run, node.node(), obstacles);
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "mayBeStopped", obstacles.isEmpty(), "keptOnline", reason),
                 Map.of("planView", shown.view()));

@@ -5,8 +5,8 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
 import io.quiesce.stacks.openvstorage.plan.RebootFindings;
 import io.quiesce.stacks.openvstorage.plan.RebootPlan;
@@ -72,10 +72,9 @@ final class SurveyServerReboot implements PreflightStep {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Target node = new Target(context.cluster().name(), context.lock().setting("node"));
-        PreflightReadings preflight =
-                shared.forStep(context).get(PreflightReadings.class, () -> probeAndCloseChanges(context));
+    public Outcome run(Run run) {
+        Target node = new Target(run.cluster().name(), run.lock().setting("node"));
+        PreflightReadings preflight = shared.forStep(run).get(PreflightReadings.class, () -> probeAndCloseChanges(run));
         List<String> stopped = changes.stoppedGuests(node.cluster()).stream()
                 .filter(guest -> guest.node().equals(node.node()))
                 .map(MachineToStart::name)
@@ -86,12 +85,11 @@ final class SurveyServerReboot implements PreflightStep {
                 preflight.facts().keySet().stream().map(Target::node).toList();
         ShutdownPlan stop = ShutdownPlan.ofNode(preflight, node);
         List<Finding> ofStack = ownGuest.addTo(
-                rules.all(reboot, MasterCount.checkQuorumWithout(node, preflight)), context.runId(), preflight, stop);
-        List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of());
+                rules.all(reboot, MasterCount.checkQuorumWithout(node, preflight)), run, preflight, stop);
+        List<Finding> findings = hosts.addTo(ofStack, run, answering, List.of());
         ShutdownPreflightResult plan =
                 ShutdownPreflightResult.of(stop, findings, preflight).withReboot(reboot);
-        ShownPlan shown =
-                plans.save(context.runId(), plan, this, ShutdownWording.rebootView(context.lock(), plan, reboot));
+        ShownPlan shown = plans.save(run.id(), plan, this, ShutdownWording.rebootView(run.lock(), plan, reboot));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -99,9 +97,9 @@ final class SurveyServerReboot implements PreflightStep {
      * Probes the nodes and closes the open changes that are undone. The closing is done here because it needs fresh
      * readings, not those that a series shares between its plans.
      */
-    private PreflightReadings probeAndCloseChanges(StepContext context) {
-        PreflightReadings preflight = absentOwners.addFlushed(context, probe.probeAll(context.cluster(), context));
-        changes.closeUndone(context, preflight);
+    private PreflightReadings probeAndCloseChanges(Run run) {
+        PreflightReadings preflight = absentOwners.addFlushed(run, probe.probeAll(run.cluster(), run));
+        changes.closeUndone(run, preflight);
         return preflight;
     }
 }

@@ -5,8 +5,8 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.health.Diagnosis;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
@@ -19,7 +19,6 @@ import io.quiesce.stacks.openvstorage.volumes.VolumeReport;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.support.Pauses;
-import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.HashSet;
@@ -53,59 +52,48 @@ final class WaitUntilAsBefore implements Step {
     private static final int NAMED = 5;
 
     private final EnvironmentProbe probe;
-    private final RecordPerRun<HealthRecord> healthRecords;
     private final ChangesInEffect changes;
     private final ShutdownRecords records;
     private final NewPlans plans;
-    private final Waits waits;
 
-    WaitUntilAsBefore(
-            EnvironmentProbe probe,
-            RecordPerRun<HealthRecord> healthRecords,
-            ChangesInEffect changes,
-            ShutdownRecords records,
-            NewPlans plans,
-            Waits waits) {
+    WaitUntilAsBefore(EnvironmentProbe probe, ChangesInEffect changes, ShutdownRecords records, NewPlans plans) {
         this.probe = probe;
-        this.healthRecords = healthRecords;
         this.changes = changes;
         this.records = records;
         this.plans = plans;
-        this.waits = waits;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        ShutdownPreflightResult before = context.approvedPlan(ShutdownPreflightResult.class);
-        if (!new Diagnosis(healthRecords.find(context.runId()).problems()).healthy()) {
+    public Outcome run(Run run) {
+        ShutdownPreflightResult before = run.approvedPlan(ShutdownPreflightResult.class);
+        if (!new Diagnosis(run.memory().get(HealthRecord.MEMO).problems()).healthy()) {
             return Outcome.done(Map.of("asBefore", false));
         }
-        Map<Target, Reading<VolumeReport>> reports = probe.listVolumes(context.cluster(), context);
+        Map<Target, Reading<VolumeReport>> reports = probe.listVolumes(run.cluster(), run);
         Map<Target, String> unreadable = NodeReadings.unreadable(reports);
         VolumeSample now = Flush.sample(reports);
         List<String> behind = Dtl.notInSync(now, Set.copyOf(before.known()));
-        List<String> lost = Dtl.lost(now, hadLog(context, before));
+        List<String> lost = Dtl.lost(now, hadLog(run, before));
         boolean asBefore = behind.isEmpty() && lost.isEmpty();
         boolean isWaiting = !asBefore
-                && (unreadable.isEmpty() || context.round() < Waits.RETRIES_IF_UNREADABLE)
-                && context.waited().compareTo(Waits.limit(context)) < 0;
+                && (unreadable.isEmpty() || run.round() < Waits.RETRIES_IF_UNREADABLE)
+                && run.waited().compareTo(Waits.limit(run)) < 0;
         List<String> awaited = Stream.concat(behind.stream(), lost.stream())
                 .map(name ->
                         before.plan().disks().getOrDefault(name, name) + ": no transaction log is known to be in sync")
                 .toList();
-        waits.show(context, "transaction logs", isWaiting ? awaited : List.of());
+        Waits.show(run, "transaction logs", isWaiting ? awaited : List.of());
         if (isWaiting) {
-            return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+            return Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));
         }
-        unreadable.forEach((node, why) -> context.note(node.node() + ": " + why));
-        changes.recordLostLogs(context, before.plan().server(), lost);
-        changes.noteVolumes(context, now);
+        unreadable.forEach((node, why) -> run.note(node.node() + ": " + why));
+        changes.recordLostLogs(run, before.plan().server(), lost);
+        changes.noteVolumes(run, now);
         if (!behind.isEmpty()) {
-            context.note(
-                    "Transaction logs are not known to be in sync for %s.".formatted(Naming.firstFew(behind, NAMED)));
+            run.note("Transaction logs are not known to be in sync for %s.".formatted(Naming.firstFew(behind, NAMED)));
         }
         if (!lost.isEmpty()) {
-            context.note("The transaction log is gone for %s, so recent writes have only one copy."
+            run.note("The transaction log is gone for %s, so recent writes have only one copy."
                     .formatted(Naming.firstFew(lost, NAMED)));
         }
         return Outcome.done(Map.of("asBefore", asBefore));
@@ -115,10 +103,10 @@ final class WaitUntilAsBefore implements Step {
      * Returns the volumes that should have a log. Includes those from recent interrupted runs for this node, because
      * their logs may have been gone already when this run made its plan.
      */
-    private Set<String> hadLog(StepContext context, ShutdownPreflightResult own) {
+    private Set<String> hadLog(Run run, ShutdownPreflightResult own) {
         Set<String> volumes = new HashSet<>(own.withLog());
-        records.recentRuns(own.plan().cluster(), context.now()).stream()
-                .flatMap(run -> plans.findLatest(run, ShutdownPreflightResult.class).stream())
+        records.recentRuns(own.plan().cluster(), run.now()).stream()
+                .flatMap(earlier -> plans.findLatest(earlier, ShutdownPreflightResult.class).stream())
                 .filter(earlier -> earlier.plan().server().equals(own.plan().server()))
                 .forEach(earlier -> volumes.addAll(earlier.withLog()));
         return volumes;

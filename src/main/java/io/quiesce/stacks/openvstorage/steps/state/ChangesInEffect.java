@@ -5,9 +5,8 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.record.transcript.FlushedVolumes;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies;
 import io.quiesce.stacks.openvstorage.vms.GuestCopies.Standing;
@@ -51,26 +50,24 @@ public final class ChangesInEffect {
 
     private final OpenChanges changes;
     private final FlushedVolumes flushed;
-    private final Transcript transcript;
 
-    public ChangesInEffect(OpenChanges changes, FlushedVolumes flushed, Transcript transcript) {
+    public ChangesInEffect(OpenChanges changes, FlushedVolumes flushed) {
         this.changes = changes;
         this.flushed = flushed;
-        this.transcript = transcript;
     }
 
     /** Opens a change for each guest. Call it before the guests are asked to shut down. */
-    public void recordStopRequests(StepContext context, List<MachineToStop> guests) {
-        guests.forEach(guest -> changes.open(
-                context,
-                guest(guest.node(), guest.name(), "was asked to shut down").withDetail(ASKED)));
+    public void recordStopRequests(Run run, List<MachineToStop> guests) {
+        guests.forEach(guest -> run.openChanges()
+                .open(guest(guest.node(), guest.name(), "was asked to shut down")
+                        .withDetail(ASKED)));
     }
 
     /** Records which of the guests have shut down. Their open changes then close as soon as they are seen running. */
-    public void recordStopped(StepContext context, Predicate<MachineToStart> isOff) {
-        changes.findByCluster(context.lock().cluster()).stream()
+    public void recordStopped(Run run, Predicate<MachineToStart> isOff) {
+        run.openChanges().all().stream()
                 .filter(change -> change.is(GUEST) && change.detail().equals(ASKED) && isOff.test(machine(change)))
-                .forEach(change -> changes.open(context, guest(change.node(), change.name(), "is stopped")));
+                .forEach(change -> run.openChanges().open(guest(change.node(), change.name(), "is stopped")));
     }
 
     private static OpenChange guest(String node, String name, String state) {
@@ -102,28 +99,27 @@ public final class ChangesInEffect {
     }
 
     /** Closes the entries of the guests that are back, apart from those that may still be shutting down. */
-    public void closeGuests(StepContext context, Map<Target, Reading<MachineListing>> listings) {
+    public void closeGuests(Run run, Map<Target, Reading<MachineListing>> listings) {
         Predicate<OpenChange> isBack = isBack(listings);
         close(
-                context,
+                run,
                 entry -> isBack.test(entry.change())
-                        && !isRequestPending(context, entry)
-                        && (!entry.change().detail().equals(ASKED) || isOlder(entry, GUEST_SHUTDOWN_TIMEOUT, context)));
+                        && !isRequestPending(run, entry)
+                        && (!entry.change().detail().equals(ASKED) || isOlder(entry, GUEST_SHUTDOWN_TIMEOUT, run)));
     }
 
     /** Like {@link #closeGuests}, after this run has started them. */
-    public void closeStartedGuests(StepContext context, Map<Target, Reading<MachineListing>> listings) {
+    public void closeStartedGuests(Run run, Map<Target, Reading<MachineListing>> listings) {
         Predicate<OpenChange> isBack = isBack(listings);
-        close(context, entry -> isBack.test(entry.change()) && !isRequestPending(context, entry));
+        close(run, entry -> isBack.test(entry.change()) && !isRequestPending(run, entry));
     }
 
     /** A request of this run that hangs may still shut its guest down. */
-    private boolean isRequestPending(StepContext context, OpenChanges.Entry entry) {
+    private boolean isRequestPending(Run run, OpenChanges.Entry entry) {
         return entry.change().detail().equals(ASKED)
-                && transcript
-                        .findNodesWithOpenJobs(context.runId())
-                        .contains(new Target(
-                                context.lock().cluster(), entry.change().node()));
+                && run.transcript()
+                        .findNodesWithOpenJobs()
+                        .contains(new Target(run.clusterName(), entry.change().node()));
     }
 
     /** Whether a guest runs, has moved to another node, or was deleted. A node that could not be read proves nothing. */
@@ -136,9 +132,9 @@ public final class ChangesInEffect {
     }
 
     /** @param volumes the keys of the volumes that have lost their log while this node was away */
-    public void recordLostLogs(StepContext context, String node, List<String> volumes) {
-        volumes.forEach(key -> changes.open(
-                context, OpenChange.of(node, LOG, key, "the volume %s has lost its transaction log".formatted(key))));
+    public void recordLostLogs(Run run, String node, List<String> volumes) {
+        volumes.forEach(key -> run.openChanges()
+                .open(OpenChange.of(node, LOG, key, "the volume %s has lost its transaction log".formatted(key))));
     }
 
     /**
@@ -146,35 +142,35 @@ public final class ChangesInEffect {
      *
      * @return the keys of the volumes that still have no log
      */
-    public List<String> noteVolumes(StepContext context, VolumeSample now) {
-        flushed.forget(context.lock().cluster(), now.holders().keySet());
+    public List<String> noteVolumes(Run run, VolumeSample now) {
+        flushed.forget(run.clusterName(), now.holders().keySet());
         Set<String> restored = Set.copyOf(Dtl.withLog(now));
         close(
-                context,
+                run,
                 entry -> entry.change().is(LOG)
-                        && (restored.contains(entry.change().name()) || isOlder(entry, LOG_RESTORE_TIMEOUT, context)));
+                        && (restored.contains(entry.change().name()) || isOlder(entry, LOG_RESTORE_TIMEOUT, run)));
         return Dtl.lost(
                 now,
-                changes.findByCluster(context.lock().cluster()).stream()
+                run.openChanges().all().stream()
                         .filter(change -> change.is(LOG))
                         .map(OpenChange::name)
                         .toList());
     }
 
     /** Closes all that the pre-flight checks have seen undone. */
-    public void closeUndone(StepContext context, PreflightReadings preflight) {
-        closeGuests(context, preflight.machines());
-        noteVolumes(context, preflight.volumeSample());
+    public void closeUndone(Run run, PreflightReadings preflight) {
+        closeGuests(run, preflight.machines());
+        noteVolumes(run, preflight.volumeSample());
     }
 
-    private void close(StepContext context, Predicate<OpenChanges.Entry> isUndone) {
-        changes.entries(context.lock().cluster()).stream()
+    private void close(Run run, Predicate<OpenChanges.Entry> isUndone) {
+        run.openChanges().entries().stream()
                 .filter(isUndone)
                 .map(OpenChanges.Entry::change)
-                .forEach(change -> changes.close(context, change.node(), change.kind(), change.name()));
+                .forEach(run.openChanges()::close);
     }
 
-    private static boolean isOlder(OpenChanges.Entry entry, Duration age, StepContext context) {
-        return entry.since().plus(age).isBefore(context.now());
+    private static boolean isOlder(OpenChanges.Entry entry, Duration age, Run run) {
+        return entry.since().plus(age).isBefore(run.now());
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.quiesce.run.lock.Memo;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.node.QueueSample;
 import io.quiesce.stacks.openvstorage.node.Queues;
@@ -32,6 +34,8 @@ public record HealthRecord(
 
     public static final HealthRecord EMPTY =
             new HealthRecord(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
+
+    public static final Memo<HealthRecord> MEMO = new Memo<>("health", new TypeReference<>() {}, EMPTY);
 
     public HealthRecord {
         problems = List.copyOf(problems);

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.core.facts.TimeFormat;
+import io.quiesce.run.Engine;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.stacks.openvstorage.plan.PastShutdown;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords.DatedShutdownRecord;
@@ -10,9 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Looks up the shutdown and the stops of a cluster that no restart has undone yet. */
@@ -24,14 +23,13 @@ public final class LastShutdown {
 
     private final ShutdownRecords records;
     private final Plans plans;
-    private final ObjectProvider<HistoryService> history;
+    private final Engine engine;
     private final ChangesInEffect changes;
 
-    LastShutdown(
-            ShutdownRecords records, Plans plans, ObjectProvider<HistoryService> history, ChangesInEffect changes) {
+    LastShutdown(ShutdownRecords records, Plans plans, Engine engine, ChangesInEffect changes) {
         this.records = records;
         this.plans = plans;
-        this.history = history;
+        this.engine = engine;
         this.changes = changes;
     }
 
@@ -60,7 +58,7 @@ public final class LastShutdown {
     }
 
     private PastShutdown pastShutdown(DatedShutdownRecord dated) {
-        HistoricProcessInstance run = history.getObject()
+        HistoricProcessInstance run = engine.history()
                 .createHistoricProcessInstanceQuery()
                 .processInstanceId(dated.run())
                 .singleResult();
@@ -90,7 +88,7 @@ public final class LastShutdown {
     }
 
     private List<HistoricProcessInstance> runsThatEndedAt(String end, String cluster) {
-        return history.getObject()
+        return engine.history()
                 .createHistoricProcessInstanceQuery()
                 .processInstanceBusinessKey(cluster)
                 .variableValueEquals("outcome", end)

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.quiesce.run.lock.Memo;
 import io.quiesce.stacks.openvstorage.node.Repair;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +20,8 @@ import java.util.Optional;
 public record RabbitRecord(Optional<Instant> since, List<Repair> due, List<Repair> tried, String force) {
 
     public static final RabbitRecord EMPTY = new RabbitRecord(Optional.empty(), List.of(), List.of(), "");
+
+    public static final Memo<RabbitRecord> MEMO = new Memo<>("rabbit", new TypeReference<>() {}, EMPTY);
 
     public RabbitRecord {
         due = List.copyOf(due);

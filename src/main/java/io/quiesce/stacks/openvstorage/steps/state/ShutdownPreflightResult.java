@@ -5,7 +5,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.openvstorage.node.ServiceUnit;
 import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
@@ -91,9 +91,9 @@ public record ShutdownPreflightResult(
     }
 
     /** Returns the approved plan of a run that reboots a node; empty for a run of any other runbook. */
-    public static Optional<ShutdownPreflightResult> findApprovedReboot(StepContext context) {
-        return Originals.isOriginalOrCopy(context.lock().runbook(), REBOOT)
-                ? Optional.of(context.approvedPlan(ShutdownPreflightResult.class))
+    public static Optional<ShutdownPreflightResult> findApprovedReboot(Run run) {
+        return Originals.isOriginalOrCopy(run.lock().runbook(), REBOOT)
+                ? Optional.of(run.approvedPlan(ShutdownPreflightResult.class))
                 : Optional.empty();
     }
 

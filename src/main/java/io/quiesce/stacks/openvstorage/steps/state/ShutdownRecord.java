@@ -1,6 +1,8 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.quiesce.run.lock.Memo;
 import io.quiesce.stacks.openvstorage.health.Problem;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
@@ -49,6 +51,8 @@ public record ShutdownRecord(
             List.of(),
             SecondFlushState.NOT_DUE,
             FlushProgress.NONE);
+
+    public static final Memo<ShutdownRecord> MEMO = new Memo<>("shutdown", new TypeReference<>() {}, EMPTY);
 
     /** A node that went down, and when that was seen. */
     public record Stopped(String node, Instant at) {}

@@ -1,16 +1,10 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
-import io.quiesce.record.transcript.MemoKind;
-import io.quiesce.record.transcript.RunMemos;
 import io.quiesce.record.transcript.SeenNodes;
-import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.MachineToStop;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.RecordPerRun;
-import io.quiesce.steps.support.RunPart;
-import io.quiesce.steps.support.RunParticipants;
+import io.quiesce.steps.support.StoredAbsences;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -24,7 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Stores each run's {@link ShutdownRecord}, and works out which stops the next restart undoes. */
+/** Reads the {@link ShutdownRecord} of any run, and works out which stops the next restart undoes. */
 @Component
 public final class ShutdownRecords {
 
@@ -34,10 +28,9 @@ public final class ShutdownRecords {
     /** A guest or node that has been off for longer than this may be off on purpose. */
     private static final Duration MAX_INTERRUPTION = Duration.ofDays(1);
 
-    private final RunMemos memos;
+    private final Memos memos;
 
-    private final RecordPerRun<ShutdownRecord> records;
-    private final Participants participants;
+    private final StoredAbsences participants;
     private final SeenNodes seen;
 
     /** The record of a run, and when it was begun. */
@@ -52,60 +45,19 @@ public final class ShutdownRecords {
         }
     }
 
-    ShutdownRecords(RunMemos memos, ClusterLocks locks, Participants participants, SeenNodes seen) {
+    ShutdownRecords(Memos memos, StoredAbsences participants, SeenNodes seen) {
         this.memos = memos;
 
-        this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, locks, ShutdownRecord.EMPTY, ShutdownRecord.class);
         this.participants = participants;
         this.seen = seen;
     }
 
     public ShutdownRecord findByRun(String runId) {
-        return withSkips(runId, records.find(runId));
-    }
-
-    private ShutdownRecord withSkips(String runId, ShutdownRecord stored) {
-        RunParticipants run = participants.forRun(runId);
-        Set<String> exempt = run.exemptFrom(RunPart.FLUSH);
-        // a run without a stored record, such as one of another stack, must still read as EMPTY
-        if (stored.equals(ShutdownRecord.EMPTY)) {
-            exempt.removeAll(run.leftOut());
-        }
-        return stored.withLeftOut(List.copyOf(exempt));
+        return ShutdownMemo.withSkips(memos.forRun(runId).get(ShutdownRecord.MEMO), participants.forRun(runId));
     }
 
     public void change(String runId, UnaryOperator<ShutdownRecord> change) {
-        records.update(runId, change);
-    }
-
-    /** Updates what the run knows of its volumes. A poll that brings nothing new writes nothing. */
-    public void changeProgress(String runId, UnaryOperator<FlushProgress> change) {
-        FlushProgress before = records.find(runId).progress();
-        if (!change.apply(before).equals(before)) {
-            records.update(runId, record -> record.withProgress(change.apply(record.progress())));
-        }
-    }
-
-    /** Notes that something may have written since the last flush. */
-    public void requireSecondFlush(String runId, List<MachineToStop> writers) {
-        Set<String> down = participants.forRun(runId).absentFor(Absence.LOST);
-        down.addAll(records.find(runId).stoppedNodes());
-        records.update(
-                runId,
-                record -> record.withMachines(writers)
-                        .withSecondFlush(SecondFlushState.DUE)
-                        .withProgress(record.progress().afterWrites(down)));
-    }
-
-    /**
-     * Deletes the record of a run whose guests are running again, unless it has left snapshots or stopped nodes.
-     * Otherwise the next restart would use this record instead of an older one.
-     */
-    public void deleteIfRestored(String runId) {
-        ShutdownRecord record = records.find(runId);
-        if (!record.flushed() && record.stopped().isEmpty()) {
-            memos.forget(MemoKind.SHUTDOWN, runId);
-        }
+        memos.forRun(runId).change(ShutdownRecord.MEMO, change);
     }
 
     /**
@@ -210,14 +162,14 @@ public final class ShutdownRecords {
 
     /** Returns the runs of the last day that took something out of service and did not put it back themselves. */
     public List<String> recentRuns(String cluster, Instant now) {
-        return memos.findLatest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
+        return memos.findLatest(ShutdownRecord.MEMO, cluster, MAX_READ).stream()
                 .filter(row -> row.madeAt().isAfter(now.minus(MAX_INTERRUPTION)))
                 .map(row -> row.runId())
                 .toList();
     }
 
     List<String> clusters() {
-        return memos.findClusters(MemoKind.SHUTDOWN);
+        return memos.findClusters(ShutdownRecord.MEMO);
     }
 
     /** Returns the runs whose records determine the result of {@link #findToUndo}. */
@@ -226,9 +178,11 @@ public final class ShutdownRecords {
     }
 
     private List<DatedShutdownRecord> latest(String cluster) {
-        return memos.findLatest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
+        return memos.findLatest(ShutdownRecord.MEMO, cluster, MAX_READ).stream()
                 .map(row -> new DatedShutdownRecord(
-                        row.runId(), row.madeAt(), withSkips(row.runId(), records.read(row.body()))))
+                        row.runId(),
+                        row.madeAt(),
+                        ShutdownMemo.withSkips(row.value(), participants.forRun(row.runId()))))
                 .toList();
     }
 

@@ -3,51 +3,42 @@ package io.quiesce.stacks.openvstorage.steps.state;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.VPool;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbe;
 import io.quiesce.stacks.openvstorage.volumes.VPoolProbeOutcome;
-import io.quiesce.steps.support.RecordPerRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.springframework.stereotype.Component;
 
-/** Tests the mounted vPools of nodes with a write, and records where test files may remain. Thread-safe. */
-@Component
+/** Tests the mounted vPools of nodes with a write, and records where test files may remain. */
 public final class VPoolWrites {
 
-    private final RecordPerRun<HealthRecord> healthRecords;
-
-    VPoolWrites(RecordPerRun<HealthRecord> healthRecords) {
-        this.healthRecords = healthRecords;
-    }
+    private VPoolWrites() {}
 
     /** Returns the outcomes by node and vPool. A vPool that is not mounted has none. */
-    public Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probe(
-            StepContext context, Map<Target, NodeFacts> nodes) {
-        Map<Target, List<VPool>> mounted =
-                mountedVPools(nodes, context.cluster().vpools());
+    public static Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probe(Run run, Map<Target, NodeFacts> nodes) {
+        Map<Target, List<VPool>> mounted = mountedVPools(nodes, run.cluster().vpools());
         if (mounted.isEmpty()) {
             return Map.of();
         }
         List<String> places = new ArrayList<>();
         mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
-        healthRecords.update(context.runId(), record -> record.withMoreProbed(places));
-        VPoolProbe probe = new VPoolProbe(context.runner());
-        String mark = LeftoverNames.runMark(context.runId());
-        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = context.fanOut()
-                .runOnEach(mounted.keySet(), target -> {
+        run.memory().change(HealthRecord.MEMO, record -> record.withMoreProbed(places));
+        VPoolProbe probe = new VPoolProbe(run.runner());
+        String mark = LeftoverNames.runMark(run.id());
+        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = run.nodes(mounted.keySet())
+                .ask(target -> {
                     Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
                     for (VPool vpool : mounted.getOrDefault(target, List.of())) {
                         byVPool.put(vpool.name(), Reading.readable(() -> probe.probe(target, vpool, mark)));
                     }
                     return byVPool;
                 });
-        healthRecords.update(context.runId(), record -> record.afterProbes(places, placesWithFiles(probes)));
+        run.memory().change(HealthRecord.MEMO, record -> record.afterProbes(places, placesWithFiles(probes)));
         return probes;
     }
 

@@ -1,10 +1,11 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
 import io.quiesce.core.facts.NodeScope;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import org.springframework.stereotype.Component;
 
@@ -16,7 +17,8 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.GUEST_HOSTS,
         plan = true,
         needs = "recordRunningVirtualMachines",
-        undoes = "sampleFlush")
+        undoes = "sampleFlush",
+        skipMeans = Absence.SKIPPED_AT_GUEST_STOP)
 @Component
 final class AskVirtualMachinesToStop implements Step {
 
@@ -27,10 +29,10 @@ final class AskVirtualMachinesToStop implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
+    public Outcome run(Run run) {
         return guests.stop(
-                context,
-                guests.read(context),
+                run,
+                guests.read(run),
                 VirtualMachines::askToStop,
                 name(),
                 "The virtual machines of these nodes are not asked again, and may still run.");

@@ -1,11 +1,11 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
 import io.quiesce.core.facts.NodeScope;
-import io.quiesce.record.transcript.Decisions;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.drain.ConfirmedForce;
 import java.util.Set;
@@ -19,24 +19,23 @@ import org.springframework.stereotype.Component;
                 + "confirmation. A virtual machine that was not on the list keeps running.",
         changes = NodeScope.GUEST_HOSTS,
         plan = true,
-        force = "destroy")
+        force = "destroy",
+        skipMeans = Absence.SKIPPED_AT_GUEST_STOP)
 @Component
 final class DestroyVirtualMachines implements Step {
 
-    private final Decisions decisions;
     private final GuestsOfPlan guests;
 
-    DestroyVirtualMachines(Decisions decisions, GuestsOfPlan guests) {
-        this.decisions = decisions;
+    DestroyVirtualMachines(GuestsOfPlan guests) {
         this.guests = guests;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        Set<String> confirmed = ConfirmedForce.objects(decisions, context, "destroy");
-        RunningGuests agreed = guests.read(context).only(confirmed);
+    public Outcome run(Run run) {
+        Set<String> confirmed = ConfirmedForce.objects(run, "destroy");
+        RunningGuests agreed = guests.read(run).only(confirmed);
         return guests.stop(
-                context,
+                run,
                 agreed,
                 VirtualMachines::destroy,
                 name(),

@@ -5,7 +5,8 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPart;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
@@ -14,8 +15,6 @@ import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.MayStop;
-import io.quiesce.steps.support.Participants;
-import io.quiesce.steps.support.RunPart;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,13 +31,11 @@ public final class GuestsOfPlan {
 
     private final MayStop mayStop;
     private final ChangesInEffect changes;
-    private final Participants participants;
     private final EngineHost engineHost;
 
-    GuestsOfPlan(MayStop mayStop, ChangesInEffect changes, Participants participants, EngineHost engineHost) {
+    GuestsOfPlan(MayStop mayStop, ChangesInEffect changes, EngineHost engineHost) {
         this.mayStop = mayStop;
         this.changes = changes;
-        this.participants = participants;
         this.engineHost = engineHost;
     }
 
@@ -46,56 +43,55 @@ public final class GuestsOfPlan {
         Reading<?> send(VirtualMachines libvirt, Target target, String machine);
     }
 
-    public RunningGuests read(StepContext context) {
-        return read(context.approvedPlan(ShutdownPreflightResult.class).plan(), context);
+    public RunningGuests read(Run run) {
+        return read(run.approvedPlan(ShutdownPreflightResult.class).plan(), run);
     }
 
-    RunningGuests read(ShutdownPlan plan, StepContext context) {
-        return RunningGuests.read(plan, leftOut(context)::contains, context);
+    RunningGuests read(ShutdownPlan plan, Run run) {
+        return RunningGuests.read(plan, leftOut(run)::contains, run);
     }
 
-    private Set<String> leftOut(StepContext context) {
-        return participants.forRun(context.runId()).exemptFrom(RunPart.GUEST_STOP);
+    private Set<String> leftOut(Run run) {
+        return run.participants().exemptFrom(RunPart.GUEST_STOP);
     }
 
     /** Asks the guests to shut down that run again after the drain. */
-    public Outcome stopAgain(StepContext context, RunningGuests machines, String step) {
-        return stop(context, machines, VirtualMachines::askToStop, step, "These nodes stay on.");
+    public Outcome stopAgain(Run run, RunningGuests machines, String step) {
+        return stop(run, machines, VirtualMachines::askToStop, step, "These nodes stay on.");
     }
 
     /** Notes which of the guests that were asked to stop are off now. */
-    public void noteStopped(StepContext context, ShutdownPlan plan, RunningGuests machines) {
-        Set<String> skipped = leftOut(context);
+    public void noteStopped(Run run, ShutdownPlan plan, RunningGuests machines) {
+        Set<String> skipped = leftOut(run);
         List<Target> read = RunningGuests.nodes(plan, skipped::contains);
         changes.recordStopped(
-                context, guest -> read.contains(new Target(plan.cluster(), guest.node())) && machines.isOff(guest));
+                run, guest -> read.contains(new Target(plan.cluster(), guest.node())) && machines.isOff(guest));
     }
 
     /**
      * Sends the request to each of these guests, except the one in which Quiesce runs. In a plan for one node, first
      * checks that the cluster can spare that node.
      */
-    Outcome stop(StepContext context, RunningGuests all, StopRequest request, String step, String whatSkipMeans) {
+    Outcome stop(Run run, RunningGuests all, StopRequest request, String step, String whatSkipMeans) {
         RunningGuests machines =
                 all.without(guest -> guest.uuid().filter(engineHost::hasUuid).isPresent());
         if (!machines.equals(all)) {
-            context.note("Quiesce does not stop the virtual machine in which it runs.");
+            run.note("Quiesce does not stop the virtual machine in which it runs.");
         }
-        if (context.approvedPlan(ShutdownPreflightResult.class).plan().coversOneNode()) {
+        if (run.approvedPlan(ShutdownPreflightResult.class).plan().coversOneNode()) {
             Optional<Outcome> refusal =
-                    mayStop.ask(context, step, machines.running().keySet());
+                    mayStop.ask(run, step, machines.running().keySet());
             if (refusal.isPresent()) {
                 return refusal.get();
             }
         }
-        changes.recordStopRequests(context, machines.asPlanned());
+        changes.recordStopRequests(run, machines.asPlanned());
         Map<Target, String> problems = new TreeMap<>(machines.notRead());
-        if (!machines.running().isEmpty()) {
-            VirtualMachines libvirt = new VirtualMachines(context.runner());
-            context.fanOut()
-                    .runOnEach(machines.running().keySet(), target -> stopOn(target, machines, libvirt, request))
-                    .forEach((target, problem) -> problem.ifPresent(text -> problems.put(target, text)));
-        }
+        VirtualMachines libvirt = new VirtualMachines(run.runner());
+        run.nodes(machines.running().keySet())
+                .ifAny()
+                .ask(target -> stopOn(target, machines, libvirt, request))
+                .forEach((target, problem) -> problem.ifPresent(text -> problems.put(target, text)));
         return problems.isEmpty()
                 ? Outcome.done()
                 : Outcome.transientFailure(Failures.onNodes(GUESTS_NOT_STOPPED, step, problems, whatSkipMeans)

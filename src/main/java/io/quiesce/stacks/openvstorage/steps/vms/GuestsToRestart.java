@@ -1,12 +1,11 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.node.NodeReadings;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.RestartPlan;
@@ -66,16 +65,16 @@ record GuestsToRestart(
      * Returns the guests of the approved restart plan. After a reboot, returns those that the run found running, which
      * may be more than planned, and those that an earlier run left off.
      */
-    static GuestsToRestart of(StepContext context, ShutdownRecords records, RestartScope scope) {
-        Cluster cluster = context.cluster();
+    static GuestsToRestart of(Run run, ShutdownRecords records, RestartScope scope) {
+        Cluster cluster = run.cluster();
         List<MachineToStop> recorded = records.lastSeenGuests(cluster.name());
         ShutdownPreflightResult preflightResult =
-                ShutdownPreflightResult.findApprovedReboot(context).orElse(null);
+                ShutdownPreflightResult.findApprovedReboot(run).orElse(null);
         if (preflightResult == null) {
-            return of(scope.plan(context), recorded, cluster.vpools());
+            return of(scope.plan(run), recorded, cluster.vpools());
         }
         Set<String> names = new TreeSet<>();
-        records.findByRun(context.runId()).machines().forEach(machine -> names.add(machine.name()));
+        records.findByRun(run.id()).machines().forEach(machine -> names.add(machine.name()));
         Optional.ofNullable(preflightResult.reboot()).ifPresent(reboot -> names.addAll(reboot.leftOff()));
         String node = preflightResult.plan().server();
         Set<Target> nodes = new TreeSet<>(OpenVStorage.targets(cluster));
@@ -104,10 +103,10 @@ record GuestsToRestart(
      */
     Attempt start(
             VirtualMachines libvirt,
-            FanOut fanOut,
+            Run run,
             Function<List<Target>, Map<Target, Sighting>> sight,
             Function<Map<Target, List<VirtualMachine>>, Map<MachineToStart, String>> holdBack) {
-        Map<Target, Reading<MachineListing>> listings = listings(libvirt, fanOut);
+        Map<Target, Reading<MachineListing>> listings = listings(libvirt, run);
         List<String> unread = findUnread(listings, sight);
         Map<MachineToStart, Verdict> missing = findMissing(listings);
         Map<Target, List<VirtualMachine>> due = new TreeMap<>();
@@ -127,7 +126,7 @@ record GuestsToRestart(
                 .toList();
         copies.forEach(copy -> held.put(copy.guest(), copy.phrase()));
         Map<Target, String> problems =
-                onEachNode(listings, missing.keySet(), fanOut, expected -> start(libvirt, expected, unread, held));
+                onEachNode(listings, missing.keySet(), run, expected -> start(libvirt, expected, unread, held));
         Set<String> withCopy = copies.stream()
                 .filter(copy -> unread.isEmpty() && copy.isCertain())
                 .map(copy -> copy.guest().node())
@@ -169,12 +168,12 @@ record GuestsToRestart(
     }
 
     /** Checks that each guest runs. Returns the problems by node. */
-    Map<Target, String> notRunning(Map<Target, Reading<MachineListing>> listings, FanOut fanOut) {
-        return onEachNode(listings, findMissing(listings).keySet(), fanOut, GuestsToRestart::notRunning);
+    Map<Target, String> notRunning(Map<Target, Reading<MachineListing>> listings, Run run) {
+        return onEachNode(listings, findMissing(listings).keySet(), run, GuestsToRestart::notRunning);
     }
 
-    Map<Target, Reading<MachineListing>> listings(VirtualMachines libvirt, FanOut fanOut) {
-        return fanOut.runOnEach(nodes, target -> Reading.readable(() -> libvirt.list(target)));
+    Map<Target, Reading<MachineListing>> listings(VirtualMachines libvirt, Run run) {
+        return run.nodes(nodes).read(libvirt::list);
     }
 
     /**
@@ -188,15 +187,14 @@ record GuestsToRestart(
     private Map<Target, String> onEachNode(
             Map<Target, Reading<MachineListing>> listings,
             Set<MachineToStart> missing,
-            FanOut fanOut,
+            Run run,
             Function<ExpectedMachines, List<String>> work) {
         List<Target> withGuests = nodes.stream()
                 .filter(target -> guests.stream().anyMatch(guest -> guest.node().equals(target.node())))
                 .toList();
         Map<Target, String> problemsByNode = new TreeMap<>();
-        fanOut.runOnEach(
-                        withGuests,
-                        target -> onNode(target, Objects.requireNonNull(listings.get(target)), missing, work))
+        run.nodes(withGuests)
+                .ask(target -> onNode(target, Objects.requireNonNull(listings.get(target)), missing, work))
                 .forEach((target, problems) -> {
                     if (!problems.isEmpty()) {
                         problemsByNode.put(target, String.join("; ", problems));

@@ -5,7 +5,7 @@ import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
@@ -38,14 +38,10 @@ public record RunningGuests(
         boolean mayHaveNfsClients) {
 
     /** @param leftOut nodes that are not asked: people go on without them, or they are down */
-    public static RunningGuests read(ShutdownPlan plan, Predicate<String> leftOut, StepContext context) {
+    public static RunningGuests read(ShutdownPlan plan, Predicate<String> leftOut, Run run) {
         List<Target> up = nodes(plan, leftOut);
-        Map<Target, Reading<MachineListing>> readings = up.isEmpty()
-                ? Map.of()
-                : context.fanOut()
-                        .runOnEach(
-                                up,
-                                target -> Reading.readable(() -> new VirtualMachines(context.runner()).list(target)));
+        Map<Target, Reading<MachineListing>> readings =
+                run.nodes(up).ifAny().read(target -> new VirtualMachines(run.runner()).list(target));
         Map<Target, List<VirtualMachine>> running = new TreeMap<>();
         Map<Target, Reading.NotRead<MachineListing>> failed = new TreeMap<>();
         readings.forEach((target, reading) -> {

@@ -1,11 +1,10 @@
 package io.quiesce.stacks.openvstorage.steps.vms;
 
-import io.quiesce.record.transcript.Transcript;
-import io.quiesce.run.lock.Battery;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.steps.drain.DrainRow;
@@ -25,7 +24,8 @@ import org.springframework.stereotype.Component;
                         text = "true if a shutdown on battery has waited half a minute for its guests"),
         plan = true,
         doneWhen = "drained",
-        needs = "askVirtualMachinesToStop")
+        needs = "askVirtualMachinesToStop",
+        skipMeans = Absence.SKIPPED_AT_GUEST_STOP)
 @Component
 final class SampleVirtualMachines implements Step {
 
@@ -36,35 +36,31 @@ final class SampleVirtualMachines implements Step {
 
     private final GuestsOfPlan guests;
     private final Drains drains;
-    private final Battery battery;
-    private final Transcript transcript;
 
-    SampleVirtualMachines(GuestsOfPlan guests, Drains drains, Battery battery, Transcript transcript) {
+    SampleVirtualMachines(GuestsOfPlan guests, Drains drains) {
         this.guests = guests;
         this.drains = drains;
-        this.battery = battery;
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        ShutdownPlan plan = context.approvedPlan(ShutdownPreflightResult.class).plan();
-        RunningGuests machines = guests.read(plan, context);
-        guests.noteStopped(context, plan, machines);
+    public Outcome run(Run run) {
+        ShutdownPlan plan = run.approvedPlan(ShutdownPreflightResult.class).plan();
+        RunningGuests machines = guests.read(plan, run);
+        guests.noteStopped(run, plan, machines);
         List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes
-            drains.saveSample(context, GuestsOfPlan.DRAIN, UNIT, rows);
+            drains.saveSample(run, GuestsOfPlan.DRAIN, UNIT, rows);
             return Outcome.transientFailure(machines.failure(
                     name(), "The run continues without knowing whether virtual machines still run on these nodes."));
         }
-        return drains.recordSample(context, GuestsOfPlan.DRAIN, UNIT, rows)
-                .and(Outcome.done(Map.of("slowOnBattery", isSlowOnBattery(context))));
+        return drains.recordSample(run, GuestsOfPlan.DRAIN, UNIT, rows)
+                .and(Outcome.done(Map.of("slowOnBattery", isSlowOnBattery(run))));
     }
 
-    private boolean isSlowOnBattery(StepContext context) {
-        return battery.isBatteryShutdown(context.runId())
-                && transcript.samples(context.runId(), GuestsOfPlan.DRAIN).stream()
-                        .anyMatch(sample -> !sample.at().plus(SLOW).isAfter(context.now()));
+    private boolean isSlowOnBattery(Run run) {
+        return run.power().isBatteryShutdown()
+                && run.transcript().samples(GuestsOfPlan.DRAIN).stream()
+                        .anyMatch(sample -> !sample.at().plus(SLOW).isAfter(run.now()));
     }
 }

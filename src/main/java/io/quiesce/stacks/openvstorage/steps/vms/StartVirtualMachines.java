@@ -7,12 +7,11 @@ import io.quiesce.run.execution.HeldJobs;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
-import io.quiesce.stacks.openvstorage.steps.state.VPoolWrites;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.PresenceProbe;
@@ -31,7 +30,6 @@ final class StartVirtualMachines implements Step {
 
     private final PresenceProbe presenceProbe;
     private final ShutdownRecords records;
-    private final VPoolWrites writes;
     private final ChangesInEffect changes;
     private final HeldJobs held;
     private final RestartScope scope;
@@ -39,35 +37,33 @@ final class StartVirtualMachines implements Step {
     StartVirtualMachines(
             PresenceProbe presenceProbe,
             ShutdownRecords records,
-            VPoolWrites writes,
             ChangesInEffect changes,
             HeldJobs held,
             RestartScope scope) {
         this.presenceProbe = presenceProbe;
         this.records = records;
-        this.writes = writes;
         this.changes = changes;
         this.held = held;
         this.scope = scope;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        GuestsToRestart machines = GuestsToRestart.of(context, records, scope);
+    public Outcome run(Run run) {
+        GuestsToRestart machines = GuestsToRestart.of(run, records, scope);
         if (machines.isEmpty()) {
             return Outcome.done();
         }
-        VirtualMachines libvirt = new VirtualMachines(held.runner(context));
-        VPoolGuard vpools = new VPoolGuard(context, writes);
-        GuestsToRestart.Attempt attempt = machines.start(
-                libvirt, context.fanOut(), nodes -> presenceProbe.ask(nodes, context.runner()), vpools::holdBack);
+        VirtualMachines libvirt = new VirtualMachines(held.runner(run));
+        VPoolGuard vpools = new VPoolGuard(run);
+        GuestsToRestart.Attempt attempt =
+                machines.start(libvirt, run, nodes -> presenceProbe.ask(nodes, run.runner()), vpools::holdBack);
         if (attempt.problems().isEmpty()) {
             return Outcome.done();
         }
         Failure failure = Failures.onNodes(GUESTS_NOT_STARTED, name(), attempt.problems(), GuestsToRestart.SKIPPING);
         if (attempt.hasCopy() || vpools.hasFoundFault()) {
             // close the open changes of the started guests now, because the run may be abandoned before the next step
-            changes.closeStartedGuests(context, machines.listings(libvirt, context.fanOut()));
+            changes.closeStartedGuests(run, machines.listings(libvirt, run));
             return Outcome.failed(failure);
         }
         vpools.forgetPassedTests();

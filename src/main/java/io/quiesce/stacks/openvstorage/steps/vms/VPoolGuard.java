@@ -3,7 +3,7 @@ package io.quiesce.stacks.openvstorage.steps.vms;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.VPool;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.health.NodeBasics;
 import io.quiesce.stacks.openvstorage.health.NodeExaminer;
 import io.quiesce.stacks.openvstorage.node.MountStatus;
@@ -27,25 +27,23 @@ import java.util.TreeMap;
  */
 final class VPoolGuard {
 
-    private final StepContext context;
-    private final VPoolWrites writes;
+    private final Run run;
     private final List<Map.Entry<Target, VPool>> passed = new ArrayList<>();
     private boolean hasFoundFault;
 
-    VPoolGuard(StepContext context, VPoolWrites writes) {
-        this.context = context;
-        this.writes = writes;
+    VPoolGuard(Run run) {
+        this.run = run;
     }
 
     /** Returns the guests that must stay off, each with the reason. */
     Map<MachineToStart, String> holdBack(Map<Target, List<VirtualMachine>> guests) {
-        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
-        List<VPool> vpools = context.cluster().vpools();
-        Map<Target, Reading<NodeBasics>> nodes = context.fanOut()
-                .runOnEach(guests.keySet(), target -> Reading.readable(() -> examiner.basics(target, vpools)));
+        NodeExaminer examiner = new NodeExaminer(run.runner(), run.clock());
+        List<VPool> vpools = run.cluster().vpools();
+        Map<Target, Reading<NodeBasics>> nodes =
+                run.nodes(guests.keySet()).read(target -> examiner.basics(target, vpools));
         Map<Target, NodeFacts> facts = new TreeMap<>();
         nodes.forEach((target, node) -> node.asOptional().ifPresent(basics -> facts.put(target, basics.facts())));
-        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = writes.probe(context, facts);
+        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = VPoolWrites.probe(run, facts);
         Map<MachineToStart, String> held = new HashMap<>();
         nodes.forEach((target, node) -> {
             Map<VPool, String> faults = new LinkedHashMap<>();
@@ -67,7 +65,7 @@ final class VPoolGuard {
 
     /** Makes the next attempt repeat the test writes that passed. Otherwise it would get their stored results. */
     void forgetPassedTests() {
-        passed.forEach(test -> new VPoolProbe(context.runner()).forget(test.getKey(), test.getValue()));
+        passed.forEach(test -> new VPoolProbe(run.runner()).forget(test.getKey(), test.getValue()));
     }
 
     private Optional<String> test(

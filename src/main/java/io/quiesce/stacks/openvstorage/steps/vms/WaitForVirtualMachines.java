@@ -6,10 +6,11 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.RestartScope;
+import io.quiesce.stacks.openvstorage.steps.state.ShutdownMemo;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -39,27 +40,26 @@ final class WaitForVirtualMachines implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        GuestsToRestart machines = GuestsToRestart.of(context, records, scope);
+    public Outcome run(Run run) {
+        GuestsToRestart machines = GuestsToRestart.of(run, records, scope);
         if (machines.isEmpty()) {
-            return allRun(context);
+            return allRun(run);
         }
-        if (context.round() == 0) {
+        if (run.round() == 0) {
             return Outcome.again(FIRST_SECONDS);
         }
-        Map<Target, Reading<MachineListing>> listings =
-                machines.listings(new VirtualMachines(context.runner()), context.fanOut());
-        changes.closeStartedGuests(context, listings);
-        Map<Target, String> problems = machines.notRunning(listings, context.fanOut());
+        Map<Target, Reading<MachineListing>> listings = machines.listings(new VirtualMachines(run.runner()), run);
+        changes.closeStartedGuests(run, listings);
+        Map<Target, String> problems = machines.notRunning(listings, run);
         return problems.isEmpty()
-                ? allRun(context)
+                ? allRun(run)
                 : Outcome.transientFailure(
                         Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));
     }
 
     /** Ends the wait, and deletes the run's shutdown record unless the run has left snapshots or stopped nodes. */
-    private Outcome allRun(StepContext context) {
-        records.deleteIfRestored(context.runId());
+    private Outcome allRun(Run run) {
+        ShutdownMemo.deleteIfRestored(run);
         return Outcome.done();
     }
 }

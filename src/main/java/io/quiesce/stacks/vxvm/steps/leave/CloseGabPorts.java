@@ -10,8 +10,8 @@ import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.GabClients;
 import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
@@ -45,23 +45,23 @@ final class CloseGabPorts implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target());
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target());
         Reading<Member> reading = round.readMember();
         if (reading instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
         }
         Member node = reading.orElseThrow();
-        rounds.nodeChanges().closeIfJoined(context, node.membership());
+        rounds.nodeChanges().closeIfJoined(run, node.membership());
         Outcome outcome = closeNextPort(round, node);
         if (outcome instanceof Outcome.Failed) {
             // people may abandon the run here and reboot the node by hand
             GabPortCheck.warning(node)
                     .map(text -> Caution.warning(plan.cluster(), plan.node(), GabPortCheck.TOPIC, text))
-                    .ifPresent(warning -> cautions.save(context.runId(), warning));
+                    .ifPresent(warning -> cautions.save(run.id(), warning));
         } else if (GabPortCheck.openPorts(node).isEmpty()) {
-            cautions.clear(plan.cluster(), plan.node(), GabPortCheck.TOPIC, context.now());
+            cautions.clear(plan.cluster(), plan.node(), GabPortCheck.TOPIC, run.now());
         }
         return outcome;
     }

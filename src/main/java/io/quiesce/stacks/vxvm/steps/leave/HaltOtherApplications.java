@@ -3,14 +3,14 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.NodeMemos;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -27,21 +27,19 @@ import org.springframework.stereotype.Component;
 final class HaltOtherApplications implements Step {
 
     private final NodeRounds rounds;
-    private final RunValues values;
 
-    HaltOtherApplications(NodeRounds rounds, RunValues values) {
+    HaltOtherApplications(NodeRounds rounds) {
 
         this.rounds = rounds;
-        this.values = values;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         // mark the node as drained first: even if this step is skipped halfway, the applications that it has stopped
         // must be stopped again after a patch
-        values.setDrained(context.runId(), List.of(plan.target()), true);
+        run.memory().add(NodeMemos.DRAINED, List.of(plan.node()));
         return round.haltApplications(plan.applications()).orElseGet(round::done);
     }
 }

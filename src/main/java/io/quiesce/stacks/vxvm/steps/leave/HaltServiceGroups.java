@@ -3,13 +3,13 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.PeerApplications;
@@ -32,20 +32,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltServiceGroups implements Step {
 
-    private final LeaveRecords records;
     private final NodeRounds rounds;
 
-    HaltServiceGroups(LeaveRecords records, NodeRounds rounds) {
-        this.records = records;
+    HaltServiceGroups(NodeRounds rounds) {
         this.rounds = rounds;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
-        records.change(context.runId(), record -> record.withNode(plan.node()));
-        GroupWork work = GroupWork.leaving(plan, records.findByRun(context.runId()));
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+        run.memory().change(LeaveRecord.MEMO, record -> record.withNode(plan.node()));
+        GroupWork work = GroupWork.leaving(plan, run.memory().get(LeaveRecord.MEMO));
         List<GroupRequest> requests = work.requests(false);
         return GroupRound.advance(round, work, requests)
                 .or(() -> new PeerApplications(round).start(GroupRequest.restartedApplications(requests)))

@@ -6,8 +6,8 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
@@ -39,10 +39,10 @@ final class HandOverMaster implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePreflightResult approved = context.approvedPlan(LeavePreflightResult.class);
+    public Outcome run(Run run) {
+        LeavePreflightResult approved = run.approvedPlan(LeavePreflightResult.class);
         LeavePlan plan = approved.plan();
-        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(SKIPPING);
+        NodeRound round = rounds.round(this, run, plan.target()).skippedBy(SKIPPING);
         Reading<Member> own = round.readMember();
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);

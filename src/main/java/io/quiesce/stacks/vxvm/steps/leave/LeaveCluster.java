@@ -8,12 +8,11 @@ import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.facts.NodeScope;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.Member;
@@ -27,7 +26,6 @@ import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
@@ -60,32 +58,28 @@ import org.springframework.stereotype.Component;
 @Component
 final class LeaveCluster implements Step {
 
-    private final LeaveRecords records;
     private final NodeRounds rounds;
-    private final Transcript transcript;
 
-    LeaveCluster(LeaveRecords records, NodeRounds rounds, Transcript transcript) {
-        this.records = records;
+    LeaveCluster(NodeRounds rounds) {
         this.rounds = rounds;
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
-        LeaveRecord record = records.findByRun(context.runId());
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             round.recordAndOpenChange(
                     before -> before.withMirrors(plan.mirrors()).withLeave(LeaveProgress.OUT));
-            rounds.recordWait(context, plan, List.of());
+            rounds.recordWait(run, plan, List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
         if (record.leave() == LeaveProgress.BACK
                 || (record.leave() == LeaveProgress.OUT
                         && membership.asOptional().isPresent())) {
-            membership.asOptional().ifPresent(now -> rounds.nodeChanges().closeIfJoined(context, now));
+            membership.asOptional().ifPresent(now -> rounds.nodeChanges().closeIfJoined(run, now));
             return round.failed(
                     MEMBER_AGAIN,
                     plan.node() + " was out of the cluster and is a member again."
@@ -148,15 +142,16 @@ final class LeaveCluster implements Step {
     }
 
     private boolean wasAskedByEarlierAttempt(NodeRound round) {
-        return transcript
-                .pointOfNoReturn(round.runId())
-                .filter(point -> point.since().isBefore(round.context().since()))
+        return round.run()
+                .transcript()
+                .pointOfNoReturn()
+                .filter(point -> point.since().isBefore(round.run().since()))
                 .isPresent();
     }
 
     /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
     private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
-        rounds.recordWait(round.context(), plan, obstacles);
+        rounds.recordWait(round.run(), plan, obstacles);
         return round.disturbed(LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
     }
 
@@ -164,12 +159,12 @@ final class LeaveCluster implements Step {
         // each survivor counts the recovered blocks of the whole cluster; the second is a spare
         List<String> counting = plan.survivors().stream().limit(2).toList();
         Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
-        if (round.context().approvedPlan(LeavePreflightResult.class).detachesMirrors()) {
-            rounds.nodeChanges().openMirrors(round.context(), plan.node());
+        if (round.run().approvedPlan(LeavePreflightResult.class).detachesMirrors()) {
+            rounds.nodeChanges().openMirrors(round.run(), plan.node());
         }
         round.recordAndOpenChange(before ->
                 before.withRecovered(recovered).withMirrors(plan.mirrors()).withLeave(LeaveProgress.ASKED));
-        transcript.recordPointOfNoReturn(round.runId(), plan.node());
+        round.run().transcript().recordPointOfNoReturn(plan.node());
         round.note("%s is asked to leave %s; this cannot be undone".formatted(plan.node(), plan.cluster()));
     }
 
@@ -189,7 +184,7 @@ final class LeaveCluster implements Step {
             return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
         }
         if (record.leave() != LeaveProgress.ACCEPTED) {
-            records.change(round.runId(), before -> before.withLeave(LeaveProgress.ACCEPTED));
+            round.run().memory().change(LeaveRecord.MEMO, before -> before.withLeave(LeaveProgress.ACCEPTED));
         }
         return Optional.empty();
     }
@@ -204,10 +199,10 @@ final class LeaveCluster implements Step {
     }
 
     private void clearPointOfNoReturn(NodeRound round, LeavePlan plan) {
-        records.change(round.runId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
+        round.run().memory().change(LeaveRecord.MEMO, before -> before.withLeave(LeaveProgress.NOT_ASKED));
         round.closeChange(ChangeKind.MEMBERSHIP, "");
         round.closeChange(ChangeKind.MIRRORS, "");
-        transcript.clearPointOfNoReturn(round.runId());
+        round.run().transcript().clearPointOfNoReturn();
         round.note("%s did not accept the request to leave".formatted(plan.node()));
     }
 
@@ -225,7 +220,7 @@ final class LeaveCluster implements Step {
     }
 
     private Outcome waitFor(NodeRound round, LeavePlan plan, String reason) {
-        rounds.recordWait(round.context(), plan, List.of(reason));
-        return rounds.again(round.context());
+        rounds.recordWait(round.run(), plan, List.of(reason));
+        return rounds.again(round.run());
     }
 }

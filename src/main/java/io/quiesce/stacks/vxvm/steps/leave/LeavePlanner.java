@@ -9,7 +9,7 @@ import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
@@ -64,16 +64,16 @@ final class LeavePlanner {
     }
 
     /** @param reboots whether the plan includes the reboot and the rejoin */
-    public Outcome run(StepContext context, PreflightStep step, boolean reboots) {
-        ClusterLock lock = context.lock();
-        Cluster cluster = context.cluster();
+    public Outcome run(Run run, PreflightStep step, boolean reboots) {
+        ClusterLock lock = run.lock();
+        Cluster cluster = run.cluster();
         String node = lock.setting("node");
-        LeaveReadings preflight = probeCluster(context, cluster, node);
-        undone.close(context, preflight.readings());
+        LeaveReadings preflight = probeCluster(run, cluster, node);
+        undone.close(run, preflight.readings());
         boolean mayStay = reboots && MovedGroups.stay(lock);
         LeavePlan found =
                 LeavePlan.of(cluster, preflight, lock.setting("serviceGroups").equals("switch"));
-        PeerPreflight peers = new PeerPreflight(context, preflight.readings(), found.host());
+        PeerPreflight peers = new PeerPreflight(run, preflight.readings(), found.host());
         LeaveRecord earlier = reboots ? peers.returning(takenEarlier(cluster, preflight), mayStay) : LeaveRecord.EMPTY;
         List<GroupMove> moves = peers.leaving(found, changes.homesElsewhere(cluster.name(), node, ChangeKind.GROUP));
         if (reboots) {
@@ -102,13 +102,13 @@ final class LeavePlanner {
                 cluster, applications, one -> reboots ? one.halt() + "\n" + one.start() : one.halt()));
         lines.putAll(peers.commandLines());
         List<Finding> findings =
-                hosts.addTo(ofStack, context, answering, List.of(plan.target().node()), lines);
+                hosts.addTo(ofStack, run, answering, List.of(plan.target().node()), lines);
         LeavePreflightResult preflightResult = new LeavePreflightResult(plan, findings, reboots, earlier);
         ShownPlan shown = plans.save(
-                context.runId(),
+                run.id(),
                 preflightResult,
                 step,
-                LeaveWording.view(lock, context.cluster(), preflightResult, preflight.volumeUsage()));
+                LeaveWording.view(lock, run.cluster(), preflightResult, preflight.volumeUsage()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -125,13 +125,13 @@ final class LeavePlanner {
         return taken.withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
     }
 
-    private LeaveReadings probeCluster(StepContext context, Cluster cluster, String node) {
+    private LeaveReadings probeCluster(Run run, Cluster cluster, String node) {
         Target target = new Target(cluster.name(), node);
-        Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(context).probeAll());
-        Reading<VolumeUsage> volumeUsage = new ClusterMembers(context).readVolumeUsage(target);
+        Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(run).probeAll());
+        Reading<VolumeUsage> volumeUsage = new ClusterMembers(run).readVolumeUsage(target);
         Set<String> running = new TreeSet<>();
         Map<String, String> unknown = new TreeMap<>();
-        Applications applications = new Applications(context.runner());
+        Applications applications = new Applications(run.runner());
         for (Application application : cluster.applications()) {
             Reading<Boolean> runs = applications.isRunning(target, application);
             if (runs instanceof Reading.NotRead<Boolean> failed) {
@@ -142,9 +142,9 @@ final class LeavePlanner {
         }
         Reading<Member> leaving = Objects.requireNonNull(readings.remove(node));
         List<String> nodes = cluster.nodeNames();
-        Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
+        Map<String, Reading<Membership>> later = new ClusterMembers(run).memberships(cluster.name(), nodes);
         ResourceClaims claims = leaving.asOptional().flatMap(Member::vcs).isPresent()
-                ? GroupPrograms.read(context.runner(), target)
+                ? GroupPrograms.read(run.runner(), target)
                 : ResourceClaims.NONE;
         return new LeaveReadings(node, leaving, volumeUsage, readings, later, running, unknown, claims);
     }

@@ -8,6 +8,7 @@ import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.ForcedLeaveConsent;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
+import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.List;
@@ -41,6 +42,6 @@ final class LeaveProbe {
                 volumeUsage,
                 agreed.isForced(),
                 agreed.uncovered(holders),
-                round.rounds().movedGroups(round.runId()));
+                NodeRounds.movedGroups(round.run()));
     }
 }

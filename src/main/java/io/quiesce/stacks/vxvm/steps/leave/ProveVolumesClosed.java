@@ -10,8 +10,8 @@ import io.quiesce.record.results.ResultTable;
 import io.quiesce.record.results.StepResults;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.ForcedLeaveConsent;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
@@ -53,9 +53,9 @@ final class ProveVolumesClosed implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target());
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target());
         Reading<VolumeUsage> reading = round.readVolumeUsage();
         if (reading instanceof Reading.NotRead<VolumeUsage> silent) {
             return round.unanswered(silent);
@@ -69,11 +69,9 @@ final class ProveVolumesClosed implements Step {
             outcome = requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), volumeUsage));
         }
         boolean mayLeave = outcome instanceof Outcome.Done;
-        results.save(
-                context.origin(),
-                ClosedVolumesTable.from(plan.node(), volumeUsage, ofCvmGroup, mayLeave, context.now()));
+        results.save(run.origin(), ClosedVolumesTable.from(plan.node(), volumeUsage, ofCvmGroup, mayLeave, run.now()));
         if (mayLeave) {
-            results.close(context.origin(), ClosedVolumesTable.KIND);
+            results.close(run.origin(), ClosedVolumesTable.KIND);
         }
         return outcome;
     }

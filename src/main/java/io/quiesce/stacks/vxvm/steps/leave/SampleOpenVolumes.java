@@ -3,13 +3,13 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.MountDrain;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
@@ -34,20 +34,18 @@ final class SampleOpenVolumes implements Step {
     /** The name under which the transcript stores this drain's samples. */
     static final String DRAIN = "volumes";
 
-    private final LeaveRecords records;
     private final NodeRounds rounds;
     private final Drains drains;
 
-    SampleOpenVolumes(LeaveRecords records, NodeRounds rounds, Drains drains) {
-        this.records = records;
+    SampleOpenVolumes(NodeRounds rounds, Drains drains) {
         this.rounds = rounds;
         this.drains = drains;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target());
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target());
         Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
         if (volumeUsage instanceof Reading.NotRead<VolumeUsage> silent) {
             return round.unanswered(silent);
@@ -59,9 +57,9 @@ final class SampleOpenVolumes implements Step {
             if (vcs instanceof Reading.NotRead<Vcs> silent) {
                 return round.unanswered(silent);
             }
-            GroupWork work = GroupWork.leaving(plan, records.findByRun(context.runId()));
+            GroupWork work = GroupWork.leaving(plan, run.memory().get(LeaveRecord.MEMO));
             holders = MountDrain.ofNode(plan).holders(round, work, vcs.orElseThrow(), open);
         }
-        return drains.recordSample(context, DRAIN, "holders", holders);
+        return drains.recordSample(run, DRAIN, "holders", holders);
     }
 }

@@ -3,8 +3,8 @@ package io.quiesce.stacks.vxvm.steps.leave;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import org.springframework.stereotype.Component;
 
@@ -38,7 +38,7 @@ final class SurveyMemberForReboot implements PreflightStep {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        return planner.run(context, this, true);
+    public Outcome run(Run run) {
+        return planner.run(run, this, true);
     }
 }

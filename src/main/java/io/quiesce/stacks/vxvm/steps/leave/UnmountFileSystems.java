@@ -8,8 +8,8 @@ import io.quiesce.core.facts.NodeScope;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
@@ -17,7 +17,7 @@ import io.quiesce.stacks.vxvm.steps.state.GroupRound;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.PeerApplications;
@@ -53,20 +53,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class UnmountFileSystems implements Step {
 
-    private final LeaveRecords records;
     private final NodeRounds rounds;
 
-    UnmountFileSystems(LeaveRecords records, NodeRounds rounds) {
-        this.records = records;
+    UnmountFileSystems(NodeRounds rounds) {
         this.rounds = rounds;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target());
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target());
         // a file system leaves the mount table before umount has written its data
-        return records.findByRun(context.runId()).mounts().stream()
+        return run.memory().get(LeaveRecord.MEMO).mounts().stream()
                 .map(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()))
                 .flatMap(Optional::stream)
                 .findFirst()
@@ -85,10 +83,10 @@ final class UnmountFileSystems implements Step {
             return round.unanswered(silent);
         }
         VolumeUsage open = volumeUsage.orElseThrow();
-        GroupWork work = GroupWork.leaving(plan, records.findByRun(round.runId()));
+        GroupWork work = GroupWork.leaving(plan, round.record());
         Optional<GroupRound> byVcs = groups.map(vcs -> new GroupRound(round, vcs.orElseThrow(), work).knowing(open));
         return byVcs.flatMap(vcs -> vcs.failIfDisturbed()
-                        .or(() -> vcs.failIfFaulted(plan).filter(any -> !rounds.wasRetried(round.runId(), this))))
+                        .or(() -> vcs.failIfFaulted(plan).filter(any -> !rounds.wasRetried(round.run(), this))))
                 .orElseGet(() -> unmountNext(round, plan, open, byVcs));
     }
 
@@ -141,7 +139,7 @@ final class UnmountFileSystems implements Step {
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
         // a role taken over from a node that is out returns to that node, but the plan of a reboot promises it back
-        if (round.context().approvedPlan(LeavePreflightResult.class).reboots()
+        if (round.run().approvedPlan(LeavePreflightResult.class).reboots()
                 || !rounds.nodeChanges()
                         .homesElsewhere(plan.cluster(), plan.node(), ChangeKind.PRIMARY)
                         .containsKey(primary.point())) {

@@ -12,8 +12,8 @@ import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Sample;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
@@ -22,7 +22,6 @@ import io.quiesce.stacks.vxvm.plan.LeaveProof.LeaveVerdict;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmSettings;
@@ -63,21 +62,13 @@ final class VerifyLeave implements Step {
     /** A node counts as crashed once it is silent after this many {@link VxvmSettings#settleFor} periods. */
     private static final int SILENCES = 3;
 
-    private final LeaveRecords records;
     private final NodeRounds rounds;
     private final VxvmSettings settings;
     private final Drains drains;
     private final Cautions cautions;
     private final StepResults results;
 
-    VerifyLeave(
-            LeaveRecords records,
-            NodeRounds rounds,
-            VxvmSettings settings,
-            Drains drains,
-            Cautions cautions,
-            StepResults results) {
-        this.records = records;
+    VerifyLeave(NodeRounds rounds, VxvmSettings settings, Drains drains, Cautions cautions, StepResults results) {
         this.rounds = rounds;
         this.settings = settings;
         this.drains = drains;
@@ -86,11 +77,11 @@ final class VerifyLeave implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         Reading<Member> member = round.readMember();
-        if (context.approvedPlan(LeavePreflightResult.class).resumes()
+        if (run.approvedPlan(LeavePreflightResult.class).resumes()
                 && LeaveProof.isOut(member.map(Member::membership)).orElse(false)) {
             // there is no leave to prove, and the next step asks whether the cluster has settled
             round.note(plan.node() + " is still out of the cluster, as an earlier run left it");
@@ -98,11 +89,11 @@ final class VerifyLeave implements Step {
         }
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
         LeaveVerdict verdict = LeaveProof.judge(plan, member, survivors, () -> hasStayedUp(round));
-        LeaveTable table = new LeaveTable(plan, member, survivors, context.now());
-        results.save(context.origin(), table.unverified());
-        Optional<Instant> cleanSince = cleanSince(recordVerdict(context, plan, verdict));
+        LeaveTable table = new LeaveTable(plan, member, survivors, run.now());
+        results.save(run.origin(), table.unverified());
+        Optional<Instant> cleanSince = cleanSince(recordVerdict(run, plan, verdict));
         if (cleanSince.isPresent()) {
-            return Duration.between(cleanSince.get(), context.now()).compareTo(settings.settleFor()) < 0
+            return Duration.between(cleanSince.get(), run.now()).compareTo(settings.settleFor()) < 0
                     ? Outcome.again(settings.settleFor())
                     : finishByCounters(round, plan, member, survivors, table);
         }
@@ -110,7 +101,7 @@ final class VerifyLeave implements Step {
         if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || NodeRounds.isOffTheNetwork(member))) {
             // a host that is silent for a moment has not crashed
             Duration silenceTimeout = settings.settleFor().multipliedBy(SILENCES);
-            boolean mayComeBack = silent && context.waited().compareTo(silenceTimeout) < 0;
+            boolean mayComeBack = silent && run.waited().compareTo(silenceTimeout) < 0;
             return mayComeBack
                     ? Outcome.again(settings.settleFor())
                     : finish(round, member, table, false, unclean.why());
@@ -122,15 +113,15 @@ final class VerifyLeave implements Step {
     }
 
     private static boolean hasStayedUp(NodeRound round) {
-        Duration ofRun = Duration.between(
-                round.context().lock().takenAt(), round.context().now());
+        Duration ofRun =
+                Duration.between(round.run().lock().takenAt(), round.run().now());
         return new MemberProbe(round.runner()).hasBeenUpFor(round.node(), ofRun);
     }
 
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
-    private List<Sample> recordVerdict(StepContext context, LeavePlan plan, LeaveVerdict verdict) {
+    private List<Sample> recordVerdict(Run run, LeavePlan plan, LeaveVerdict verdict) {
         Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
-        return drains.saveSample(context, "proof", "doubts", row.stream().toList());
+        return drains.saveSample(run, "proof", "doubts", row.stream().toList());
     }
 
     private static Optional<String> doubt(LeaveVerdict verdict) {
@@ -153,7 +144,7 @@ final class VerifyLeave implements Step {
             Reading<Member> member,
             Map<String, Reading<Member>> survivors,
             LeaveTable table) {
-        Map<String, Map<String, Long>> before = records.findByRun(round.runId()).recovered();
+        Map<String, Map<String, Long>> before = round.record().recovered();
         Set<String> grown = new TreeSet<>();
         Map<String, Map<String, Long>> after = round.members().recoveredBlocks(plan.cluster(), before.keySet());
         table.addCounters(before, after);
@@ -171,22 +162,23 @@ final class VerifyLeave implements Step {
         if (member.isPresent()) {
             stopLeaveCommand(round);
         }
-        results.save(round.context().origin(), table.verified(cleanly));
-        results.close(round.context().origin(), LeaveTable.KIND);
+        results.save(round.run().origin(), table.verified(cleanly));
+        results.close(round.run().origin(), LeaveTable.KIND);
         String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
         round.note(round.node().node() + verdict + evidence);
-        boolean closesPorts = cleanly
-                && round.context().approvedPlan(LeavePreflightResult.class).reboots();
+        boolean closesPorts =
+                cleanly && round.run().approvedPlan(LeavePreflightResult.class).reboots();
         member.filter(any -> !closesPorts).flatMap(GabPortCheck::warning).ifPresent(warning -> {
             round.note(warning);
             Target node = round.node();
-            cautions.save(round.runId(), Caution.warning(node.cluster(), node.node(), GabPortCheck.TOPIC, warning));
+            cautions.save(round.run().id(), Caution.warning(node.cluster(), node.node(), GabPortCheck.TOPIC, warning));
         });
         return Outcome.done(Map.of("leftCleanly", cleanly));
     }
 
     private void stopLeaveCommand(NodeRound round) {
-        CommandResult ended = round.runner().stop(round.node(), Origin.runPrefix(round.runId()));
+        CommandResult ended =
+                round.runner().stop(round.node(), Origin.runPrefix(round.run().id()));
         if (!(ended instanceof Exited exited && exited.ok())) {
             round.note("%s: the job directory of the leave command may remain in ~/.quiesce: %s"
                     .formatted(round.node().node(), Reading.endingText(ended)));

@@ -7,8 +7,8 @@ import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
@@ -48,9 +48,9 @@ final class WaitUntilNodeMayLeave implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        LeavePlan plan = context.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, context, plan.target());
+    public Outcome run(Run run) {
+        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        NodeRound round = rounds.round(this, run, plan.target());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             return Outcome.done();
@@ -58,15 +58,15 @@ final class WaitUntilNodeMayLeave implements Step {
         BeforeLeave before = LeaveProbe.read(round, plan, membership);
         Map<String, Reading<Member>> readings = round.members().probeAll();
         List<String> obstacles = new ArrayList<>(LeaveObstacles.find(plan, before));
-        RemainingFindings.obstacles(context.cluster(), List.of(plan.node()), readings).stream()
+        RemainingFindings.obstacles(run.cluster(), List.of(plan.node()), readings).stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .forEach(finding ->
                         obstacles.add(finding.subject() + ": " + finding.text().replaceFirst("\\.$", "")));
         if (obstacles.isEmpty()) {
             return Outcome.done();
         }
-        rounds.recordWait(context, plan, obstacles);
-        Duration limit = Duration.parse(context.input("drainLimit"));
+        rounds.recordWait(run, plan, obstacles);
+        Duration limit = Duration.parse(run.input("drainLimit"));
         return round.ifUnreadable(before.volumeUsage())
                 .or(() -> before.groups().flatMap(round::ifUnreadable))
                 .or(() -> round.ifAnyUnreadable(readings))

@@ -3,8 +3,8 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
@@ -31,19 +31,18 @@ import org.springframework.stereotype.Component;
 final class AssessRecovery implements Step {
 
     @Override
-    public Outcome run(StepContext context) {
-        String cluster = context.lock().cluster();
-        Map<String, Reading<Member>> readings = new ClusterMembers(context)
-                .probeStorage(cluster, context.cluster().nodeNames());
+    public Outcome run(Run run) {
+        String cluster = run.clusterName();
+        Map<String, Reading<Member>> readings =
+                new ClusterMembers(run).probeStorage(cluster, run.cluster().nodeNames());
         Recovery recovery = Recovery.of(readings);
-        new TreeMap<>(recovery.silentNodes())
-                .forEach((node, why) -> context.note(silenceSentence(node, readings, why)));
+        new TreeMap<>(recovery.silentNodes()).forEach((node, why) -> run.note(silenceSentence(node, readings, why)));
         for (DrainRow row : RecoveryRows.volumeRows(recovery)) {
-            context.note("%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
+            run.note("%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
         }
         boolean whole = recovery.isKnownInSync(readings.keySet());
         if (whole) {
-            context.note("No volume of %s needs recovery.".formatted(cluster));
+            run.note("No volume of %s needs recovery.".formatted(cluster));
         }
         return Outcome.done(Map.of("needsRecovery", !whole));
     }

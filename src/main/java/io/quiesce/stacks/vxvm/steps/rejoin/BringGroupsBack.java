@@ -7,8 +7,8 @@ import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
@@ -37,23 +37,20 @@ final class BringGroupsBack implements Step {
     private static final String SKIPPING =
             "Services that are not restored yet stay where they are. A service group that is offline stays down.";
 
-    private final RestoreLookup restoreLookup;
     private final NodeRounds rounds;
 
-    BringGroupsBack(RestoreLookup restoreLookup, NodeRounds rounds) {
-        this.restoreLookup = restoreLookup;
+    BringGroupsBack(NodeRounds rounds) {
         this.rounds = rounds;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        NodeToRestore taken = restoreLookup.find(context);
-        NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
+    public Outcome run(Run run) {
+        NodeToRestore taken = RestoreLookup.find(run);
+        NodeRound round = rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
         GroupWork work = GroupWork.returning(taken.record(), taken.host());
         return GroupRound.advance(round, work, work.requests(false))
                 .or(() -> startNextApplication(
-                        round,
-                        rounds.nodeChanges().withLateHalts(taken.node().cluster(), context.runId(), taken.record())))
+                        round, rounds.nodeChanges().withLateHalts(taken.node().cluster(), run.id(), taken.record())))
                 .or(() -> new PeerApplications(round).start(work.peerApplications()))
                 .orElseGet(() -> GroupRound.done(round));
     }
@@ -65,7 +62,7 @@ final class BringGroupsBack implements Step {
     }
 
     private static Optional<Outcome> start(NodeRound round, String name) {
-        Optional<Application> application = application(round.context(), name);
+        Optional<Application> application = application(round.run(), name);
         if (application.isEmpty()) {
             return Optional.of(round.failed(
                     NOT_IN_INVENTORY, "%s was stopped and is not in the inventory any more.".formatted(name)));
@@ -78,8 +75,8 @@ final class BringGroupsBack implements Step {
         return round.startApplication(application.get());
     }
 
-    private static Optional<Application> application(StepContext context, String name) {
-        return context.findCluster().map(Cluster::applications).orElse(List.of()).stream()
+    private static Optional<Application> application(Run run, String name) {
+        return run.findCluster().map(Cluster::applications).orElse(List.of()).stream()
                 .filter(application -> application.name().equals(name))
                 .findFirst();
     }

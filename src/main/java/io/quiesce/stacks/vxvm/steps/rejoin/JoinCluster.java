@@ -6,12 +6,11 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Sample;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
 import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
@@ -25,7 +24,7 @@ import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict;
 import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict.NotJoined;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
@@ -65,24 +64,20 @@ final class JoinCluster implements Step {
 
     private static final String DRAIN = "join";
 
-    private final LeaveRecords records;
     private final NodeRounds rounds;
     private final Drains drains;
-    private final Transcript transcript;
     private final Cautions cautions;
 
-    JoinCluster(LeaveRecords records, NodeRounds rounds, Drains drains, Transcript transcript, Cautions cautions) {
-        this.records = records;
+    JoinCluster(NodeRounds rounds, Drains drains, Cautions cautions) {
         this.rounds = rounds;
         this.drains = drains;
-        this.transcript = transcript;
         this.cautions = cautions;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        RejoinPlan plan = RejoinPlan.approved(context);
-        NodeRound round = rounds.round(this, context, plan.target());
+    public Outcome run(Run run) {
+        RejoinPlan plan = RejoinPlan.approved(run);
+        NodeRound round = rounds.round(this, run, plan.target());
         Reading<Member> own = round.readMember();
         Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
         JoinVerdict verdict = JoinProof.judge(plan.host(), own, others, plan.reasonBefore());
@@ -90,8 +85,8 @@ final class JoinCluster implements Step {
             // the join's job may outlive the step, so its directory is not removed automatically
             new Clustering(round.runner()).forgetJoin(round.node());
             round.closeChange(ChangeKind.MEMBERSHIP, "");
-            cautions.clear(plan.cluster(), plan.node(), GabPortCheck.TOPIC, context.now());
-            return finish(context, plan.node(), others);
+            cautions.clear(plan.cluster(), plan.node(), GabPortCheck.TOPIC, run.now());
+            return finish(run, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
@@ -102,19 +97,20 @@ final class JoinCluster implements Step {
             return unreadable.get();
         }
         Membership membership = own.orElseThrow().membership();
-        if (context.round() > 0 && JoinProof.wasTurnedAway(membership)) {
+        if (run.round() > 0 && JoinProof.wasTurnedAway(membership)) {
             new Clustering(round.runner()).forgetJoin(round.node());
             return joinAfterRecovery(round, plan, notJoined, Recovery.of(others));
         }
         return membership.state() == MembershipState.OUT ? join(round, plan, notJoined) : awaitJoin(round, notJoined);
     }
 
-    private Outcome finish(StepContext context, String node, Map<String, Reading<Member>> others) {
-        drains.saveSample(context, DRAIN, "reasons", List.of());
-        context.note(node + " is a member: " + VxvmStepSentences.agreementClause(others));
+    private Outcome finish(Run run, String node, Map<String, Reading<Member>> others) {
+        drains.saveSample(run, DRAIN, "reasons", List.of());
+        run.note(node + " is a member: " + VxvmStepSentences.agreementClause(others));
         // the record of a reboot stays open until all is back, so that a rejoin can finish the work
-        if (!records.findByRun(context.runId()).isPastReturn()) {
-            records.change(context.runId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
+        if (!run.memory().get(LeaveRecord.MEMO).isPastReturn()) {
+            run.memory()
+                    .change(LeaveRecord.MEMO, record -> record.withNode(node).withLeave(LeaveProgress.BACK));
         }
         return Outcome.done();
     }
@@ -123,10 +119,10 @@ final class JoinCluster implements Step {
         if (!recovery.volumes().isEmpty()) {
             return waitWithoutLimit(round, verdict.why(), RecoveryRows.volumeRows(recovery));
         }
-        List<Sample> samples = transcript.samples(round.runId(), DRAIN);
+        List<Sample> samples = round.run().transcript().samples(DRAIN);
         Duration quiet = Duration.between(
-                quietSince(round.context().since(), samples), round.context().now());
-        return quiet.compareTo(NodeRounds.drainLimit(round.context())) < 0
+                quietSince(round.run().since(), samples), round.run().now());
+        return quiet.compareTo(NodeRounds.drainLimit(round.run())) < 0
                 ? join(round, plan, verdict)
                 : round.failed(STALE_RECOVERY_MARK, VxvmStepSentences.staleRecoveryMark(quiet));
     }
@@ -149,7 +145,7 @@ final class JoinCluster implements Step {
     }
 
     private Outcome awaitJoin(NodeRound round, NotJoined verdict) {
-        if (verdict instanceof JoinVerdict.NotAdmitted && round.context().round() > 0) {
+        if (verdict instanceof JoinVerdict.NotAdmitted && round.run().round() > 0) {
             return round.refused("The node was not admitted", verdict.why());
         }
         if (verdict instanceof JoinVerdict.JoinPending) {
@@ -161,14 +157,14 @@ final class JoinCluster implements Step {
 
     private Outcome waitWithoutLimit(NodeRound round, String reason, List<DrainRow> recovering) {
         recordWait(round, reason, recovering);
-        return rounds.again(round.context());
+        return rounds.again(round.run());
     }
 
     /** Records a sample with one row for the reason and one for each volume in recovery. */
     private void recordWait(NodeRound round, String reason, List<DrainRow> recovering) {
         List<DrainRow> rows = new ArrayList<>(recovering);
         rows.add(0, new DrainRow(reason, round.node().node(), "waits"));
-        drains.saveSample(round.context(), DRAIN, "reasons", rows);
+        drains.saveSample(round.run(), DRAIN, "reasons", rows);
     }
 
     /** Returns the time of the last sample with a volume in recovery, or {@code begun} if there is no later one. */

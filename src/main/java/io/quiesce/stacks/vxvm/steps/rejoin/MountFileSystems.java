@@ -6,8 +6,8 @@ import io.quiesce.core.facts.NodeScope;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.plan.MountStep;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
@@ -45,18 +45,16 @@ final class MountFileSystems implements Step {
     private static final String SKIPPING =
             "The remaining file systems stay unmounted, and the groups that need them stay where they are, or offline.";
 
-    private final RestoreLookup restoreLookup;
     private final NodeRounds rounds;
 
-    MountFileSystems(RestoreLookup restoreLookup, NodeRounds rounds) {
-        this.restoreLookup = restoreLookup;
+    MountFileSystems(NodeRounds rounds) {
         this.rounds = rounds;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        NodeToRestore taken = restoreLookup.find(context);
-        NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
+    public Outcome run(Run run) {
+        NodeToRestore taken = RestoreLookup.find(run);
+        NodeRound round = rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
         return taken.record().mounts().stream()
                 .flatMap(mount -> round.awaitEnd(Mounts.mount(mount), "The mount of " + mount.point()).stream())
                 .findFirst()

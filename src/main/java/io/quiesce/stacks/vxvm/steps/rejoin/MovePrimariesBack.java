@@ -5,11 +5,11 @@ import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
@@ -33,20 +33,16 @@ final class MovePrimariesBack implements Step {
 
     private static final String SKIPPING = "The primaries stay where they are; every node can use the file systems.";
 
-    private final RestoreLookup restoreLookup;
-    private final LeaveRecords records;
     private final NodeRounds rounds;
 
-    MovePrimariesBack(RestoreLookup restoreLookup, LeaveRecords records, NodeRounds rounds) {
-        this.restoreLookup = restoreLookup;
-        this.records = records;
+    MovePrimariesBack(NodeRounds rounds) {
         this.rounds = rounds;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        NodeToRestore taken = restoreLookup.find(context);
-        NodeRound round = rounds.round(this, context, taken.node()).skippedBy(SKIPPING);
+    public Outcome run(Run run) {
+        NodeToRestore taken = RestoreLookup.find(run);
+        NodeRound round = rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
         if (taken.record().primaries().isEmpty()) {
             return closeRecord(round, taken);
         }
@@ -76,7 +72,7 @@ final class MovePrimariesBack implements Step {
     }
 
     private Outcome closeRecord(NodeRound round, NodeToRestore taken) {
-        records.change(round.runId(), record -> record.withLeave(LeaveProgress.BACK));
+        round.run().memory().change(LeaveRecord.MEMO, record -> record.withLeave(LeaveProgress.BACK));
         String node = taken.node().node();
         List<String> things = ListWhatWasTaken.names(taken.record());
         round.note(

@@ -5,11 +5,11 @@ import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.MountDrain;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
@@ -40,34 +40,30 @@ import org.springframework.stereotype.Component;
 @Component
 final class SampleMountHolders implements Step {
 
-    private final RestoreLookup restoreLookup;
-    private final LeaveRecords records;
     private final NodeRounds rounds;
     private final Drains drains;
 
-    SampleMountHolders(RestoreLookup restoreLookup, LeaveRecords records, NodeRounds rounds, Drains drains) {
-        this.restoreLookup = restoreLookup;
-        this.records = records;
+    SampleMountHolders(NodeRounds rounds, Drains drains) {
         this.rounds = rounds;
         this.drains = drains;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        return MountDrain.parse(context.inputs().getOrDefault("awaitedHolders", ""))
-                .map(drain -> sample(context, drain))
-                .orElseGet(() -> record(context, List.of(), ""));
+    public Outcome run(Run run) {
+        return MountDrain.parse(run.inputs().getOrDefault("awaitedHolders", ""))
+                .map(drain -> sample(run, drain))
+                .orElseGet(() -> record(run, List.of(), ""));
     }
 
-    private Outcome sample(StepContext context, MountDrain drain) {
-        NodeToRestore taken = restoreLookup.find(context);
-        NodeRound round = rounds.round(this, context, taken.node());
+    private Outcome sample(Run run, MountDrain drain) {
+        NodeToRestore taken = RestoreLookup.find(run);
+        NodeRound round = rounds.round(this, run, taken.node());
         Reading<Vcs> vcs = round.readServiceGroups();
         if (vcs instanceof Reading.NotRead<Vcs> silent) {
             return round.unanswered(silent);
         }
         if (drain.disturbedGroup(vcs.orElseThrow()).isPresent()) {
-            return record(context, List.of(), "");
+            return record(run, List.of(), "");
         }
         NodeRound there = round.forNode(drain.node());
         Reading<VolumeUsage> usage = there.readVolumeUsage();
@@ -77,12 +73,13 @@ final class SampleMountHolders implements Step {
         GroupWork work = drain.isReturn()
                 ? GroupWork.returning(taken.record(), taken.host())
                 : GroupWork.leaving(
-                        context.approvedPlan(LeavePreflightResult.class).plan(), records.findByRun(context.runId()));
+                        run.approvedPlan(LeavePreflightResult.class).plan(),
+                        run.memory().get(LeaveRecord.MEMO));
         List<DrainRow> holders = drain.holders(round, work, vcs.orElseThrow(), usage.orElseThrow());
-        return record(context, holders, holders.isEmpty() ? "" : VxvmStepSentences.awaited(drain));
+        return record(run, holders, holders.isEmpty() ? "" : VxvmStepSentences.awaited(drain));
     }
 
-    private Outcome record(StepContext context, List<DrainRow> holders, String sentence) {
-        return drains.recordSample(context, CallActivityInputs.phaseOf(context), "holders", holders, sentence);
+    private Outcome record(Run run, List<DrainRow> holders, String sentence) {
+        return drains.recordSample(run, CallActivityInputs.phaseOf(run), "holders", holders, sentence);
     }
 }

@@ -9,8 +9,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
@@ -50,10 +50,10 @@ public final class SampleRecovery implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        String name = context.lock().cluster();
-        Optional<Cluster> cluster = context.findCluster();
-        return cluster.isPresent() ? sample(context, cluster.get()) : clusterIsGone(name);
+    public Outcome run(Run run) {
+        String name = run.clusterName();
+        Optional<Cluster> cluster = run.findCluster();
+        return cluster.isPresent() ? sample(run, cluster.get()) : clusterIsGone(name);
     }
 
     /** Fails instead of throwing, so that the operator can go on. A run past the point of no return cannot abort. */
@@ -65,45 +65,45 @@ public final class SampleRecovery implements Step {
                 "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
     }
 
-    private Outcome sample(StepContext context, Cluster cluster) {
+    private Outcome sample(Run run, Cluster cluster) {
         List<String> nodes = cluster.nodeNames();
-        Map<String, Reading<Member>> readings = new ClusterMembers(context).probeStorage(cluster.name(), nodes);
+        Map<String, Reading<Member>> readings = new ClusterMembers(run).probeStorage(cluster.name(), nodes);
         Recovery recovery = Recovery.of(readings);
         if (recovery.volumes().isEmpty() && !recovery.isKnownInSync(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
-            return rounds.round(this, context, new Target(cluster.name(), silent))
+            return rounds.round(this, run, new Target(cluster.name(), silent))
                     .disturbed(NO_ANSWER, VxvmStepSentences.noRecoveryReport(cluster.name(), recovery));
         }
         Map<String, Member> members = Member.joinedAmong(readings);
-        LeaveRecord own = records.findByRun(context.runId());
+        LeaveRecord own = run.memory().get(LeaveRecord.MEMO);
         if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
-            return rounds.round(this, context, new Target(cluster.name(), own.node()))
+            return rounds.round(this, run, new Target(cluster.name(), own.node()))
                     .disturbed(NO_ANSWER, "The node had rejoined, but is not responding or out of the cluster now.");
         }
         List<DrainRow> rows = new ArrayList<>(RecoveryRows.volumeRows(recovery));
         // while the node is out, the mirrors on its disks cannot return
         if (members.containsKey(own.node())) {
-            rows.addAll(RecoveryRows.mirrorRows(members.values(), awaitedMirrors(context, members.keySet())));
+            rows.addAll(RecoveryRows.mirrorRows(members.values(), awaitedMirrors(run, members.keySet())));
             if (rows.isEmpty()) {
-                rounds.nodeChanges().close(context, own.node(), ChangeKind.MIRRORS, "");
+                rounds.nodeChanges().close(run, own.node(), ChangeKind.MIRRORS, "");
             }
         }
         if (rows.isEmpty()) {
-            context.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
+            run.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
         }
-        return drains.recordSampleWithProgress(context, "recovery", "volumes", rows);
+        return drains.recordSampleWithProgress(run, "recovery", "volumes", rows);
     }
 
     /**
      * A node that left later may have taken more mirrors with it, which return only when it does. Its leave found fewer
      * mirrors current than this node's, and its own rejoin waits for all of those.
      */
-    private List<String> awaitedMirrors(StepContext context, Set<String> members) {
-        List<String> own = records.findToUndo(context).mirrors();
+    private List<String> awaitedMirrors(Run run, Set<String> members) {
+        List<String> own = LeaveRecords.findToUndo(run).mirrors();
         List<String> awaited = new ArrayList<>(own);
-        context.cluster().nodeNames().stream()
+        run.cluster().nodeNames().stream()
                 .filter(node -> !members.contains(node))
-                .flatMap(node -> records.findLastLeave(context.lock().cluster(), node).stream())
+                .flatMap(node -> records.findLastLeave(run.clusterName(), node).stream())
                 .map(leave -> leave.record().mirrors())
                 .filter(later -> !later.containsAll(own) && own.containsAll(later))
                 .forEach(awaited::removeAll);

@@ -3,8 +3,8 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.vcs.ResourceTrouble;
@@ -27,20 +27,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class SampleServiceGroups implements Step {
 
-    private final RestoreLookup restoreLookup;
     private final NodeRounds rounds;
     private final Drains drains;
 
-    SampleServiceGroups(RestoreLookup restoreLookup, NodeRounds rounds, Drains drains) {
-        this.restoreLookup = restoreLookup;
+    SampleServiceGroups(NodeRounds rounds, Drains drains) {
         this.rounds = rounds;
         this.drains = drains;
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        NodeToRestore taken = restoreLookup.find(context);
-        NodeRound round = rounds.round(this, context, taken.node());
+    public Outcome run(Run run) {
+        NodeToRestore taken = RestoreLookup.find(run);
+        NodeRound round = rounds.round(this, run, taken.node());
         Reading<Vcs> reading = round.readServiceGroups();
         if (reading instanceof Reading.NotRead<Vcs> silent) {
             return round.unanswered(silent);
@@ -51,7 +49,7 @@ final class SampleServiceGroups implements Step {
                         vcs.group(move.group()).stream().flatMap(group -> rows(group, move.origin(taken.host()))))
                 .distinct()
                 .toList();
-        return drains.recordPoll(context, "service groups", rows.size(), rows, sentence(rows, vcs), false);
+        return drains.recordPoll(run, "service groups", rows.size(), rows, sentence(rows, vcs), false);
     }
 
     private static Stream<DrainRow> rows(ServiceGroup group, String origin) {

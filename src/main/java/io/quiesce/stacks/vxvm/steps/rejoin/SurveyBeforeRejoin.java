@@ -9,11 +9,10 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.step.Described;
-import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.JoinFindings;
@@ -57,10 +56,8 @@ final class SurveyBeforeRejoin implements PreflightStep {
     private final UndoneChanges undone;
     private final NewPlans plans;
     private final HostCheck hosts;
-    private final OpenChanges open;
 
-    SurveyBeforeRejoin(OpenChanges open, NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts) {
-        this.open = open;
+    SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts) {
         this.changes = changes;
         this.undone = undone;
         this.plans = plans;
@@ -78,24 +75,24 @@ final class SurveyBeforeRejoin implements PreflightStep {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        ClusterLock lock = context.lock();
-        Cluster cluster = context.cluster();
+    public Outcome run(Run run) {
+        ClusterLock lock = run.lock();
+        Cluster cluster = run.cluster();
         String node = lock.setting("node");
-        Map<String, Reading<Member>> readings = new ClusterMembers(context).probeAll();
-        undone.close(context, readings);
+        Map<String, Reading<Member>> readings = new ClusterMembers(run).probeAll();
+        undone.close(run, readings);
         String host = Optional.ofNullable(readings.get(node))
                 .flatMap(Reading::asOptional)
                 .map(Member::host)
                 .orElse("");
-        PeerPreflight peers = new PeerPreflight(context, readings, host);
+        PeerPreflight peers = new PeerPreflight(run, readings, host);
         Optional<DatedLeaveRecord> lastLeave = changes.findPending(cluster.name(), node)
                 .map(last -> new DatedLeaveRecord(
                         last.run(), last.at(), peers.returning(last.record(), MovedGroups.stay(lock))));
         RejoinPlan plan = plan(cluster, node, readings, lastLeave);
         // such as a hook that has run before a leave which never took place
-        boolean hasDrawnChange = open.findOnNodes(cluster.name(), List.of(node)).stream()
-                .anyMatch(change -> change.is(OpenChange.DRAWN));
+        boolean hasDrawnChange =
+                run.openChanges().onNodes(List.of(node)).stream().anyMatch(change -> change.is(OpenChange.DRAWN));
         List<Finding> findings =
                 new ArrayList<>(JoinFindings.find(cluster, node, readings, lastLeave.isPresent() || hasDrawnChange));
         lastLeave.ifPresent(last ->
@@ -112,10 +109,10 @@ final class SurveyBeforeRejoin implements PreflightStep {
         lines.putAll(peers.commandLines());
         RejoinPreflightResult preflightResult = new RejoinPreflightResult(
                 plan,
-                hosts.addTo(findings, context, answering, List.of(), lines),
+                hosts.addTo(findings, run, answering, List.of(), lines),
                 lastLeave.map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY));
-        ShownPlan shown = plans.save(
-                context.runId(), preflightResult, this, LeaveWording.view(lock, context.cluster(), preflightResult));
+        ShownPlan shown =
+                plans.save(run.id(), preflightResult, this, LeaveWording.view(lock, run.cluster(), preflightResult));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 

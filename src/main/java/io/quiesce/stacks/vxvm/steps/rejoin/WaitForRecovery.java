@@ -6,8 +6,8 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
@@ -45,22 +45,22 @@ final class WaitForRecovery implements Step {
     }
 
     @Override
-    public Outcome run(StepContext context) {
-        RejoinPlan plan = RejoinPlan.approved(context);
-        NodeRound round = rounds.round(this, context, plan.target());
+    public Outcome run(Run run) {
+        RejoinPlan plan = RejoinPlan.approved(run);
+        NodeRound round = rounds.round(this, run, plan.target());
         Map<String, Reading<Member>> readings = round.members().probeEach(plan.cluster(), plan.members());
         if (Member.answeredAmong(readings).isEmpty()) {
             Reading<Member> first = readings.values().iterator().next();
             return round.forNode(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
         }
         List<DrainRow> rows = reasonsToWait(readings);
-        drains.saveSample(context, "join", "reasons", rows);
+        drains.saveSample(run, "join", "reasons", rows);
         if (rows.isEmpty()) {
             return Outcome.done();
         }
         return round.forNode(plan.members().get(0))
                 .againUntilTimeout(
-                        NodeRounds.drainLimit(context), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
+                        NodeRounds.drainLimit(run), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
     }
 
     private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> readings) {

@@ -3,7 +3,7 @@ package io.quiesce.stacks.vxvm.steps.state;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
@@ -19,23 +19,23 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Probes the nodes of a VxVM cluster in parallel. Unparseable output yields "not read" instead of an exception. */
-public record ClusterMembers(StepContext context) {
+public record ClusterMembers(Run run) {
 
     /** All nodes of the inventory, by name. */
     public Map<String, Reading<Member>> probeAll() {
-        Cluster cluster = context.cluster();
+        Cluster cluster = run.cluster();
         return probeEach(cluster.name(), cluster.nodeNames());
     }
 
     public Reading<Member> probe(Target node) {
-        Reading<Member> probed = Reading.readable(() -> new MemberProbe(context.runner()).read(node));
+        Reading<Member> probed = Reading.readable(() -> new MemberProbe(run.runner()).read(node));
         return withDiskGroupsResolved(node.cluster(), Map.of(node.node(), probed))
                 .getOrDefault(node.node(), probed);
     }
 
     /** Reads which shared volumes are open on the node. A nested mount that VCS unmounts itself is no holder. */
     public Reading<VolumeUsage> readVolumeUsage(Target node) {
-        return Reading.readable(() -> new OpenVolumes(context.runner()).read(node, name -> isPrivate(node, name)))
+        return Reading.readable(() -> new OpenVolumes(run.runner()).read(node, name -> isPrivate(node, name)))
                 .map(open -> open.hasSubmounts() ? open.withoutSubmounts(mountPointsOfVcs(node)) : open);
     }
 
@@ -56,13 +56,12 @@ public record ClusterMembers(StepContext context) {
 
     /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
     public Map<String, Reading<Member>> probeEach(String cluster, Collection<String> nodes) {
-        return withDiskGroupsResolved(cluster, probeEach(cluster, nodes, new MemberProbe(context.runner())::read));
+        return withDiskGroupsResolved(cluster, probeEach(cluster, nodes, new MemberProbe(run.runner())::read));
     }
 
     /** See {@link MemberProbe#readStorage}. */
     public Map<String, Reading<Member>> probeStorage(String cluster, Collection<String> nodes) {
-        return withDiskGroupsResolved(
-                cluster, probeEach(cluster, nodes, new MemberProbe(context.runner())::readStorage));
+        return withDiskGroupsResolved(cluster, probeEach(cluster, nodes, new MemberProbe(run.runner())::readStorage));
     }
 
     /** Probes the rest of the cluster too if a node has a disabled disk group, to learn whether that is shared. */
@@ -72,45 +71,43 @@ public record ClusterMembers(StepContext context) {
             return members;
         }
         List<String> rest =
-                new ArrayList<>(context.findCluster().map(Cluster::nodeNames).orElse(List.of()));
+                new ArrayList<>(run.findCluster().map(Cluster::nodeNames).orElse(List.of()));
         rest.removeAll(members.keySet());
-        all.putAll(Member.answeredAmong(probeEach(cluster, rest, new MemberProbe(context.runner())::readStorage)));
+        all.putAll(Member.answeredAmong(probeEach(cluster, rest, new MemberProbe(run.runner())::readStorage)));
         Map<String, Reading<Member>> resolved = new TreeMap<>(members);
         resolved.replaceAll((node, probed) -> probed.map(member -> member.withDiskGroupsResolved(all.values())));
         return resolved;
     }
 
     public Map<String, Reading<Membership>> memberships(String cluster, Collection<String> nodes) {
-        return probeEach(cluster, nodes, new MemberProbe(context.runner())::membership);
+        return probeEach(cluster, nodes, new MemberProbe(run.runner())::membership);
     }
 
     /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */
     public Map<String, Map<String, Long>> recoveredBlocks(String cluster, Collection<String> nodes) {
         Map<String, Map<String, Long>> counts = new TreeMap<>();
-        probeEach(cluster, nodes, new RecoveredBlocks(context.runner())::read)
+        probeEach(cluster, nodes, new RecoveredBlocks(run.runner())::read)
                 .forEach((node, reading) -> reading.asOptional().ifPresent(blocks -> counts.put(node, blocks)));
         return counts;
     }
 
     /** Asks each node whether it has a cluster file system mounted at {@code point}. */
     public Map<String, Reading<Boolean>> mounted(String cluster, Collection<String> nodes, String point) {
-        return probeEach(cluster, nodes, target -> new Mounts(context.runner()).isMounted(target, point));
+        return probeEach(cluster, nodes, target -> new Mounts(run.runner()).isMounted(target, point));
     }
 
     /** Asks each node at which points it has cluster file systems mounted. */
     public Map<String, Reading<List<String>>> clusterMounts(String cluster, Collection<String> nodes) {
-        return probeEach(cluster, nodes, new Mounts(context.runner())::clusterPoints);
+        return probeEach(cluster, nodes, new Mounts(run.runner())::clusterPoints);
     }
 
     private <T> Map<String, Reading<T>> probeEach(
             String cluster, Collection<String> nodes, Function<Target, Reading<T>> probe) {
         Map<String, Reading<T>> readings = new TreeMap<>();
-        if (!nodes.isEmpty()) {
-            List<Target> targets = Target.listOf(cluster, nodes);
-            context.fanOut()
-                    .runOnEach(targets, target -> Reading.readable(() -> probe.apply(target)))
-                    .forEach((target, reading) -> readings.put(target.node(), reading));
-        }
+        run.nodes(Target.listOf(cluster, nodes))
+                .ifAny()
+                .read(probe)
+                .forEach((target, reading) -> readings.put(target.node(), reading));
         return readings;
     }
 }

@@ -6,7 +6,7 @@ import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
@@ -119,9 +119,9 @@ public final class GroupRound {
 
     /** Asks once if a group has faulted or failed over during the drain from which the step has just returned. */
     public Optional<Outcome> failIfDisturbed() {
-        StepContext context = round.context();
-        return MountDrain.parse(context.inputs().getOrDefault("awaitedHolders", ""))
-                .filter(any -> !round.rounds().hasRequested(context))
+        Run run = round.run();
+        return MountDrain.parse(run.inputs().getOrDefault("awaitedHolders", ""))
+                .filter(any -> !round.rounds().hasRequested(run))
                 .flatMap(drain -> drain.disturbedGroup(vcs).map(group -> disturbed(group, drain.system())));
     }
 
@@ -153,7 +153,7 @@ public final class GroupRound {
                 && (request.putsBack() || (request.arrives() && request.move().isVisitor()))) {
             round.closeChange(ChangeKind.GROUP, request.move().label());
         } else if (isDone && request.kind() == GroupRequest.Kind.START && begun.contains(request.move())) {
-            round.rounds().nodeChanges().markArrived(round.context(), request.move());
+            round.rounds().nodeChanges().markArrived(round.run(), request.move());
         }
         return isDone;
     }
@@ -192,9 +192,9 @@ public final class GroupRound {
     }
 
     private Outcome awaitTransition(GroupRequest request, ServiceGroup group) {
-        StepContext context = round.context();
+        Run run = round.run();
         if (!longWait(round).startsWith("phase")
-                || round.rounds().sinceLastRequest(context).compareTo(BRIEF) < 0) {
+                || round.rounds().sinceLastRequest(run).compareTo(BRIEF) < 0) {
             return round.againOrFailed(VxvmStepSentences.stateOf(group));
         }
         boolean isOurs =
@@ -207,8 +207,8 @@ public final class GroupRound {
     }
 
     private static String longWait(NodeRound round) {
-        StepContext context = round.context();
-        return context.inputs().getOrDefault("longWait", "");
+        Run run = round.run();
+        return run.inputs().getOrDefault("longWait", "");
     }
 
     static Outcome pauseFor(NodeRound round, MountDrain drain) {
@@ -221,7 +221,7 @@ public final class GroupRound {
                         "groupMoving",
                         true,
                         "groupLimit",
-                        Waits.limit(round.context()).toString())));
+                        Waits.limit(round.run()).toString())));
     }
 
     /**
@@ -260,7 +260,7 @@ public final class GroupRound {
 
     /** The cause of a refusal lies on the system that the request names. */
     private NodeRound onSystem(String system) {
-        return round.context().cluster().nodeNames().stream()
+        return round.run().cluster().nodeNames().stream()
                 .filter(node -> VeritasNames.withoutDomain(node).equals(VeritasNames.withoutDomain(system)))
                 .findFirst()
                 .map(round::forNode)
@@ -269,7 +269,7 @@ public final class GroupRound {
 
     private void open(GroupRequest request, ServiceGroup group) {
         if (request.takesAway() || request.stopsForReturn()) {
-            round.rounds().nodeChanges().recordAndOpen(round.context(), request.move(), request.effect(group), planned);
+            round.rounds().nodeChanges().recordAndOpen(round.run(), request.move(), request.effect(group), planned);
         }
     }
 
@@ -283,13 +283,13 @@ public final class GroupRound {
                 : Stream.of(
                         GroupCommand.switchTo(due.name(), due.system()), GroupCommand.online(due.name(), due.system()));
         return possible.filter(
-                        command -> round.rounds().changes().wasSent(round.context(), round.node(), command.toCommand()))
+                        command -> round.rounds().changes().wasSent(round.run(), round.node(), command.toCommand()))
                 .findFirst();
     }
 
     private boolean wasAwaited(GroupRequest request, ServiceGroup group) {
-        StepContext context = round.context();
-        return goal(request, group).equals(context.inputs().get("awaitedRequest"));
+        Run run = round.run();
+        return goal(request, group).equals(run.inputs().get("awaitedRequest"));
     }
 
     /** Names what VCS is working on. One request may need a command for the group, and then one for each resource. */

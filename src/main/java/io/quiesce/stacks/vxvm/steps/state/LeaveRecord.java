@@ -1,6 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.quiesce.run.lock.Memo;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import java.util.ArrayList;
@@ -34,6 +36,8 @@ public record LeaveRecord(
 
     public static final LeaveRecord EMPTY = new LeaveRecord(
             "", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of(), List.of());
+
+    public static final Memo<LeaveRecord> MEMO = new Memo<>("leave", new TypeReference<>() {}, EMPTY);
 
     public LeaveRecord {
         groups = List.copyOf(groups);

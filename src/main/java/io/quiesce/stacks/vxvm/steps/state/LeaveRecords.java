@@ -1,12 +1,9 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.record.transcript.MemoKind;
 import io.quiesce.record.transcript.NeededRuns;
-import io.quiesce.record.transcript.RunMemos;
-import io.quiesce.run.lock.ClusterLocks;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.lock.Memos;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.rules.model.Originals;
-import io.quiesce.steps.support.RecordPerRun;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -14,37 +11,34 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Stores and loads the {@link LeaveRecord} of each run. */
+/** Reads the {@link LeaveRecord} of any run. */
 @Component
 public final class LeaveRecords implements NeededRuns {
 
     /** How many recent records are searched. A cluster has few leaves, and most recorded runs reach the request. */
     private static final int MAX_READ = 200;
 
-    private final RunMemos rows;
-    private final RecordPerRun<LeaveRecord> records;
+    private final Memos memos;
 
     /** A run's record and the time at which it was created. */
     public record DatedLeaveRecord(String run, Instant at, LeaveRecord record) {}
 
-    public LeaveRecords(RunMemos rows, ClusterLocks locks) {
-        this.rows = rows;
-        this.records = new RecordPerRun<>(rows, MemoKind.LEAVE, locks, LeaveRecord.EMPTY, LeaveRecord.class);
+    public LeaveRecords(Memos memos) {
+        this.memos = memos;
     }
 
     public LeaveRecord findByRun(String runId) {
-        return records.find(runId);
+        return memos.forRun(runId).get(LeaveRecord.MEMO);
     }
 
     /** Returns the changes that the run must undo: those of earlier runs that its plan lists, and its own. */
-    public LeaveRecord findToUndo(StepContext context) {
-        if (!Originals.isOriginalOrCopy(context.lock().runbook(), RejoinPreflightResult.REJOIN)) {
-            LeavePreflightResult leave = context.approvedPlan(LeavePreflightResult.class);
-            LeaveRecord all = leave.earlier().followedBy(findByRun(context.runId()));
+    public static LeaveRecord findToUndo(Run run) {
+        if (!Originals.isOriginalOrCopy(run.lock().runbook(), RejoinPreflightResult.REJOIN)) {
+            LeavePreflightResult leave = run.approvedPlan(LeavePreflightResult.class);
+            LeaveRecord all = leave.earlier().followedBy(run.memory().get(LeaveRecord.MEMO));
             // a leave that is abandoned may have moved only some of the groups that belong together
             return all.leave() == LeaveProgress.NOT_ASKED && !leave.resumes()
                     ? all.withGroups(all.groups().stream()
@@ -53,11 +47,7 @@ public final class LeaveRecords implements NeededRuns {
                     : all;
         }
         return Objects.requireNonNull(
-                context.approvedPlan(RejoinPreflightResult.class).taken());
-    }
-
-    public void change(String runId, UnaryOperator<LeaveRecord> change) {
-        records.update(runId, change);
+                run.approvedPlan(RejoinPreflightResult.class).taken());
     }
 
     /** The record of the last run by which a node left, or may have left; empty if it has come back since. */
@@ -69,15 +59,15 @@ public final class LeaveRecords implements NeededRuns {
     /** Protects each node's last leave or rejoin from deletion, because the next rejoin reads that run's record. */
     @Override
     public Set<String> neededRunIds() {
-        return rows.findClusters(MemoKind.LEAVE).stream()
+        return memos.findClusters(LeaveRecord.MEMO).stream()
                 .flatMap(cluster -> lastByNode(latest(cluster)).values().stream())
                 .map(DatedLeaveRecord::run)
                 .collect(Collectors.toSet());
     }
 
     private List<DatedLeaveRecord> latest(String cluster) {
-        return rows.findLatest(MemoKind.LEAVE, cluster, MAX_READ).stream()
-                .map(row -> new DatedLeaveRecord(row.runId(), row.madeAt(), records.read(row.body())))
+        return memos.findLatest(LeaveRecord.MEMO, cluster, MAX_READ).stream()
+                .map(row -> new DatedLeaveRecord(row.runId(), row.madeAt(), row.value()))
                 .toList();
     }
 

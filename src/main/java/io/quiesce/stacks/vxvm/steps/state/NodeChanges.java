@@ -10,7 +10,7 @@ import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
@@ -44,33 +44,33 @@ public final class NodeChanges {
     }
 
     /** Adds a change to the run's record, and opens it. Call it before the change is sent. */
-    public void recordAndOpen(StepContext context, UnaryOperator<LeaveRecord> change) {
-        String node = context.lock().setting("node");
-        LeaveRecord before = records.findByRun(context.runId());
+    public void recordAndOpen(Run run, UnaryOperator<LeaveRecord> change) {
+        String node = run.lock().setting("node");
+        LeaveRecord before = run.memory().get(LeaveRecord.MEMO);
         List<OpenChange> fresh =
                 new ArrayList<>(toOpenChanges(change.apply(before).withNode(node)));
         fresh.removeAll(toOpenChanges(before));
-        fresh.forEach(one -> open.open(context, one));
-        records.change(context.runId(), record -> change.apply(record).withNode(node));
+        fresh.forEach(run.openChanges()::open);
+        run.memory().change(LeaveRecord.MEMO, record -> change.apply(record).withNode(node));
     }
 
     /**
      * Records the move and opens its change, even if the run has closed that change before. A parent group on another
      * node is stopped twice: once when its child leaves, and once when the child returns.
      */
-    void recordAndOpen(StepContext context, GroupMove move, String effect, List<GroupMove> planned) {
-        recordAndOpen(context, record -> record.withGroup(move).inOrderOf(planned));
-        OpenChange change = toOpenChange(context.lock().setting("node"), move, effect);
-        if (!open.findOnNodes(context.lock().cluster(), List.of(change.node())).contains(change)) {
-            open.open(context, change);
+    void recordAndOpen(Run run, GroupMove move, String effect, List<GroupMove> planned) {
+        recordAndOpen(run, record -> record.withGroup(move).inOrderOf(planned));
+        OpenChange change = toOpenChange(run.lock().setting("node"), move, effect);
+        if (!run.openChanges().onNodes(List.of(change.node())).contains(change)) {
+            run.openChanges().open(change);
         }
     }
 
     /** Updates the open change of a group that was offline for its move, and now runs again. */
-    void markArrived(StepContext context, GroupMove move) {
-        String node = context.lock().setting("node");
-        if (open.findOnNodes(context.lock().cluster(), List.of(node)).contains(toOpenChange(node, move))) {
-            open.open(context, toOpenChange(node, arrived(move)));
+    void markArrived(Run run, GroupMove move) {
+        String node = run.lock().setting("node");
+        if (run.openChanges().onNodes(List.of(node)).contains(toOpenChange(node, move))) {
+            run.openChanges().open(toOpenChange(node, arrived(move)));
         }
     }
 
@@ -78,13 +78,13 @@ public final class NodeChanges {
      * Lets the changes of other nodes say where this leave has moved their groups. Call it only at the end of the run:
      * the approver has accepted those changes in their earlier words.
      */
-    public void followVisitors(StepContext context) {
-        LeaveRecord record = records.findByRun(context.runId());
+    public void followVisitors(Run run) {
+        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
         record.groups().stream()
                 .filter(move ->
                         record.isPastReturn() && move.isVisitor() && !move.to().isEmpty() && !move.stays())
                 .forEach(move ->
-                        open.replace(context, GROUP.id(), move.label(), toOpenChange(move.home(), arrived(move))));
+                        run.openChanges().replace(GROUP.id(), move.label(), toOpenChange(move.home(), arrived(move))));
     }
 
     private static GroupMove arrived(GroupMove move) {
@@ -107,22 +107,22 @@ public final class NodeChanges {
                 .collect(Collectors.toMap(OpenChange::name, OpenChange::detail));
     }
 
-    public void openMirrors(StepContext context, String node) {
-        open.open(context, MIRRORS.toOpenChange(node, "", "the mirrors on its disks are detached or out of date"));
+    public void openMirrors(Run run, String node) {
+        run.openChanges().open(MIRRORS.toOpenChange(node, "", "the mirrors on its disks are detached or out of date"));
     }
 
     /** Closes a change that this step has seen undone. */
-    public void close(StepContext context, String node, ChangeKind kind, String name) {
-        open.close(context, node, kind.id(), name);
+    public void close(Run run, String node, ChangeKind kind, String name) {
+        run.openChanges().close(node, kind.id(), name);
     }
 
     /** Ends the run's leave if its node was out and is a member again, because somebody or a boot has joined it. */
-    public void closeIfJoined(StepContext context, Membership now) {
-        LeaveRecord record = records.findByRun(context.runId());
+    public void closeIfJoined(Run run, Membership now) {
+        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
 
         if (now.isMember() && record.leave() == LeaveProgress.OUT) {
-            close(context, record.node(), MEMBERSHIP, "");
-            records.change(context.runId(), before -> before.withLeave(LeaveProgress.BACK));
+            close(run, record.node(), MEMBERSHIP, "");
+            run.memory().change(LeaveRecord.MEMO, before -> before.withLeave(LeaveProgress.BACK));
         }
     }
 
@@ -163,12 +163,12 @@ public final class NodeChanges {
         LeaveRecord.lastFirst(entries).forEach(entry -> runs.putIfAbsent(entry.runId(), entry.since()));
         LeaveRecord taken = LeaveRecord.EMPTY;
         boolean isOut = !names(cluster, node, MEMBERSHIP).isEmpty();
-        for (Map.Entry<String, Instant> run : runs.entrySet()) {
-            LeaveRecord record = records.findByRun(run.getKey());
+        for (Map.Entry<String, Instant> earlier : runs.entrySet()) {
+            LeaveRecord record = records.findByRun(earlier.getKey());
             if (record.node().equals(node)) {
-                taken = taken.followedBy(stillOpen(cluster, withLateHalts(cluster, run.getKey(), record)))
+                taken = taken.followedBy(stillOpen(cluster, withLateHalts(cluster, earlier.getKey(), record)))
                         .withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
-                all = Optional.of(new DatedLeaveRecord(run.getKey(), run.getValue(), taken));
+                all = Optional.of(new DatedLeaveRecord(earlier.getKey(), earlier.getValue(), taken));
             }
         }
         return all;
@@ -205,14 +205,6 @@ public final class NodeChanges {
         List<String> names = names(cluster, node, kind);
         return things.stream()
                 .filter(thing -> names.contains(name.apply(thing)))
-                .toList();
-    }
-
-    List<String> movedGroups(String runId) {
-        return records.findByRun(runId).groups().stream()
-                .filter(move -> !move.to().isEmpty())
-                .map(GroupMove::group)
-                .distinct()
                 .toList();
     }
 

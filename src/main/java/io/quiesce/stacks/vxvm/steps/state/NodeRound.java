@@ -18,7 +18,7 @@ import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureReason;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
@@ -27,6 +27,8 @@ import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.applications.ApplicationChange;
 import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
+import io.quiesce.steps.applications.StoppedApplications;
+import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeRound(
         NodeRounds rounds,
         String step,
-        StepContext context,
+        Run run,
         Target node,
         @Nullable String whatSkipMeans) {
 
@@ -51,33 +53,34 @@ public record NodeRound(
 
     /** Returns a copy whose failures tell the operator what a skip means. */
     public NodeRound skippedBy(String meaning) {
-        return new NodeRound(rounds, step, context, node, meaning);
+        return new NodeRound(rounds, step, run, node, meaning);
     }
 
     /** Returns a copy for another node of the same cluster. */
     public NodeRound forNode(String otherNode) {
-        return new NodeRound(rounds, step, context, new Target(node.cluster(), otherNode), whatSkipMeans);
+        return new NodeRound(rounds, step, run, new Target(node.cluster(), otherNode), whatSkipMeans);
     }
 
-    public String runId() {
-        return context.runId();
+    /** Returns what the run has done to its node so far. */
+    public LeaveRecord record() {
+        return run.memory().get(LeaveRecord.MEMO);
     }
 
     public CommandRunner runner() {
-        return context.runner();
+        return run.runner();
     }
 
     /** Like {@link #runner}, for requests: a retry waits for a copy that still runs, and starts no second one. */
     public CommandRunner requests() {
-        return rounds.changes().runner(context);
+        return rounds.changes().runner(run);
     }
 
     public void note(String text) {
-        context.note(text);
+        run.note(text);
     }
 
     public ClusterMembers members() {
-        return new ClusterMembers(context);
+        return new ClusterMembers(run);
     }
 
     public Reading<Member> readMember() {
@@ -99,17 +102,17 @@ public record NodeRound(
 
     /** Records and opens a change of the run's node, before it is sent. */
     public void recordAndOpenChange(UnaryOperator<LeaveRecord> change) {
-        rounds.nodeChanges().recordAndOpen(context, change);
+        rounds.nodeChanges().recordAndOpen(run, change);
     }
 
     /** Closes an open change of the node that this round has seen undone. */
     public void closeChange(ChangeKind kind, String name) {
-        rounds.nodeChanges().close(context, node.node(), kind, name);
+        rounds.nodeChanges().close(run, node.node(), kind, name);
     }
 
     /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */
     public Optional<Outcome> checkMayStop() {
-        Optional<Outcome> answer = rounds.mayStop().ask(context, step, List.of(node));
+        Optional<Outcome> answer = rounds.mayStop().ask(run, step, List.of(node));
         return answer.map(no -> no instanceof Outcome.Failed failed
                 ? Outcome.failed(failed.failure().withSkipMeaning(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
                 : no);
@@ -126,7 +129,7 @@ public record NodeRound(
             Application application,
             Supplier<Optional<Outcome>> obstacle,
             Supplier<Optional<Progress>> beforeSending) {
-        ApplicationChange change = rounds.change(verb, application, context);
+        ApplicationChange change = rounds.change(verb, application, run);
         Progress progress = change.check(node);
         if (progress.state() == State.DUE) {
             Optional<Outcome> no = obstacle.get();
@@ -140,7 +143,7 @@ public record NodeRound(
             case DUE, PENDING -> {
                 showWait(application.name()
                         + (verb == ApplicationChange.Verb.HALT ? " has not stopped" : " has not started"));
-                yield Optional.of(rounds.again(context));
+                yield Optional.of(rounds.again(run));
             }
             case UNANSWERED -> Optional.of(disturbed(progress.reason(), NodeRounds.sentence(progress.problem())));
             case FAILED -> Optional.of(failed(progress.reason(), NodeRounds.sentence(progress.problem())));
@@ -152,7 +155,7 @@ public record NodeRound(
      * and their retry does not return to the first halt.
      */
     public Optional<Outcome> haltApplications(List<String> planned) {
-        return context.cluster().applications().stream()
+        return run.cluster().applications().stream()
                 .filter(application -> planned.contains(application.name()))
                 .flatMap(application -> halt(application).stream())
                 .findFirst();
@@ -161,9 +164,8 @@ public record NodeRound(
     private Optional<Outcome> halt(Application application) {
         return change(ApplicationChange.Verb.HALT, application, this::checkMayStop, () -> {
             recordAndOpenChange(record -> record.withApplication(application.name()));
-            rounds.stoppedApplications()
-                    .recordStop(
-                            context, application, node.node(), new Remedy(RejoinPreflightResult.REJOIN, node.node()));
+            StoppedApplications.recordStop(
+                    run, application, node.node(), new Remedy(RejoinPreflightResult.REJOIN, node.node()));
             return Optional.empty();
         });
     }
@@ -174,7 +176,7 @@ public record NodeRound(
                 ApplicationChange.Verb.START,
                 application,
                 Optional::empty,
-                () -> rounds.secondCopyGuard().veto(context, application, node.node()));
+                () -> rounds.secondCopyGuard().veto(run, application, node.node()));
         if (unfinished.isEmpty()) {
             closeChange(ChangeKind.APPLICATION, application.name());
         }
@@ -183,7 +185,7 @@ public record NodeRound(
 
     /** Sends a change whose end {@link #awaitEnd} can follow. */
     public Reading<ChangeReceipt> send(Command change) {
-        return ChangeReceipt.from(rounds.changes().send(context, node, change));
+        return ChangeReceipt.from(rounds.changes().send(run, node, change));
     }
 
     /**
@@ -193,7 +195,7 @@ public record NodeRound(
      */
     public Optional<Outcome> awaitEnd(Command change, String label) {
         return rounds.changes()
-                .pollLatest(context, node, change)
+                .pollLatest(run, node, change)
                 .filter(sent -> sent.mayStillRun() || sent.isLost())
                 .map(sent -> sent.isLost()
                         ? failed(CONNECTION_LOST, label + " ended without an exit code, so its effect is unknown.")
@@ -213,11 +215,11 @@ public record NodeRound(
     }
 
     private void showWait(String obstacle) {
-        rounds.waits().showNodes(context, CHANGES, Map.of(node, obstacle.replaceFirst("\\.$", "")));
+        Waits.showNodes(run, CHANGES, Map.of(node, obstacle.replaceFirst("\\.$", "")));
     }
 
     public void endWait() {
-        rounds.waits().show(context, CHANGES, List.of());
+        Waits.show(run, CHANGES, List.of());
     }
 
     public Outcome done() {
@@ -227,15 +229,15 @@ public record NodeRound(
 
     /** Schedules another round, or fails once {@link VxvmSettings#doneWithin} has passed. */
     public Outcome againUntilOverdue(String ifOverdue) {
-        Optional<Duration> waited = rounds.overdueWait(context);
+        Optional<Duration> waited = rounds.overdueWait(run);
         return waited.isEmpty()
-                ? rounds.again(context)
+                ? rounds.again(run)
                 : failed(TIMED_OUT, "%s Waited for %s.".formatted(ifOverdue, Durations.text(waited.get())));
     }
 
     /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
     public Outcome againUntilTimeout(Duration limit, FailureReason reason, String ifOverdue) {
-        return context.waited().compareTo(limit) < 0 ? rounds.again(context) : failed(reason, ifOverdue);
+        return run.waited().compareTo(limit) < 0 ? rounds.again(run) : failed(reason, ifOverdue);
     }
 
     public Outcome refused(String text, String refusal) {
@@ -271,7 +273,7 @@ public record NodeRound(
     }
 
     public ForcedLeaveConsent forcedLeaveConsent() {
-        return rounds.findForcedLeaveConsent(runId());
+        return ForcedLeaveConsent.of(run.decisions().all());
     }
 
     private Failure failure(FailureReason reason, String text) {

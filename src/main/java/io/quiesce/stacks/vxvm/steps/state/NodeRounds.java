@@ -6,22 +6,19 @@ import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.record.transcript.Decision;
-import io.quiesce.record.transcript.Decisions;
-import io.quiesce.record.transcript.Transcript;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.run.step.StepContext;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.steps.applications.ApplicationChange;
 import io.quiesce.steps.applications.SecondCopyGuard;
-import io.quiesce.steps.applications.StoppedApplications;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Pauses;
-import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,42 +35,30 @@ public final class NodeRounds {
     private static final Set<String> MOVING_STEPS =
             Set.of("haltServiceGroups", "unmountFileSystems", "sampleServiceGroups", "sampleMountHolders");
 
-    private final Decisions decisions;
     private final VxvmSettings settings;
     private final Drains drains;
-    private final Transcript transcript;
     private final SentChanges changes;
     private final MayStop mayStop;
     private final NodeChanges nodeChanges;
-    private final Waits waits;
-    private final StoppedApplications stoppedApplications;
     private final SecondCopyGuard secondCopyGuard;
 
     public NodeRounds(
-            Decisions decisions,
             VxvmSettings settings,
             Drains drains,
-            Transcript transcript,
             SentChanges changes,
             MayStop mayStop,
             NodeChanges nodeChanges,
-            Waits waits,
-            StoppedApplications stoppedApplications,
             SecondCopyGuard secondCopyGuard) {
-        this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
-        this.transcript = transcript;
         this.changes = changes;
         this.mayStop = mayStop;
         this.nodeChanges = nodeChanges;
-        this.waits = waits;
-        this.stoppedApplications = stoppedApplications;
         this.secondCopyGuard = secondCopyGuard;
     }
 
-    public NodeRound round(Step step, StepContext context, Target node) {
-        return new NodeRound(this, step.name(), context, node, null);
+    public NodeRound round(Step step, Run run, Target node) {
+        return new NodeRound(this, step.name(), run, node, null);
     }
 
     public NodeChanges nodeChanges() {
@@ -81,20 +66,18 @@ public final class NodeRounds {
     }
 
     /** Returns the groups that the run has stopped to run them elsewhere; none once a person has skipped a move. */
-    public List<String> movedGroups(String runId) {
-        return decisions.skipped(runId, MOVING_STEPS).isEmpty() ? nodeChanges.movedGroups(runId) : List.of();
-    }
-
-    StoppedApplications stoppedApplications() {
-        return stoppedApplications;
+    public static List<String> movedGroups(Run run) {
+        return run.decisions().skipped(MOVING_STEPS).isEmpty()
+                ? run.memory().get(LeaveRecord.MEMO).groups().stream()
+                        .filter(move -> !move.to().isEmpty())
+                        .map(GroupMove::group)
+                        .distinct()
+                        .toList()
+                : List.of();
     }
 
     SecondCopyGuard secondCopyGuard() {
         return secondCopyGuard;
-    }
-
-    Waits waits() {
-        return waits;
     }
 
     MayStop mayStop() {
@@ -105,62 +88,54 @@ public final class NodeRounds {
         return changes;
     }
 
-    ApplicationChange change(ApplicationChange.Verb verb, Application application, StepContext context) {
-        return new ApplicationChange(verb, application, settings.doneWithin(), context, changes);
+    ApplicationChange change(ApplicationChange.Verb verb, Application application, Run run) {
+        return new ApplicationChange(verb, application, settings.doneWithin(), run, changes);
     }
 
     /** Returns how long to wait before asking the operator. The input is optional. */
-    public static Duration drainLimit(StepContext context) {
-        return Duration.parse(context.inputs().getOrDefault("drainLimit", "PT30M"));
+    public static Duration drainLimit(Run run) {
+        return Duration.parse(run.inputs().getOrDefault("drainLimit", "PT30M"));
     }
 
     /** Schedules the next poll. No thread waits meanwhile. */
-    public Outcome again(StepContext context) {
-        return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+    public Outcome again(Run run) {
+        return Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));
     }
 
     /** Returns the time since the step's last request, if it has reached {@link VxvmSettings#doneWithin}. */
-    Optional<Duration> overdueWait(StepContext context) {
-        return Optional.of(sinceLastRequest(context)).filter(waited -> waited.compareTo(settings.doneWithin()) >= 0);
+    Optional<Duration> overdueWait(Run run) {
+        return Optional.of(sinceLastRequest(run)).filter(waited -> waited.compareTo(settings.doneWithin()) >= 0);
     }
 
     /** Whether a person has answered a failure of this step with a retry. */
-    public boolean wasRetried(String runId, Step step) {
-        return decisions.findByRun(runId).stream()
+    public boolean wasRetried(Run run, Step step) {
+        return run.decisions().all().stream()
                 .anyMatch(decision ->
                         decision.is(Decision.RETRY) && decision.step().equals(Step.beanOf(step.getClass())));
     }
 
     /** Whether this attempt at the step has sent a change. */
-    boolean hasRequested(StepContext context) {
-        return transcript
-                .lastRequest(context.runId(), context.step(), context.since())
-                .isPresent();
+    boolean hasRequested(Run run) {
+        return run.transcript().lastRequest(run.step(), run.since()).isPresent();
     }
 
-    Duration sinceLastRequest(StepContext context) {
-        Instant requested = transcript
-                .lastRequest(context.runId(), context.step(), context.since())
-                .orElse(context.since());
-        return Duration.between(requested, context.now());
+    Duration sinceLastRequest(Run run) {
+        Instant requested =
+                run.transcript().lastRequest(run.step(), run.since()).orElse(run.since());
+        return Duration.between(requested, run.now());
     }
 
     /** Records a sample with the reasons why the node cannot leave yet. An empty list means that the wait is over. */
-    public void recordWait(StepContext context, LeavePlan plan, List<String> reasons) {
+    public void recordWait(Run run, LeavePlan plan, List<String> reasons) {
         List<DrainRow> rows = reasons.stream()
                 .map(reason -> new DrainRow(reason, plan.node(), "waits"))
                 .toList();
-        drains.saveSample(context, "leave", "reasons", rows);
+        drains.saveSample(run, "leave", "reasons", rows);
     }
 
     /** Whether the probe could not even be started. False if it started, but failed or could not be parsed. */
     public static boolean isOffTheNetwork(Reading<?> reading) {
         return reading instanceof NotRead<?> unread && unread.result() instanceof CommandResult.NotStarted;
-    }
-
-    /** Returns the holders that two people agreed to cut off in this run. */
-    ForcedLeaveConsent findForcedLeaveConsent(String runId) {
-        return ForcedLeaveConsent.of(decisions.findByRun(runId));
     }
 
     public static String sentence(String why) {

@@ -7,6 +7,7 @@ import io.quiesce.stacks.vxvm.vcs.GroupContents.PeerApplication;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.Holder;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.applications.StoppedApplications;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ public record PeerApplications(NodeRound round) {
             round.recordAndOpenChange(record -> record.withGroup(move));
             Remedy rejoin =
                     new Remedy(RejoinPreflightResult.REJOIN, round.node().node());
-            round.rounds().stoppedApplications().recordStop(round.context(), application, node, rejoin);
+            StoppedApplications.recordStop(round.run(), application, node, rejoin);
             return Optional.empty();
         });
     }
@@ -53,7 +54,7 @@ public record PeerApplications(NodeRound round) {
     }
 
     private Optional<Application> find(PeerApplication one) {
-        return round.context().cluster().applications().stream()
+        return round.run().cluster().applications().stream()
                 .filter(application -> application.name().equals(one.name()) && application.mayRunOn(one.node()))
                 .findFirst();
     }

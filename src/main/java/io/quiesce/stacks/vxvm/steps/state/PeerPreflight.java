@@ -5,7 +5,7 @@ import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Application;
 import io.quiesce.remote.hosts.Applications;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.MountOrder;
@@ -39,7 +39,7 @@ import java.util.function.Predicate;
  */
 public final class PeerPreflight {
 
-    private final StepContext context;
+    private final Run run;
     private final Collection<Member> members;
     private final String host;
     private final Map<String, Reading<VolumeUsage>> usageByNode = new HashMap<>();
@@ -48,8 +48,8 @@ public final class PeerPreflight {
     private final Set<String> stopped = new TreeSet<>();
 
     /** @param host the system that leaves or returns */
-    public PeerPreflight(StepContext context, Map<String, Reading<Member>> readings, String host) {
-        this.context = context;
+    public PeerPreflight(Run run, Map<String, Reading<Member>> readings, String host) {
+        this.run = run;
         this.members = Member.joinedAmong(readings).values();
         this.host = host;
     }
@@ -60,7 +60,7 @@ public final class PeerPreflight {
 
     /** Returns the inventory's lines for the applications that the run stops and starts on other nodes. */
     public Map<String, String> commandLines() {
-        return Applications.lines(context.cluster(), stopped, one -> one.halt() + "\n" + one.start());
+        return Applications.lines(run.cluster(), stopped, one -> one.halt() + "\n" + one.start());
     }
 
     /** Returns VCS as the first member sees it; empty without VCS. */
@@ -176,9 +176,9 @@ public final class PeerPreflight {
     }
 
     private List<PeerApplication> check(ServiceGroup group, Member peer, GroupWork work, Vcs vcs) {
-        Target target = new Target(context.cluster().name(), peer.node());
+        Target target = new Target(run.cluster().name(), peer.node());
         Reading<VolumeUsage> usage =
-                usageByNode.computeIfAbsent(peer.node(), any -> new ClusterMembers(context).readVolumeUsage(target));
+                usageByNode.computeIfAbsent(peer.node(), any -> new ClusterMembers(run).readVolumeUsage(target));
         if (usage instanceof Reading.NotRead<VolumeUsage> failed) {
             findings.add(Finding.needsConsent(peer.node(), OpenVolumeCode.UNREADABLE, failed.why()));
             return List.of();
@@ -189,7 +189,7 @@ public final class PeerPreflight {
         }
         List<PeerApplication> applications = listApplications(holders, group.name(), peer);
         ResourceClaims claims =
-                claimsByNode.computeIfAbsent(peer.node(), any -> GroupPrograms.read(context.runner(), target));
+                claimsByNode.computeIfAbsent(peer.node(), any -> GroupPrograms.read(run.runner(), target));
         List<String> others = holders.stream()
                 .filter(holder ->
                         !work.stoppedOn(peer.host(), peer.node(), vcs, claims).contains(holder))
@@ -206,11 +206,11 @@ public final class PeerPreflight {
 
     /** Returns the applications among the holders that run on the peer, and asks for consent to stopping them there. */
     private List<PeerApplication> listApplications(List<Holder> holders, String group, Member peer) {
-        Target target = new Target(context.cluster().name(), peer.node());
-        List<String> names = context.cluster().applications().stream()
+        Target target = new Target(run.cluster().name(), peer.node());
+        List<String> names = run.cluster().applications().stream()
                 .filter(application -> application.mayRunOn(peer.node()))
                 .filter(application -> holders.stream().anyMatch(holder -> isOf(application.name(), holder)))
-                .filter(application -> new Applications(context.runner())
+                .filter(application -> new Applications(run.runner())
                         .isRunning(target, application)
                         .asOptional()
                         .orElse(false))

@@ -7,7 +7,7 @@ import io.quiesce.core.facts.StackPlan;
 import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.gate.GateRefusal;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
@@ -60,11 +60,11 @@ public record RejoinPlan(
     }
 
     /** Returns the approved plan of a rejoin, or the one that follows from the approved plan of a reboot. */
-    public static RejoinPlan approved(StepContext context) {
-        if (Originals.isOriginalOrCopy(context.lock().runbook(), RejoinPreflightResult.REJOIN)) {
-            return context.approvedPlan(RejoinPreflightResult.class).plan();
+    public static RejoinPlan approved(Run run) {
+        if (Originals.isOriginalOrCopy(run.lock().runbook(), RejoinPreflightResult.REJOIN)) {
+            return run.approvedPlan(RejoinPreflightResult.class).plan();
         }
-        LeavePreflightResult leave = context.approvedPlan(LeavePreflightResult.class);
+        LeavePreflightResult leave = run.approvedPlan(LeavePreflightResult.class);
         if (!leave.reboots()) {
             throw GateRefusal.NOT_IN_PLAN.because("The approved plan has no rejoin.");
         }

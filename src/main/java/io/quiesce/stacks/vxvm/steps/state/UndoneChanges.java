@@ -10,7 +10,7 @@ import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.remote.hosts.Applications;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
@@ -32,36 +32,36 @@ public final class UndoneChanges {
     }
 
     /** @param readings fresh probe results; a node without one keeps its changes */
-    public void close(StepContext context, Map<String, Reading<Member>> readings) {
+    public void close(Run run, Map<String, Reading<Member>> readings) {
         Layout layout = Member.layoutOf(Member.joinedAmong(readings).values());
         for (Member member : Member.answeredAmong(readings).values()) {
-            Target node = new Target(context.cluster().name(), member.node());
-            close(context, node, APPLICATION, name -> runsOrIsGone(context, node, name));
+            Target node = new Target(run.cluster().name(), member.node());
+            close(run, node, APPLICATION, name -> runsOrIsGone(run, node, name));
             member.vcs()
-                    .ifPresent(vcs -> close(
-                            context, node, GROUP, label -> isBackOrGone(vcs, moveOf(node, label), member.host())));
+                    .ifPresent(vcs ->
+                            close(run, node, GROUP, label -> isBackOrGone(vcs, moveOf(node, label), member.host())));
             if (member.membership().isMember()
                     && member.membership().isQuiet()
                     && member.cvmGroup()
                             .filter(cvm -> cvm.isMoving(member.host()))
                             .isEmpty()) {
-                close(context, node, MIRRORS, any -> areMirrorsCurrent(node, layout));
-                close(context, node, MEMBERSHIP, any -> true);
-                closeMounts(context, node, member.host());
+                close(run, node, MIRRORS, any -> areMirrorsCurrent(node, layout));
+                close(run, node, MEMBERSHIP, any -> true);
+                closeMounts(run, node, member.host());
             }
         }
     }
 
-    private void close(StepContext context, Target node, ChangeKind kind, Predicate<String> isUndone) {
+    private void close(Run run, Target node, ChangeKind kind, Predicate<String> isUndone) {
         changes.names(node.cluster(), node.node(), kind).stream()
                 .filter(isUndone)
-                .forEach(name -> changes.close(context, node.node(), kind, name));
+                .forEach(name -> changes.close(run, node.node(), kind, name));
     }
 
-    private static boolean runsOrIsGone(StepContext context, Target node, String name) {
-        return context.cluster().applications().stream()
+    private static boolean runsOrIsGone(Run run, Target node, String name) {
+        return run.cluster().applications().stream()
                 .filter(application -> application.name().equals(name) && application.mayRunOn(node.node()))
-                .allMatch(application -> new Applications(context.runner())
+                .allMatch(application -> new Applications(run.runner())
                         .isRunning(node, application)
                         .asOptional()
                         .orElse(false));
@@ -89,16 +89,16 @@ public final class UndoneChanges {
                 && layout.stalePlexes().stream().noneMatch(plex -> awaited.contains(plex.key()));
     }
 
-    private void closeMounts(StepContext context, Target node, String host) {
+    private void closeMounts(Run run, Target node, String host) {
         if (Stream.of(MOUNT, PRIMARY)
                 .allMatch(
                         kind -> changes.names(node.cluster(), node.node(), kind).isEmpty())) {
             return;
         }
-        new ClusterMembers(context).readVolumeUsage(node).asOptional().ifPresent(seen -> {
-            close(context, node, MOUNT, point -> seen.mountAt(point).isPresent());
+        new ClusterMembers(run).readVolumeUsage(node).asOptional().ifPresent(seen -> {
+            close(run, node, MOUNT, point -> seen.mountAt(point).isPresent());
             close(
-                    context,
+                    run,
                     node,
                     PRIMARY,
                     point -> seen.mountAt(point)

@@ -13,7 +13,7 @@ import io.quiesce.stacks.openvstorage.plan.ShutdownCode;
 import io.quiesce.stacks.openvstorage.volumes.Flush;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
-import io.quiesce.steps.support.RunParticipants.Away;
+import io.quiesce.steps.support.Sighting.Away;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,9 +7,9 @@ import static io.quiesce.stacks.openvstorage.steps.state.OpenVStorageFailureReas
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Target;
 import io.quiesce.run.step.Failure;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.plan.PoolToFlush;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
@@ -180,7 +180,7 @@ class PlannedFlushTest {
                 volume("b", VolumeState.NOT_LOCAL),
                 volume("c", VolumeState.UNREACHABLE));
 
-        VolumeSample sample = PlannedFlush.askNodes(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
+        VolumeSample sample = PlannedFlush.askNodes(plan, RunsInMemory.bare(null), (node, pools) -> read(report));
 
         assertThat(sample.volumes()).extracting(Volume::id).containsExactly("a");
     }
@@ -192,7 +192,7 @@ class PlannedFlushTest {
         VolumeReport report =
                 seen(volume("h", VolumeState.UNREACHABLE), Fixtures.volume("vp2", "a", "", VolumeState.UNREACHABLE));
 
-        VolumeSample sample = PlannedFlush.askNodes(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report));
+        VolumeSample sample = PlannedFlush.askNodes(plan, RunsInMemory.bare(null), (node, pools) -> read(report));
 
         assertThat(sample.volumes()).extracting(Volume::key).containsExactly("vp1/h");
     }
@@ -270,9 +270,7 @@ class PlannedFlushTest {
 
     private static Stream<String> sampled(ShutdownPlan plan) {
         VolumeReport report = seen(volume("a", VolumeState.PENDING), volume("lost", VolumeState.NOT_LOCAL));
-        return PlannedFlush.askNodes(plan, new FanOut(Runnable::run, 1), (node, pools) -> read(report))
-                .volumes()
-                .stream()
+        return PlannedFlush.askNodes(plan, RunsInMemory.bare(null), (node, pools) -> read(report)).volumes().stream()
                 .map(Volume::id);
     }
 }

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import java.time.Instant;
 import java.util.List;
@@ -18,16 +19,13 @@ class VolumeCleanupTest {
     @Test
     void probeFilesMayBeLeftOnAVPoolThatLeftTheInventory() {
         Cluster withoutVPools = new Cluster("ovs", OpenVStorage.STACK, List.of(), List.of());
-        StepContext cleanUp = new StepContext(
-                "root",
-                "work",
-                "step",
-                "operator",
+        Run cleanUp = new Run(
+                new Origin("root", "work", "step", "operator"),
                 Map.of(),
                 0,
                 Instant.EPOCH,
                 new ScriptedCommandRunner(),
-                ServicesForSteps.BARE);
+                RunsInMemory.BARE);
 
         assertThat(VolumeCleanup.removeProbeFilesAt("e1/vpool1", withoutVPools, cleanUp))
                 .contains("e1/vpool1: test files may be left: the inventory has no vPool vpool1");

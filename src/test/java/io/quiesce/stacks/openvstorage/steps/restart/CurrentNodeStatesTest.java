@@ -6,9 +6,11 @@ import io.quiesce.core.command.CommandResult.Reason;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepServices;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.run.lock.BmcsInMemory;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunSources;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.openvstorage.node.NodeFacts;
 import io.quiesce.stacks.openvstorage.vms.MachineListing;
 import java.time.Clock;
@@ -53,10 +55,16 @@ class CurrentNodeStatesTest {
     }
 
     private CurrentNodeStates look(Target... targets) {
-        StepServices services = ServicesForSteps.of(null, CLOCK);
+        RunSources services = RunsInMemory.sources(new BmcsInMemory(), CLOCK);
         return CurrentNodeStates.probe(
                 List.of(targets),
-                new StepContext("run", "work", "Task_Compare", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));
+                new Run(
+                        new Origin("run", "work", "Task_Compare", "olga"),
+                        Map.of(),
+                        0,
+                        Instant.EPOCH,
+                        nodes,
+                        services));
     }
 
     @Test

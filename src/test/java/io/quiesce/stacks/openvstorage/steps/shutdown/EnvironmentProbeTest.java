@@ -7,8 +7,9 @@ import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.record.transcript.Origin;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.openvstorage.node.OpenVStorage;
 import io.quiesce.stacks.openvstorage.plan.PreflightReadings;
 import io.quiesce.support.SshLogins;
@@ -49,8 +50,8 @@ class EnvironmentProbeTest {
                           */messagequeue) echo '{"metadata": {"internal": %s}}' ;;
                         esac""".formatted(internal));
 
-        StepContext context = new StepContext(
-                "run", "work", "Task_Survey", "olga", Map.of(), 0, Instant.EPOCH, host, ServicesForSteps.BARE);
+        Run context = new Run(
+                new Origin("run", "work", "Task_Survey", "olga"), Map.of(), 0, Instant.EPOCH, host, RunsInMemory.BARE);
 
         PreflightReadings preflight = new EnvironmentProbe(null).probeAll(cluster(), context);
 

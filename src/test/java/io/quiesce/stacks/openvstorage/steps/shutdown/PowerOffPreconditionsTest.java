@@ -14,8 +14,10 @@ import io.quiesce.core.command.Output;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.record.transcript.Sample;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.FailureAssert;
+import io.quiesce.run.step.Participants;
 import io.quiesce.stacks.openvstorage.node.Fixtures;
 import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.plan.PoolToFlush;
@@ -31,8 +33,6 @@ import io.quiesce.stacks.openvstorage.vms.VirtualMachine;
 import io.quiesce.stacks.openvstorage.volumes.Volume;
 import io.quiesce.stacks.openvstorage.volumes.VolumeSample;
 import io.quiesce.stacks.openvstorage.volumes.VolumeState;
-import io.quiesce.steps.support.Absence;
-import io.quiesce.steps.support.RunParticipants;
 import io.quiesce.steps.support.Sighting;
 import java.time.Instant;
 import java.util.Arrays;
@@ -397,7 +397,7 @@ class PowerOffPreconditionsTest {
 
     @Test
     void aSkipExcusesOnlyNodesAndTheirVolumesDoNotCountAsFlushedLater() {
-        RunParticipants run = new RunParticipants(
+        Participants run = new Participants(
                 reason -> reason == Absence.SKIPPED_AT_FLUSH ? List.of("e1", "vp2", "vp2/c") : List.of());
         FlushProgress all = new FlushProgress(PLAN.owners(), PLAN.owners().keySet(), Map.of(), Optional.empty());
 

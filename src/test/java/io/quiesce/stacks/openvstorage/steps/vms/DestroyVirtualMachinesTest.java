@@ -3,7 +3,6 @@ package io.quiesce.stacks.openvstorage.steps.vms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Answer;
@@ -11,6 +10,7 @@ import io.quiesce.record.transcript.Answer.AnsweredTask;
 import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.record.transcript.ForceToConfirm;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Question;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.gate.PlanCheck;
@@ -20,9 +20,10 @@ import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.OpenChanges;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunSources;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.run.step.StepRefusedException;
-import io.quiesce.run.step.StepServices;
 import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
@@ -31,7 +32,6 @@ import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.machines.EngineHost;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.PlanFixtures;
-import io.quiesce.steps.support.ParticipantsFixture;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +55,7 @@ class DestroyVirtualMachinesTest {
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
-    private final BmcsInMemory locks = new BmcsInMemory();
+    private final BmcsInMemory locks = new BmcsInMemory(database);
     private final NewPlans approved = new NewPlans(plans, run -> PlanFixtures.NOTHING_DRAWN, PlanFixtures.DRAINS);
     private final PlanCheck check = PlanFixtures.planCheck(
             locks,
@@ -132,14 +132,12 @@ class DestroyVirtualMachinesTest {
     }
 
     private Outcome destroy() {
-        GuestsOfPlan guests = new GuestsOfPlan(
-                new SpareNodes(),
-                new ChangesInEffect(openChanges, null, null),
-                ParticipantsFixture.of(locks.leases(), decisions),
-                new EngineHost());
-        StepServices services = new StepServices(locks.leases(), null, check, null, new FanOut(Runnable::run, 1), null);
-        return new DestroyVirtualMachines(decisions, guests)
-                .run(new StepContext(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));
+        GuestsOfPlan guests =
+                new GuestsOfPlan(new SpareNodes(), new ChangesInEffect(openChanges, null), new EngineHost());
+        RunSources services = RunsInMemory.sources(locks, new Inventory(List.of()), check, Clock.systemUTC());
+        return new DestroyVirtualMachines(guests)
+                .run(new Run(
+                        new Origin(RUN, "work", "Task_Destroy", "olga"), Map.of(), 0, Instant.EPOCH, nodes, services));
     }
 
     /** Returns the guests that got a change, each as {@code node/name}. */

@@ -7,17 +7,16 @@ import io.quiesce.record.transcript.Answer;
 import io.quiesce.record.transcript.Answer.AnsweredTask;
 import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.record.transcript.Decisions;
+import io.quiesce.record.transcript.Origin;
 import io.quiesce.record.transcript.Question;
 import io.quiesce.record.transcript.TranscriptsInMemory;
 import io.quiesce.run.lock.BmcsInMemory;
-import io.quiesce.run.lock.PlansInMemory;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepContext;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.machines.EngineHost;
-import io.quiesce.steps.support.ParticipantsFixture;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -26,15 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 class GuestsOfPlanTest {
 
     @ParameterizedTest
     @CsvSource({"askVirtualMachinesToStop, false", "runCommand, true", "beginFlush, true"})
     void onlyASkipAtAStepForGuestsExemptsTheGuestsOfANode(String skippedStep, boolean isAsked) {
-        Decisions decisions =
-                TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+        BmcsInMemory database = new BmcsInMemory();
+        Decisions decisions = TranscriptsInMemory.decisions(database.jdbc(), Clock.systemUTC());
         AnsweredTask task =
                 new AnsweredTask("run of ovs", "run of ovs", "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
         DecisionScope scope = new DecisionScope(skippedStep, Set.of("e1"));
@@ -43,24 +41,20 @@ class GuestsOfPlanTest {
         ShutdownPlan plan = new ShutdownPlan(
                 "ovs", "", List.of(), List.of(), List.of(), extras, List.of(), List.of(), List.of(), Map.of(),
                 List.of());
-        BmcsInMemory database = new BmcsInMemory();
         database.hold("ovs");
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();
 
-        new GuestsOfPlan(new SpareNodes(), null, ParticipantsFixture.of(database.leases(), decisions), new EngineHost())
+        new GuestsOfPlan(new SpareNodes(), null, new EngineHost())
                 .read(
                         plan,
-                        new StepContext(
-                                "run of ovs",
-                                "work",
-                                "Task_Stop",
-                                "olga",
+                        new Run(
+                                new Origin("run of ovs", "work", "Task_Stop", "olga"),
                                 Map.of(),
                                 0,
                                 Instant.EPOCH,
                                 hosts,
-                                ServicesForSteps.of(database.leases(), null, null, Clock.systemUTC())));
+                                RunsInMemory.sources(database, Clock.systemUTC())));
 
         assertThat(!hosts.lines("e1").isEmpty()).isEqualTo(isAsked);
     }

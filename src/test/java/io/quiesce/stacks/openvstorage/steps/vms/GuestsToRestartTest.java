@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.command.CommandResult.ConnectionLost;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.CommandResult.Reason;
-import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.VPool;
 import io.quiesce.remote.power.PowerState;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.openvstorage.plan.RestartPlan;
 import io.quiesce.stacks.openvstorage.vms.MachineToStart;
 import io.quiesce.stacks.openvstorage.vms.VirtualMachines;
@@ -30,7 +30,6 @@ class GuestsToRestartTest {
     private static final Target E1 = new Target("ovs", "e1");
     private static final Target E2 = new Target("ovs", "e2");
 
-    private final FanOut fanOut = new FanOut(Runnable::run, 1);
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private final VirtualMachines machines = new VirtualMachines(nodes);
 
@@ -264,10 +263,10 @@ class GuestsToRestartTest {
     }
 
     private GuestsToRestart.Attempt attempt(GuestsToRestart guests) {
-        return guests.start(machines, fanOut, this::sight, due -> Map.of());
+        return guests.start(machines, RunsInMemory.bare(null), this::sight, due -> Map.of());
     }
 
     private Map<Target, String> notRunning(GuestsToRestart guests) {
-        return guests.notRunning(guests.listings(machines, fanOut), fanOut);
+        return guests.notRunning(guests.listings(machines, RunsInMemory.bare(null)), RunsInMemory.bare(null));
     }
 }

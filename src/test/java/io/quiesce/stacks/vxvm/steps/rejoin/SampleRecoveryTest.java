@@ -6,22 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quiesce.core.refusal.RequestRefused;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.DecisionScope;
-import io.quiesce.record.transcript.RunMemosInMemory;
 import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepContext;
-import io.quiesce.run.step.StepServices;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.vxvm.steps.leave.LeaveFailureRule;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import java.time.Clock;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -30,19 +25,19 @@ class SampleRecoveryTest {
     private static final String RUN = "run of vx";
 
     private final BmcsInMemory database = new BmcsInMemory();
-    private final LeaveRecords records = new LeaveRecords(RunMemosInMemory.at(Clock.systemUTC()), database.leases());
-    private final NodeRounds rounds = new NodeRounds(null, null, null, null, null, null, null, null, null, null);
+    private final LeaveRecords records = new LeaveRecords(database.memos(Clock.systemUTC()));
+    private final NodeRounds rounds = new NodeRounds(null, null, null, null, null, null);
 
     /** The application has restarted with another inventory while the run was watching a recovery. */
     @Test
     void theWatchCanBeAbandonedWhenTheClusterIsGone() {
         database.hold("vx");
-        records.change(RUN, record -> record.withNode("vx3").withLeave(LeaveProgress.OUT));
-        StepServices services = ServicesForSteps.of(database.leases(), new Inventory(List.of()), null, null);
+        Run run = RunsInMemory.of(RUN, null, RunsInMemory.sources(database, Clock.systemUTC()));
+        run.memory().change(LeaveRecord.MEMO, record -> record.withNode("vx3").withLeave(LeaveProgress.OUT));
+
         SampleRecovery step = new SampleRecovery(rounds, null, null);
 
-        Outcome outcome = step.run(
-                new StepContext(RUN, "work", "Task_Sample", "olga", Map.of(), 0, Instant.EPOCH, null, services));
+        Outcome outcome = step.run(run);
 
         assertThatFailure(outcome).hasReason(NOT_IN_INVENTORY).mentions("vx");
         assertThatNoException()

@@ -9,15 +9,15 @@ import io.quiesce.core.command.ScriptedCommandRunner;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.record.transcript.Sample;
+import io.quiesce.run.lock.BmcsInMemory;
 import io.quiesce.run.step.Outcome;
-import io.quiesce.run.step.ServicesForSteps;
-import io.quiesce.run.step.StepServices;
+import io.quiesce.run.step.RunSources;
+import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.StepTries;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
-import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,23 +29,14 @@ class NodeRoundTest {
     private static final Command UNMOUNT = Mounts.unmount(new ClusterMount("dg/vol", "/data", "", false, "", "", ""));
 
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
-    private final StepTries tries = new StepTries("run", nodes);
+    private final BmcsInMemory stores = new BmcsInMemory();
+    private final StepTries tries = new StepTries(stores, "run", nodes);
 
     private NodeRound round(String attempt, int minutesLater) {
         Duration later = Duration.ofMinutes(minutesLater);
         VxvmSettings settings = new VxvmSettings(Duration.ofMinutes(10), Duration.ZERO);
-        NodeRounds rounds = new NodeRounds(
-                null,
-                settings,
-                null,
-                tries.transcript(),
-                tries.changes(later),
-                new SpareNodes(),
-                null,
-                new Waits(tries.transcript()),
-                null,
-                null);
-        StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
+        NodeRounds rounds = new NodeRounds(settings, null, tries.changes(later), new SpareNodes(), null, null);
+        RunSources services = RunsInMemory.sources(stores, StepTries.clock(later));
         return new NodeRound(rounds, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }
 
@@ -99,7 +90,7 @@ class NodeRoundTest {
         round("first", 1).againOrFailed("/data is still mounted.");
         round("first", 2).done();
 
-        List<Sample> samples = tries.transcript().samples("run", "changes");
+        List<Sample> samples = tries.transcript().forRun("run").samples("changes");
         assertThat(samples).extracting(Sample::left).containsExactly(1L, 0L);
         assertThat(samples.get(0).sentence()).isEqualTo("vx1: /data is still mounted");
     }

@@ -1,4 +1,4 @@
-package io.quiesce.steps.support;
+package io.quiesce.run.step;
 
 /** Why a node is missing from a part of a run. A skip may also name a volume or an application. */
 public enum Absence {

@@ -1,6 +1,6 @@
-package io.quiesce.steps.support;
+package io.quiesce.run.step;
 
-/** A part of a run that some nodes may be exempt from. See {@link RunParticipants}. */
+/** A part of a run that some nodes may be exempt from. See {@link Participants}. */
 public enum RunPart {
     /** The commands, checks, waits and scripts of a diagram. */
     COMMANDS,

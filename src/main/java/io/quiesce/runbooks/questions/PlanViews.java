@@ -1,7 +1,14 @@
-package io.quiesce.run.plan;
+package io.quiesce.runbooks.questions;
 
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.plan.PlanRow;
+import io.quiesce.run.plan.PlanView;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.plan.ShownFinding;
+import io.quiesce.run.plan.StoredPlan;
+import io.quiesce.run.plan.StoredView;
+import io.quiesce.run.step.PlanTypes;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;

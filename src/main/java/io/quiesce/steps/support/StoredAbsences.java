@@ -4,14 +4,17 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.Decisions;
 import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.Memos;
 import io.quiesce.run.lock.ReadOnlyRun;
 import io.quiesce.run.lock.ReadOnlyRuns;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.run.plan.SharedSteps;
+import io.quiesce.run.step.Absence;
+import io.quiesce.run.step.Participants;
+import io.quiesce.run.step.RunSources;
+import io.quiesce.run.step.StepCatalogue;
+import io.quiesce.run.step.StepDescription;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -19,58 +22,40 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** The only reader of the stores that say why a node is missing from a run. Thread-safe. */
 @Component
-public final class Participants {
+public final class StoredAbsences implements RunSources.Absences {
 
-    private static final Map<String, Absence> SHARED_SKIPS = Map.of(
-            SharedSteps.SWITCH_ON_HOSTS,
-            Absence.SKIPPED_AT_POWER_ON,
-            "waitUntilHostsAnswer",
-            Absence.SKIPPED_AT_POWER_ON,
-            SharedSteps.START_APPLICATIONS,
-            Absence.SKIPPED_AT_APPLICATION_START,
-            SharedSteps.HALT_APPLICATIONS,
-            Absence.SKIPPED_AT_APPLICATION_STOP,
-            SharedSteps.PATCH_HOSTS,
-            Absence.SKIPPED_AT_REBOOT,
-            SharedSteps.STOP_AGAIN,
-            Absence.SKIPPED_AT_REBOOT,
-            SharedSteps.REBOOT_HOSTS,
-            Absence.SKIPPED_AT_REBOOT,
-            SharedSteps.SHUT_DOWN_HOSTS,
-            Absence.SKIPPED_AT_SHUTDOWN,
-            "waitUntilHostsAreOff",
-            Absence.SKIPPED_AT_SHUTDOWN);
-
-    private final Map<String, Absence> skips = new HashMap<>(SHARED_SKIPS);
     private final ClusterLocks locks;
     private final Decisions decisions;
-    private final RunValues values;
+    private final Memos memos;
     private final Plans plans;
     private final ReadOnlyRuns readOnlyRuns;
     private final DeployedDiagram diagrams;
+    private final StepCatalogue steps;
 
-    public Participants(
+    public StoredAbsences(
             ClusterLocks locks,
             Decisions decisions,
-            RunValues values,
+            Memos memos,
             Plans plans,
             ReadOnlyRuns readOnlyRuns,
             DeployedDiagram diagrams,
-            List<StackSupport> stacks) {
+            StepCatalogue steps) {
         this.locks = locks;
         this.decisions = decisions;
-        this.values = values;
+        this.memos = memos;
         this.plans = plans;
         this.readOnlyRuns = readOnlyRuns;
         this.diagrams = diagrams;
-        stacks.forEach(stack -> skips.putAll(stack.skips()));
+        this.steps = steps;
     }
 
     /** Returns a view that reads the stores lazily and caches some. Keep it for no longer than one round of a step. */
-    public RunParticipants forRun(String runId) {
+    @Override
+    public Participants forRun(String runId) {
         Supplier<List<Decision>> decided = SingletonSupplier.of(() -> decisions.findByRun(runId))::obtain;
-        Supplier<List<String>> lost = SingletonSupplier.of(() -> values.lost(runId))::obtain;
-        return new RunParticipants(reason -> switch (reason) {
+        Supplier<List<String>> lost =
+                SingletonSupplier.of(() -> memos.forRun(runId).get(NodeMemos.LOST))::obtain;
+        return new Participants(reason -> switch (reason) {
             case LEFT_OUT ->
                 locks.findHeldByRun(runId).stream()
                         .flatMap(lock -> LeaveOut.of(lock).names().stream())
@@ -86,15 +71,15 @@ public final class Participants {
     /** Whether a person has skipped a step for one of these reasons, whatever its failure named. */
     public boolean hasSkipped(String runId, Absence... reasons) {
         return decisions
+                .forRun(runId)
                 .findLatest(
-                        runId,
                         decision -> decision.skipsWork() && List.of(reasons).contains(meaningOfSkip(decision.step())))
                 .isPresent();
     }
 
     /** Returns what a skip at the step with this bean name means. */
     Absence meaningOfSkip(String step) {
-        return skips.getOrDefault(step, Absence.SKIPPED_ELSEWHERE);
+        return steps.find(step).map(StepDescription::skipMeans).orElse(Absence.SKIPPED_ELSEWHERE);
     }
 
     private List<String> skipped(List<Decision> decided, Absence reason) {
@@ -115,7 +100,7 @@ public final class Participants {
 
     private List<String> notUp(String runId, List<String> skipped) {
         if (readOnlyRuns.hasKind(runId, ReadOnlyRun.Kind.STATUS)) {
-            return values.find(runId, SkippedHosts.ABSENT);
+            return memos.forRun(runId).get(NodeMemos.ABSENT);
         }
         return skipped.isEmpty()
                         || SkippedHosts.mayShutDownLater(

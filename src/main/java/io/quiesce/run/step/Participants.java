@@ -1,19 +1,19 @@
-package io.quiesce.steps.support;
+package io.quiesce.run.step;
 
-import static io.quiesce.steps.support.Absence.KEPT_ON;
-import static io.quiesce.steps.support.Absence.LEFT_OUT;
-import static io.quiesce.steps.support.Absence.LOST;
-import static io.quiesce.steps.support.Absence.NOT_UP;
-import static io.quiesce.steps.support.Absence.SKIPPED_AFTER_POWER_OFF;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_APPLICATION_START;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_APPLICATION_STOP;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_FLUSH;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_GUEST_STOP;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_POWER_OFF;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_POWER_ON;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_REBOOT;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_SHUTDOWN;
-import static io.quiesce.steps.support.Absence.SKIPPED_AT_SNAPSHOT_DELETION;
+import static io.quiesce.run.step.Absence.KEPT_ON;
+import static io.quiesce.run.step.Absence.LEFT_OUT;
+import static io.quiesce.run.step.Absence.LOST;
+import static io.quiesce.run.step.Absence.NOT_UP;
+import static io.quiesce.run.step.Absence.SKIPPED_AFTER_POWER_OFF;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_APPLICATION_START;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_APPLICATION_STOP;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_FLUSH;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_GUEST_STOP;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_POWER_OFF;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_POWER_ON;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_REBOOT;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_SHUTDOWN;
+import static io.quiesce.run.step.Absence.SKIPPED_AT_SNAPSHOT_DELETION;
 
 import io.quiesce.core.command.NodePresence;
 import java.util.Collection;
@@ -24,25 +24,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides who takes part in each part of a run. Pure: {@link Participants} supplies the stored facts. */
-public final class RunParticipants {
-
-    /** What is known of a node that does not take part. */
-    public enum Away {
-        /** A run has shut it down, nobody has seen it on since, and it is down now. */
-        SHUT_DOWN,
-        /** Like {@link #SHUT_DOWN}, but its BMC or its route does not answer now. */
-        PRESUMED_OFF,
-        /** Its BMC proves that it is off, and it may have crashed. */
-        PROVED_OFF,
-        /** It is on or merely silent, and may still be writing. */
-        MAY_RUN
-    }
+/** Decides who takes part in each part of a run. Pure: it is given the stored facts. */
+public final class Participants {
 
     private final Function<Absence, Collection<String>> facts;
 
     /** @param facts gives the names that are absent for one reason */
-    public RunParticipants(Function<Absence, Collection<String>> facts) {
+    public Participants(Function<Absence, Collection<String>> facts) {
         this.facts = facts;
     }
 
@@ -97,17 +85,6 @@ public final class RunParticipants {
         Set<String> nodes = absentFor(LEFT_OUT, LOST, SKIPPED_AT_GUEST_STOP, SKIPPED_AT_FLUSH);
         nodes.removeAll(absentFor(SKIPPED_AT_POWER_OFF));
         return nodes;
-    }
-
-    /** @param wasShutDown whether a run has shut the node down, and nobody has seen it on since */
-    public static Away judgeAway(Sighting now, boolean wasShutDown) {
-        if (!Sighting.mayBeOff(now.probe()) || now.presence() == NodePresence.UP) {
-            return Away.MAY_RUN;
-        }
-        if (wasShutDown) {
-            return now.isDown() ? Away.SHUT_DOWN : Away.PRESUMED_OFF;
-        }
-        return now.isProvedOff() ? Away.PROVED_OFF : Away.MAY_RUN;
     }
 
     /**

@@ -1,8 +1,8 @@
-package io.quiesce.run.plan;
+package io.quiesce.run.step;
 
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
-import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.plan.StoredPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

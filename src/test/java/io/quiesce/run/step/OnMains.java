@@ -1,4 +1,4 @@
-package io.quiesce.steps.planning;
+package io.quiesce.run.step;
 
 import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Target;

@@ -8,6 +8,10 @@ import io.quiesce.core.command.CommandResult.TimedOut;
 import io.quiesce.core.command.NodePresence;
 import io.quiesce.core.command.Output;
 import io.quiesce.remote.power.PowerState;
+import io.quiesce.run.step.Absence;
+import io.quiesce.run.step.Participants;
+import io.quiesce.run.step.RunPart;
+import io.quiesce.run.step.StepCatalogue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +23,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Who takes part, by reason and by step. The differences between the rows are deliberate. */
-class RunParticipantsTest {
+class ParticipantsTest {
+
+    private static final StepCatalogue STEPS = StepCatalogue.ofProduct();
 
     private static final String NODE = "n1";
 
-    private static RunParticipants absentFor(Absence... reasons) {
-        return new RunParticipants(reason -> List.of(reasons).contains(reason) ? List.of(NODE) : List.of());
+    private static Participants absentFor(Absence... reasons) {
+        return new Participants(reason -> List.of(reasons).contains(reason) ? List.of(NODE) : List.of());
     }
 
-    private static List<RunPart> exemptions(RunParticipants run) {
+    private static List<RunPart> exemptions(Participants run) {
         return Stream.of(RunPart.values())
                 .filter(part -> run.exemptFrom(part).contains(NODE))
                 .toList();
@@ -97,7 +103,7 @@ class RunParticipantsTest {
         "runCommand, SKIPPED_ELSEWHERE"
     })
     void aSkipHasOneMeaningAtEachStep(String step, Absence reason) {
-        assertThat(ParticipantsFixture.of(null, null).meaningOfSkip(step)).isEqualTo(reason);
+        assertThat(STEPS.find(step).orElseThrow().skipMeans()).isEqualTo(reason);
     }
 
     @ParameterizedTest
@@ -112,15 +118,14 @@ class RunParticipantsTest {
     REFUSED |     | false     | MAY_RUN
     """)
     void onlyABmcOrOurOwnShutdownShowsThatANodeNoLongerWrites(
-            NotStarted.Reason ssh, String bmc, boolean wasShutDown, RunParticipants.Away verdict) {
+            NotStarted.Reason ssh, String bmc, boolean wasShutDown, Sighting.Away verdict) {
         CommandResult probe = ssh == null
                 ? new TimedOut(Duration.ZERO, Output.EMPTY, Output.EMPTY, -1)
                 : new NotStarted(ssh, "no answer");
         Optional<PowerState> power =
                 Optional.ofNullable(bmc).map(word -> word.equals("on") ? new PowerState.On() : new PowerState.Off());
 
-        assertThat(RunParticipants.judgeAway(new Sighting(probe, power), wasShutDown))
-                .isEqualTo(verdict);
+        assertThat(new Sighting(probe, power).judgeAway(wasShutDown)).isEqualTo(verdict);
     }
 
     @Test
