@@ -6,9 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,11 +132,10 @@ public record ClusterState(
                 .toList();
     }
 
-    /** Returns the remedy of the worst result that names one. */
-    public Optional<Remedy> remedy() {
+    /** Returns the remedies that the problems name, that of the worst first. */
+    public List<Remedy> remedies() {
         return problems().stream()
-                .map(CheckResult::remedy)
-                .filter(Objects::nonNull)
-                .findFirst();
+                .flatMap(problem -> Stream.ofNullable(problem.remedy()))
+                .toList();
     }
 }

@@ -199,7 +199,7 @@ public final class Evidence {
         }
         List<ListedCommand> sent =
                 database.sql(COMMANDS + next, runId, after, count).list(commandRows(names));
-        return details.addTo(sent, CommandDetails.ALL_CHARACTERS);
+        return details.addTo(sent, CommandOutputs.ALL_CHARACTERS);
     }
 
     /** Returns these commands with the beginning of their output, in no particular order. */

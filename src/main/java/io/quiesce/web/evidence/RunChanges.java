@@ -6,11 +6,13 @@ import io.quiesce.core.api.RunChange.Lines;
 import io.quiesce.core.api.RunDecision;
 import io.quiesce.core.command.Output;
 import io.quiesce.core.database.SqlClient;
-import io.quiesce.record.transcript.LiveOutput;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.web.evidence.CommandOutputs.Key;
+import io.quiesce.web.evidence.CommandOutputs.Printed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -37,13 +39,13 @@ public final class RunChanges {
             order by no fetch first %d rows only""".formatted(Transcript.CHANGES, PAGE_ROWS + 1);
 
     private final SqlClient database;
-    private final LiveOutput live;
+    private final CommandOutputs outputs;
     private final Evidence evidence;
 
-    RunChanges(JdbcClient jdbc, LiveOutput live, Evidence evidence) {
+    RunChanges(JdbcClient jdbc, Evidence evidence) {
         this.evidence = evidence;
         this.database = new SqlClient(jdbc);
-        this.live = live;
+        this.outputs = new CommandOutputs(jdbc);
     }
 
     private record Entry(
@@ -91,6 +93,8 @@ public final class RunChanges {
     }
 
     private RunChange withOutput(Entry entry) {
+        boolean isRunning = entry.state().equals(RunChange.RUNNING);
+        Map<Key, Printed> printed = outputs.find(Map.of(entry.no(), isRunning), CommandOutputs.ALL_CHARACTERS);
         return new RunChange(
                 entry.no(),
                 entry.run(),
@@ -101,22 +105,16 @@ public final class RunChanges {
                 entry.state(),
                 entry.exitCode(),
                 entry.detail(),
-                lines(entry, "out"),
-                lines(entry, "err"));
+                lines(printed.get(new Key(entry.no(), "out")), isRunning),
+                lines(printed.get(new Key(entry.no(), "err")), isRunning));
     }
 
-    private Lines lines(Entry entry, String stream) {
-        if (entry.state().equals(RunChange.RUNNING)) {
-            return live.find(entry.no(), stream)
-                    .map(lines -> new Lines(lines.firstLine(), lines.text(), false))
-                    .orElse(Lines.NONE);
+    private static Lines lines(@Nullable Printed printed, boolean isRunning) {
+        if (printed == null) {
+            return Lines.NONE;
         }
-        return database.sql(
-                        "select text, bytes from command_output where command_no = ? and stream = ?",
-                        entry.no(),
-                        stream)
-                .optional((row, index) -> new Output(row.getString("text"), row.getLong("bytes"), ""))
-                .map(stored -> new Lines(0, stored.text(), stored.truncated()))
-                .orElse(Lines.NONE);
+        ListedOutput output = printed.output();
+        boolean isCut = !isRunning && new Output(output.text(), output.bytes(), "").truncated();
+        return new Lines(printed.firstLine(), output.text(), isCut);
     }
 }

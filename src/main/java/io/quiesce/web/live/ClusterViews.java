@@ -103,13 +103,12 @@ final class ClusterViews {
         boolean checking = status.isBeingChecked(run.cluster()) || (cleaning && status.isAwaitedAfter(run.id()));
         var states =
                 new EndedRunAdvice.States(status.findLatest(run.cluster()), status.findAfterRun(run.id()), checking);
-        var offers = new EndedRunAdvice.Offers(
+        var next = new NextRun.Offers(
                 remedy -> buttons.findForRemedy(run.cluster(), remedy, ends.runbooks())
                         .map(button -> button.withReasonFrom(run.id())),
                 buttons.findFollowUp(run, ends).filter(any -> lastRuns.determinesState(run)),
-                again.button(run),
-                remaining.button(run),
-                again.isRejected(run));
+                remaining.button(run));
+        var offers = new EndedRunAdvice.Offers(next, again.button(run), again.isRejected(run));
         Optional<String> heldBy =
                 locks.findByCluster(run.cluster()).map(ClusterLock::runId).filter(id -> !id.equals(run.id()));
         boolean isLast = again.isLast(run);

@@ -1,17 +1,13 @@
 package io.quiesce.web.live;
 
 import io.quiesce.core.facts.Caution;
-import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
-import io.quiesce.core.facts.Remedy;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.history.Tone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -31,23 +27,20 @@ record EndedRunAdvice(
     record States(Optional<ClusterState> latest, Optional<ClusterState> afterRun, boolean checking) {}
 
     /**
-     * @param next the runbook that the end event names, unless later runs have superseded it
      * @param again the same runbook once more
-     * @param remaining a new series for the nodes that this one has left
      * @param rejected whether the run ended because its plan was rejected
      */
-    record Offers(
-            Function<Remedy, Optional<StartButton>> remedies,
-            Optional<StartButton> next,
-            Optional<StartButton> again,
-            Optional<StartButton> remaining,
-            boolean rejected) {}
+    record Offers(NextRun.Offers next, Optional<StartButton> again, boolean rejected) {}
 
     ClusterView view(List<Caution> cautions, List<ShownChange> open) {
         Optional<ClusterState> present = currentState();
         boolean leads = present.filter(state -> isLast || isOwn(state) || lastsSinceRun(state))
                 .isPresent();
-        Optional<StartButton> button = heldBy.isPresent() ? Optional.empty() : button(present, open);
+        NextRun.Situation now = new NextRun.Situation(present, states.checking(), tone, open);
+        Optional<StartButton> button = NextRun.choose(now, offers.next())
+                .map(NextRun::button)
+                .or(() -> offers.again().filter(_ -> offers.rejected() && isLast))
+                .filter(_ -> heldBy.isEmpty());
         return new ClusterView(
                 present.map(ShownState::of).orElse(null),
                 leads,
@@ -55,7 +48,7 @@ record EndedRunAdvice(
                 states.checking(),
                 heldBy.orElse(null),
                 button.orElse(null),
-                heldBy.isPresent() ? List.of() : others(button, present),
+                heldBy.isPresent() ? List.of() : others(button, now),
                 cautions,
                 open);
     }
@@ -84,44 +77,15 @@ record EndedRunAdvice(
                 .isPresent();
     }
 
-    /** Restoring service comes first. A failed patch is repaired last, because the rest of its series includes that node. */
-    private Optional<StartButton> button(Optional<ClusterState> present, List<ShownChange> open) {
-        return present.flatMap(this::remedy)
-                .or(() -> firstRepair(open.stream().filter(change -> !change.isFailedPatch())))
-                .or(() -> next(present).filter(any -> open.stream().noneMatch(ShownChange::isFailedPatch)))
-                .or(offers::remaining)
-                .or(() -> firstRepair(open.stream()))
-                .or(() -> offers.again().filter(any -> offers.rejected() && isLast));
-    }
-
-    private static Optional<StartButton> firstRepair(Stream<ShownChange> changes) {
-        return changes.flatMap(change -> Stream.ofNullable(change.repair())).findFirst();
-    }
-
-    private Optional<StartButton> remedy(ClusterState state) {
-        return state.problems().stream()
-                .map(CheckResult::remedy)
-                .filter(Objects::nonNull)
-                .flatMap(remedy -> offers.remedies().apply(remedy).stream())
-                .findFirst();
-    }
-
-    /**
-     * Returns the follow-up runbook of the end event, if the cluster's state shows a need for it or is unknown. The end
-     * event is only a guess, so after a failed run its button is hidden until the pending check has finished.
-     */
-    private Optional<StartButton> next(Optional<ClusterState> present) {
-        boolean isNeeded = present.map(state -> !state.problems().isEmpty() || tone == Tone.remarks)
-                .orElse(!states.checking() || tone.isDone());
-        return offers.next().filter(any -> isNeeded);
-    }
-
-    private List<StartButton> others(Optional<StartButton> button, Optional<ClusterState> present) {
+    private List<StartButton> others(Optional<StartButton> button, NextRun.Situation now) {
         List<StartButton> others = new ArrayList<>();
-        next(present).filter(any -> tone == Tone.remarks).ifPresent(others::add);
+        offers.next()
+                .followUp()
+                .filter(_ -> now.needsFollowUp() && tone == Tone.remarks)
+                .ifPresent(others::add);
         button.ifPresent(main -> others.removeIf(
                 other -> other.runbook().equals(main.runbook()) && other.node().equals(main.node())));
-        Stream.of(offers.remaining(), offers.again())
+        Stream.of(offers.next().remaining(), offers.again())
                 .flatMap(Optional::stream)
                 .filter(other -> button.filter(main -> main.action().equals(other.action()))
                         .isEmpty())

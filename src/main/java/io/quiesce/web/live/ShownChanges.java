@@ -53,9 +53,12 @@ public final class ShownChanges {
         return withRepairs(run.cluster(), listed, ends, entry -> run.id());
     }
 
-    /** Returns all open changes of a cluster. */
-    public List<ShownChange> findAll(String cluster, RunbookEnds ends) {
-        return withRepairs(cluster, changes.entries(cluster), ends, OpenChanges.Entry::runId);
+    /** Returns a lookup of all open changes by cluster. Only a cluster that has some costs queries of its own. */
+    public Function<String, List<ShownChange>> findAll(RunbookEnds ends) {
+        Map<String, List<OpenChanges.Entry>> all = changes.findAll();
+        return cluster -> all.containsKey(cluster)
+                ? withRepairs(cluster, all.get(cluster), ends, OpenChanges.Entry::runId)
+                : List.of();
     }
 
     /** @param reasonFrom gives the run whose reason the repair's form suggests */

@@ -6,19 +6,18 @@ import io.quiesce.inventory.Site;
 import io.quiesce.web.control.StartButton;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.Tone;
+import io.quiesce.web.live.NextRun;
 import io.quiesce.web.live.ShownChange;
 import io.quiesce.web.live.ShownState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a cluster's page. Pure.
  *
- * @param changes all that is still in effect, including the changes of an active run
  * @param tones the status of each recent run, by its id
  */
 public record ClusterDetail(
@@ -26,7 +25,7 @@ public record ClusterDetail(
         Cluster inventory,
         @Nullable Site site,
         ClusterRow row,
-        List<ShownChange> changes,
+
         List<Overview.ScheduledRun> scheduled,
         List<RunFacts> recent,
         Map<String, Tone> tones) {
@@ -54,18 +53,18 @@ public record ClusterDetail(
     }
 
     public List<String> changesOn(String node) {
-        return changes.stream()
+        return changes().stream()
                 .filter(change -> change.node().equals(node))
                 .map(ShownChange::phrase)
                 .toList();
     }
 
-    /** Returns the runbook that repairs the state, or else one that undoes a change; empty while the cluster is locked. */
+    public List<ShownChange> changes() {
+        return row.changes();
+    }
+
+    /** Returns empty while the cluster is locked. */
     public Optional<StartButton> remedy() {
-        return Optional.ofNullable(row.button().start())
-                .or(() -> changes.stream()
-                        .flatMap(change -> Stream.ofNullable(change.repair()))
-                        .findFirst())
-                .filter(any -> row.cluster().use() == null);
+        return row.next().map(NextRun::button);
     }
 }

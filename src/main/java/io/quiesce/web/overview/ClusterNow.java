@@ -3,7 +3,6 @@ package io.quiesce.web.overview;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.ClusterState.Service;
 import io.quiesce.core.facts.Readiness;
-import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Stack;
 import io.quiesce.run.row.RunRow;
 import io.quiesce.run.row.RunState;
@@ -35,11 +34,6 @@ record ClusterNow(
 
     ClusterNow {
         readiness = List.copyOf(readiness);
-    }
-
-    /** Returns the remedy of the state; empty while a run holds the cluster. */
-    Optional<Remedy> remedy() {
-        return use == null ? state.valid().flatMap(ClusterState::remedy) : Optional.empty();
     }
 
     /** Returns the last run if nothing newer is known: no run holds the cluster, and no check has found its state. */

@@ -60,6 +60,7 @@ final class ClusterStates {
     List<ClusterNow> all(Set<String> asking, RunbookEnds ends) {
         Map<String, ClusterLockHolder> uses = uses(asking);
         Map<String, RunFacts> lastByCluster = lastRuns.all(ends);
+        // before the states, so that "not checking" never comes with a state from before the check
         Set<String> checking = status.beingChecked();
         Map<String, ClusterState> states = status.findAll();
         List<Readiness> readiness = readinesses.findAll();

@@ -1,20 +1,18 @@
 package io.quiesce.web.overview;
 
 import io.quiesce.core.facts.ClusterState.Service;
-import io.quiesce.core.facts.Remedy;
 import io.quiesce.web.control.StartButton;
-import io.quiesce.web.history.RunFacts;
-import java.util.Optional;
-import java.util.function.Function;
+import io.quiesce.web.live.NextRun;
+import io.quiesce.web.live.ShownChange;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primary button of a cluster. It offers the remedy for the checked state. If the state is unknown, it offers the
- * follow-up runbook of the last run. Pure.
+ * The primary button of a cluster. Pure.
  *
- * @param start null unless the kind is {@code START}
+ * @param next null unless the kind is {@code START}
  */
-record MainButton(Kind kind, @Nullable StartButton start) {
+record MainButton(Kind kind, @Nullable NextRun next) {
 
     enum Kind {
         OPEN_RUN,
@@ -23,26 +21,17 @@ record MainButton(Kind kind, @Nullable StartButton start) {
         MENU
     }
 
-    /**
-     * @param ofRemedy gives the button of a remedy; empty if it cannot be started
-     * @param after gives the button that follows a run; empty if its end names none
-     */
-    static MainButton of(
-            ClusterNow cluster,
-            Function<Remedy, Optional<StartButton>> ofRemedy,
-            Function<RunFacts, Optional<StartButton>> after) {
+    static MainButton of(ClusterNow cluster, List<ShownChange> open, NextRun.Offers offers) {
         if (cluster.use() != null) {
             return new MainButton(Kind.OPEN_RUN, null);
         }
-        return cluster.remedy()
-                .flatMap(ofRemedy)
-                .map(button -> cluster.last() == null
-                        ? button
-                        : button.withReasonFrom(cluster.last().id()))
-                .or(() -> cluster.lastRunIfStateUnknown()
-                        .filter(run -> !cluster.state().isAwaited())
-                        .flatMap(after))
-                .map(start -> new MainButton(Kind.START, start))
-                .orElseGet(() -> new MainButton(cluster.state().is(Service.UNKNOWN) ? Kind.CHECK : Kind.MENU, null));
+        StateNow state = cluster.state();
+        return NextRun.choose(new NextRun.Situation(state.valid(), state.checking(), cluster.lastTone(), open), offers)
+                .map(next -> new MainButton(Kind.START, next))
+                .orElseGet(() -> new MainButton(state.is(Service.UNKNOWN) ? Kind.CHECK : Kind.MENU, null));
+    }
+
+    public @Nullable StartButton start() {
+        return next == null ? null : next.button();
     }
 }

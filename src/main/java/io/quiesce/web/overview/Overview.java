@@ -10,17 +10,12 @@ import io.quiesce.inventory.Site;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.lock.WaitingRuns;
 import io.quiesce.run.plan.Plans;
-import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.RunFacts;
 import io.quiesce.web.history.RunList;
 import io.quiesce.web.history.RunQuery;
 import io.quiesce.web.history.RunSearch;
 import io.quiesce.web.history.RunbookEnds;
-import io.quiesce.web.history.StartableRunbook;
 import io.quiesce.web.history.StartableRunbooks;
-import io.quiesce.web.live.ClusterWarnings;
-import io.quiesce.web.live.LeftBehind;
-import io.quiesce.web.live.ShownChanges;
 import io.quiesce.web.overview.LongestWaits.AskingRun;
 import io.quiesce.web.overview.LongestWaits.RunWithIncident;
 import java.time.Clock;
@@ -32,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -62,9 +57,7 @@ public final class Overview {
     private final RunSearch search;
     private final LongestWaits waits;
     private final StartableRunbooks startable;
-    private final StartButtons buttons;
     private final ClusterStatus status;
-    private final ClusterWarnings warnings;
     private final ZoneId zone;
     private final Clock clock;
     private final TransactionTemplate oneConnection;
@@ -72,8 +65,8 @@ public final class Overview {
     private final InventoryMessages inventoryMessages;
     private final WaitingRuns waitingRuns;
     private final Plans plans;
-    private final ShownChanges changes;
     private final RunTones tones;
+    private final ClusterRows clusterRows;
 
     Overview(
             ClusterStates states,
@@ -81,9 +74,7 @@ public final class Overview {
             RunSearch search,
             LongestWaits waits,
             StartableRunbooks startable,
-            StartButtons buttons,
             ClusterStatus status,
-            ClusterWarnings warnings,
             ZoneId zone,
             Clock clock,
             PlatformTransactionManager transactions,
@@ -91,18 +82,15 @@ public final class Overview {
             InventoryMessages inventoryMessages,
             WaitingRuns waitingRuns,
             Plans plans,
-            ShownChanges changes,
-            RunTones tones) {
+            RunTones tones,
+            ClusterRows clusterRows) {
         this.tones = tones;
-        this.changes = changes;
         this.states = states;
         this.runs = runs;
         this.search = search;
         this.waits = waits;
         this.startable = startable;
-        this.buttons = buttons;
         this.status = status;
-        this.warnings = warnings;
         this.zone = zone;
         this.clock = clock;
         this.oneConnection = new TransactionTemplate(transactions);
@@ -111,6 +99,7 @@ public final class Overview {
         this.inventoryMessages = inventoryMessages;
         this.waitingRuns = waitingRuns;
         this.plans = plans;
+        this.clusterRows = clusterRows;
     }
 
     /**
@@ -167,9 +156,7 @@ public final class Overview {
     public ClusterDetail cluster(Cluster cluster) {
         String name = cluster.name();
         PageTime time = new PageTime(clock.instant(), zone);
-        RunbookEnds ends = startable.ends();
-        ClusterNow now = states.all(waits.askingRunIds(), ends).stream()
-                .filter(each -> each.name().equals(name))
+        ClusterRow row = clusterRows.find(Set.of(name)).stream()
                 .findFirst()
                 .orElseThrow(() -> RequestRefused.unknown("cluster", name));
         List<RunFacts> recent = runs.facts(search.all(RunQuery.of(Map.of("cluster", name), zone), DEFAULT_ROWS));
@@ -181,8 +168,7 @@ public final class Overview {
                 time,
                 cluster,
                 site.orElse(null),
-                row(now, ends, warnings.read().apply(name), time),
-                changes.findAll(name, ends),
+                row,
                 scheduledRuns().stream()
                         .filter(each -> places.contains(each.run().cluster()))
                         .toList(),
@@ -201,10 +187,7 @@ public final class Overview {
                 ? Duration.ZERO
                 : Duration.between(waiting.first().get(0).task().since(), time.now());
         Headline headline = Headline.of(clusters, waiting.total(), longest, stuck.total(), time.now());
-        Function<String, LeftBehind> left = warnings.read();
-        List<ClusterRow> rows = clusters.stream()
-                .map(cluster -> row(cluster, ends, left.apply(cluster.name()), time))
-                .toList();
+        List<ClusterRow> rows = clusterRows.complete(clusters, ends, time);
         List<SiteRow> sites = all.stream()
                 .flatMap(each -> inventory.site(each.name()).stream()
                         .map(site -> SiteRow.of(site, each, clusters, ends.runbooks(), time)))
@@ -227,19 +210,6 @@ public final class Overview {
                 stuck,
                 endedRuns(ends),
                 inventoryMessages.collect(ends.runbooks()));
-    }
-
-    private ClusterRow row(ClusterNow cluster, RunbookEnds ends, LeftBehind left, PageTime time) {
-        List<StartableRunbook> runbooks = ends.runbooks();
-        return new ClusterRow(
-                cluster,
-                Activity.of(cluster, runbooks, time),
-                MainButton.of(
-                        cluster,
-                        remedy -> buttons.findForRemedy(cluster.name(), remedy, runbooks),
-                        run -> buttons.findFollowUp(run, ends)),
-                StartMenu.of(cluster, runbooks, time.now()),
-                left);
     }
 
     private List<EndedRun> endedRuns(RunbookEnds ends) {

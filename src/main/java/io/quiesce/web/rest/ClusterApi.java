@@ -15,23 +15,18 @@ import io.quiesce.core.facts.DueReboots;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.lock.Hold;
 import io.quiesce.run.lock.Holds;
 import io.quiesce.web.control.HoldRequests;
-import io.quiesce.web.live.ClusterNodes;
-import io.quiesce.web.live.ClusterWarnings;
-import io.quiesce.web.live.LeftBehind;
-import io.quiesce.web.live.NodeSeen;
+import io.quiesce.web.live.NextRun;
+import io.quiesce.web.overview.ClusterRow;
+import io.quiesce.web.overview.ClusterRows;
 import io.quiesce.web.visitor.Privilege;
 import io.quiesce.web.visitor.Visitor;
 import io.swagger.v3.oas.annotations.Operation;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -49,27 +44,16 @@ final class ClusterApi {
 
     private final Inventory inventory;
     private final ClusterStatus status;
-    private final ClusterWarnings warnings;
-    private final ClusterNodes nodes;
-    private final ClusterLocks locks;
     private final Holds holds;
     private final HoldRequests holdRequests;
+    private final ClusterRows rows;
 
-    ClusterApi(
-            Inventory inventory,
-            ClusterStatus status,
-            ClusterWarnings warnings,
-            ClusterNodes nodes,
-            ClusterLocks locks,
-            Holds holds,
-            HoldRequests holdRequests) {
+    ClusterApi(Inventory inventory, ClusterStatus status, Holds holds, HoldRequests holdRequests, ClusterRows rows) {
         this.inventory = inventory;
         this.status = status;
-        this.warnings = warnings;
-        this.nodes = nodes;
-        this.locks = locks;
         this.holds = holds;
         this.holdRequests = holdRequests;
+        this.rows = rows;
     }
 
     @Operation(summary = "List the clusters with their last known state. Contacts no host.")
@@ -81,7 +65,7 @@ final class ClusterApi {
     @Operation(summary = "Read the last known state of a cluster.")
     @GetMapping(Routes.CLUSTER)
     ClusterEntry readCluster(@PathVariable String cluster) {
-        return entries(List.of(named(cluster))).get(0);
+        return entries(List.of(named(cluster))).getFirst();
     }
 
     @Operation(summary = "Ask for a new state. Poll the cluster until checking is false.")
@@ -112,37 +96,18 @@ final class ClusterApi {
     }
 
     private List<ClusterEntry> entries(List<Cluster> clusters) {
-        // first, so that "not checking" never comes with a state from before the check
-        Set<String> checking = status.beingChecked();
-        Map<String, ClusterState> states = status.findAll();
-        Function<String, LeftBehind> left = warnings.read();
-        Map<String, List<NodeSeen>> seen = nodes.all();
-        Map<String, String> holders = new HashMap<>();
-        locks.findAll().forEach(lock -> holders.put(lock.cluster(), lock.runId()));
+
         Map<String, Hold> held = holds.findAll();
-        return clusters.stream()
-                .map(cluster -> entry(
-                        cluster,
-                        Optional.ofNullable(states.get(cluster.name())),
-                        checking.contains(cluster.name()),
-                        left.apply(cluster.name()),
-                        seen.getOrDefault(cluster.name(), List.of()),
-                        holders.get(cluster.name()),
-                        holdEntry(held.get(cluster.name()))))
+        return rows.find(clusters.stream().map(Cluster::name).toList()).stream()
+                .map(row -> entry(row, holdEntry(held.get(row.name()))))
                 .toList();
     }
 
-    private static ClusterEntry entry(
-            Cluster cluster,
-            Optional<ClusterState> state,
-            boolean checking,
-            LeftBehind left,
-            List<NodeSeen> nodes,
-            @Nullable String heldBy,
-            @Nullable HoldEntry hold) {
+    private static ClusterEntry entry(ClusterRow row, @Nullable HoldEntry hold) {
+        Optional<ClusterState> state = row.lastState();
         return new ClusterEntry(
-                cluster.name(),
-                cluster.stack().id(),
+                row.name(),
+                row.stack().id(),
                 state.map(ClusterState::service)
                         .orElse(ClusterState.Service.UNKNOWN)
                         .word(),
@@ -154,16 +119,16 @@ final class ClusterApi {
                         .orElse("The cluster has not been checked yet."),
                 state.map(ClusterState::checkedAt).orElse(null),
                 state.map(ClusterState::lastAnswerAt).orElse(null),
-                checking,
-                remedy(state.flatMap(ClusterState::remedy)),
+                row.isBeingChecked(),
+                remedy(row.next().map(NextRun::remedy)),
                 state.stream()
                         .flatMap(its -> its.checks().stream().map(check -> check(check, its)))
                         .toList(),
-                Stream.concat(left.warnings().stream(), left.stillInEffect().stream())
+                Stream.concat(row.left().warnings().stream(), row.left().stillInEffect().stream())
                         .toList(),
-                RunBodies.nodes(nodes),
+                RunBodies.nodes(row.nodes()),
                 state.map(ClusterState::reboots).map(DueReboots::needed).orElse(List.of()),
-                heldBy,
+                row.heldBy().orElse(null),
                 hold);
     }
 

@@ -26,6 +26,6 @@ class OpenVStorageStatusStoriesIT extends StatusStory<ScriptedOpenVStorage> {
         ClusterState state = checkNow();
 
         assertThat(state.service()).isEqualTo(SERVES_NO_DATA);
-        assertThat(state.remedy()).contains(new Remedy("open-vstorage-restart", null));
+        assertThat(state.remedies()).startsWith(new Remedy("open-vstorage-restart", null));
     }
 }

@@ -95,7 +95,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
         restart.endsAt("End_HostsAreBack");
 
         assertThat(off.service()).isEqualTo(SERVES_NO_DATA);
-        assertThat(off.remedy()).contains(RESTART);
+        assertThat(off.remedies()).startsWith(RESTART);
         assertThat(after(restart).service()).isEqualTo(SERVES_DATA);
         assertThat(status.findAfterRun(shutdown.id())).contains(off);
         assertThat(status.findLatest("hosts")).isEqualTo(status.findAfterRun(restart.id()));
@@ -128,7 +128,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
         ClusterState state = after(run);
         assertThat(state.service()).isEqualTo(DEGRADED);
         assertThat(cells(state)).containsExactly("db-1: ledger stopped");
-        assertThat(state.remedy()).contains(RESTART);
+        assertThat(state.remedies()).startsWith(RESTART);
         ClusterState later = checkNow();
         assertThat(later.since(later.problems().get(0))).isEqualTo(state.checkedAt());
         hosts.startWorkload("ledger");

@@ -39,7 +39,7 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
         assertThat(state.service()).isEqualTo(DEGRADED);
         assertThat(cells(state))
                 .containsExactly("vb-2: left the cluster", "vb-2: GAB ports open", "vb-2: batch stopped");
-        assertThat(state.remedy()).contains(new Remedy("vxvm-rejoin", "vb-2"));
+        assertThat(state.remedies()).startsWith(new Remedy("vxvm-rejoin", "vb-2"));
         assertThat(cautions.findOpen()).extracting(Caution::node).containsExactly("vb-2");
 
         hosts.fix("vb-2", Fault.GAB_PORTS_OPEN);
@@ -59,7 +59,7 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
 
         assertThat(state.service()).isEqualTo(DEGRADED);
         assertThat(cells(state)).containsExactly("vb-1: off");
-        assertThat(state.remedy()).isEmpty();
+        assertThat(state.remedies()).isEmpty();
 
         hosts.cutPower("vb-2");
         assertThat(checkNow().service()).isEqualTo(SERVES_NO_DATA);

@@ -64,10 +64,11 @@ class EndedRunAdviceTest {
     private ClusterView view(@Nullable ClusterState latest) {
         var states = new EndedRunAdvice.States(Optional.ofNullable(latest), afterRun, checking);
         var offers = new EndedRunAdvice.Offers(
-                remedy -> Optional.of(button(remedy.runbook(), String.valueOf(remedy.node()))),
-                Optional.of(OF_END),
+                new NextRun.Offers(
+                        remedy -> Optional.of(button(remedy.runbook(), String.valueOf(remedy.node()))),
+                        Optional.of(OF_END),
+                        remaining),
                 Optional.of(AGAIN),
-                remaining,
                 false);
         return new EndedRunAdvice("run", ENDED, tone, isLast, heldBy, states, offers).view(List.of(), open);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.CheckStatus;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.web.control.StartButton;
+import io.quiesce.web.live.NextRun;
 import io.quiesce.web.live.ShownState;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,10 @@ class ClusterDetailTest {
     }
 
     private static String advice(CephCluster cluster, Remedy named) {
-        var button = new MainButton(MainButton.Kind.START, new StartButton("Start m1", "", "start", "m1", "/"));
-        var row = new ClusterRow(cluster.now(), null, button, null, null);
-        return new ClusterDetail(null, null, null, row, List.of(), List.of(), List.of(), Map.of())
+        var button = new MainButton(
+                MainButton.Kind.START, new NextRun(new StartButton("Start m1", "", "start", "m1", "/"), null));
+        var row = new ClusterRow(cluster.now(), null, button, null, null, List.of());
+        return new ClusterDetail(null, null, null, row, List.of(), List.of(), Map.of())
                 .adviceFor(new ShownState.Problem(
                         CheckStatus.WARNING, "It is off.", List.of(), CephCluster.NOW, "Switch it on.", named));
     }

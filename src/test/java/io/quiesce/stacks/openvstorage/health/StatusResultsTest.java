@@ -42,7 +42,7 @@ class StatusResultsTest {
         cluster.service("e2", "ovs-workers", "stop/waiting");
 
         assertThat(state(false).service()).isEqualTo(DEGRADED);
-        assertThat(state(false).remedy()).contains(REPAIR);
+        assertThat(state(false).remedies()).startsWith(REPAIR);
         assertThat(state(false).problems().get(0).nodes())
                 .extracting(CheckResult.Item::name)
                 .containsExactly("e2");

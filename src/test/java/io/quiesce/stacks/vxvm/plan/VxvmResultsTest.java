@@ -39,14 +39,14 @@ class VxvmResultsTest {
         cvm.left("vx3");
 
         assertThat(state().service()).isEqualTo(DEGRADED);
-        assertThat(state().remedy()).contains(new Remedy("rejoin", "vx3"));
+        assertThat(state().remedies()).startsWith(new Remedy("rejoin", "vx3"));
     }
 
     @Test
     void offersTheRejoinOfANodeThatJoinedByItself() {
         notPutBack = Set.of("vx2");
 
-        assertThat(state().remedy()).contains(new Remedy("rejoin", "vx2"));
+        assertThat(state().remedies()).startsWith(new Remedy("rejoin", "vx2"));
     }
 
     @Test
@@ -54,7 +54,7 @@ class VxvmResultsTest {
         notPutBack = Set.of("vx2");
         draining = Set.of("vx2");
 
-        assertThat(state().remedy()).isEmpty();
+        assertThat(state().remedies()).isEmpty();
         assertThat(state().problems()).singleElement().satisfies(problem -> {
             assertThat(problem.sentence()).isEqualTo("vx2 is being drained.");
             assertThat(problem.advice()).isNull();
@@ -65,7 +65,7 @@ class VxvmResultsTest {
     void noMemberMeansNoDataUnlessANodeIsSilent() {
         cvm.nodes.values().forEach(node -> node.isOut("user initiated stop"));
         assertThat(state().service()).isEqualTo(SERVES_NO_DATA);
-        assertThat(state().remedy()).isEmpty();
+        assertThat(state().remedies()).isEmpty();
 
         isAnySilent = true;
         assertThat(state().service()).isEqualTo(UNKNOWN);
@@ -74,7 +74,7 @@ class VxvmResultsTest {
     @Test
     void aResynchronisationDegradesAndDetachedVolumesServeNothing() {
         cvm.node("vx2").volumes = List.of(Fixtures.ill("dg1/vol1", "SYNC"));
-        assertThat(state().remedy()).contains(new Remedy("assess", null));
+        assertThat(state().remedies()).startsWith(new Remedy("assess", null));
 
         cvm.nodes
                 .values()
