@@ -4,12 +4,12 @@
  * <p>Each service task is one small class: it reads its inputs, calls one operation and translates the outcome. Its
  * {@link io.quiesce.run.step.Run} has what most steps need, so it injects only what is its own. The class, the
  * bean and the label in the diagram have the same words. The package knows no stack: each stack provides a
- * {@code StackSupport}.
+ * {@code JavaStack} and a {@code StackSupport}.
  *
  * <p>What a step may trust:
  *
  * <ul>
- *   <li>Any person who may complete a task can write any process variable. So a step takes the cluster, the nodes, the
+ *   <li>A diagram or an administrator can write any process variable. So a step takes the cluster, the nodes, the
  *       plan and what was skipped from rows in the database. Only steps and decision rules write these rows.
  *   <li>A wrong value of the variable {@code cluster} changes nothing. A wrong value of {@code planHash} makes the next
  *       step refuse the plan.

@@ -90,7 +90,7 @@ public final class OpenChangeProbe {
     }
 
     /** Returns a blocking finding for each of these nodes whose patch may still be running. */
-    public List<Finding> runningPatches(Run run, Collection<Target> going) {
+    public static List<Finding> runningPatches(Run run, Collection<Target> going) {
         List<String> nodes = Target.names(going);
         closeEnded(run, patches(run, nodes));
         return patches(run, nodes).stream()
@@ -99,7 +99,7 @@ public final class OpenChangeProbe {
     }
 
     /** Whether a patch that this run has sent to the node may still be running. */
-    public boolean hasOwnPatch(Run run, Target target) {
+    public static boolean hasOwnPatch(Run run, Target target) {
         boolean isOwn = run.openChanges().entries().stream()
                 .anyMatch(entry -> entry.runId().equals(run.id())
                         && entry.change().is(OpenChange.PATCH)
@@ -107,13 +107,13 @@ public final class OpenChangeProbe {
         return isOwn && !runningPatches(run, List.of(target)).isEmpty();
     }
 
-    private List<OpenChange> patches(Run run, List<String> nodes) {
+    private static List<OpenChange> patches(Run run, List<String> nodes) {
         return run.openChanges().onNodes(nodes).stream()
                 .filter(change -> change.is(OpenChange.PATCH))
                 .toList();
     }
 
-    private void closeEnded(Run run, List<OpenChange> open) {
+    private static void closeEnded(Run run, List<OpenChange> open) {
         if (open.isEmpty()) {
             return;
         }

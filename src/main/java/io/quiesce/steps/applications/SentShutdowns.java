@@ -65,7 +65,7 @@ public final class SentShutdowns {
     }
 
     /** Opens the entry and sends the request. A refusal closes it again, unless an earlier request is pending. */
-    public CommandResult send(Run run, Target target, Command request, String bootId) {
+    public static CommandResult send(Run run, Target target, Command request, String bootId) {
         boolean isReboot = Reboot.isRequest(request);
         OpenChange change = isReboot ? reboot(target) : powerOff(target);
         Set<String> commands = pendingOn(run, target).stream()
@@ -87,13 +87,13 @@ public final class SentShutdowns {
     }
 
     /** Call it when the step has shut the node down, and has seen it off. */
-    public void close(Run run, Target target) {
+    public static void close(Run run, Target target) {
         run.openChanges().close(powerOff(target));
         run.openChanges().close(reboot(target));
     }
 
     /** Closes the requests that the node got before this boot. */
-    public void closeEarlierBoots(Run run, Target target, Boot boot) {
+    public static void closeEarlierBoots(Run run, Target target, Boot boot) {
         pendingOn(run, target).stream()
                 .filter(entry -> SentRequests.of(entry).precede(boot))
                 .forEach(entry -> run.openChanges().close(entry.change()));
@@ -127,13 +127,13 @@ public final class SentShutdowns {
                 target.node(), OpenChange.REBOOT, "reboot", "a reboot was sent, and may still take effect");
     }
 
-    private List<OpenChanges.Entry> pendingOn(Run run, Target target) {
+    private static List<OpenChanges.Entry> pendingOn(Run run, Target target) {
         return run.openChanges().entriesOn(target).stream()
                 .filter(entry -> entry.change().mayTakeNodeDown())
                 .toList();
     }
 
-    private Map<Target, List<OpenChanges.Entry>> pending(Run run) {
+    private static Map<Target, List<OpenChanges.Entry>> pending(Run run) {
         return run.openChanges().entries().stream()
                 .filter(entry -> entry.change().mayTakeNodeDown())
                 .collect(Collectors.groupingBy(

@@ -58,7 +58,6 @@ final class LiveMayStop implements MayStop {
     private final MayStopChecks checks;
     private final RefusedNodes refused;
     private final DeployedDiagram diagrams;
-    private final OpenChangeProbe openChanges;
     private final RunbookVersions versions;
     private final SentCommands commands;
     private final DrainSettings settings;
@@ -70,7 +69,6 @@ final class LiveMayStop implements MayStop {
             MayStopChecks checks,
             RefusedNodes refused,
             DeployedDiagram diagrams,
-            OpenChangeProbe openChanges,
             RunbookVersions versions,
             SentCommands commands,
             DrainSettings settings,
@@ -80,7 +78,6 @@ final class LiveMayStop implements MayStop {
         this.checks = checks;
         this.refused = refused;
         this.diagrams = diagrams;
-        this.openChanges = openChanges;
         this.versions = versions;
         this.commands = commands;
         this.settings = settings;
@@ -249,7 +246,7 @@ final class LiveMayStop implements MayStop {
     private StopObstacles obstacles(Run run, Collection<Target> going, List<String> nodes, boolean takesBaseline) {
         Outages outages = outages(run);
         List<String> group = outages.groupOf(nodes);
-        List<Finding> patches = openChanges.runningPatches(run, going);
+        List<Finding> patches = OpenChangeProbe.runningPatches(run, going);
         if (!patches.isEmpty() || outages.isWholeShutdown(group)) {
             return new StopObstacles(patches);
         }

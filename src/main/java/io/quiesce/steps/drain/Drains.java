@@ -157,7 +157,7 @@ public final class Drains {
     }
 
     /** Returns the rows stored with a sample, at most {@link #MAX_ROWS}. */
-    public List<DrainRow> read(Sample sample) {
+    public static List<DrainRow> read(Sample sample) {
         return List.of(Json.read("a sample of a drain", sample.rest(), DrainRow[].class));
     }
 
@@ -172,12 +172,12 @@ public final class Drains {
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */
-    public List<Sample> saveSample(Run run, String drain, String unit, List<DrainRow> rows) {
+    public static List<Sample> saveSample(Run run, String drain, String unit, List<DrainRow> rows) {
         saveList(run, drain, rows, DrainRow::key);
         return saveSample(run, drain, unit, rows.size(), 0, rows, "");
     }
 
-    private void saveList(Run run, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
+    private static void saveList(Run run, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
         run.transcript()
                 .recordList(
                         run.workId(),
@@ -187,7 +187,7 @@ public final class Drains {
                                 .toList());
     }
 
-    private List<Sample> saveSample(
+    private static List<Sample> saveSample(
             Run run, String drain, String unit, long left, long planned, List<DrainRow> rows, String sentence) {
         List<Sample> before = run.transcript().samples(drain);
         long total = before.stream().mapToLong(Sample::total).reduce(planned, Math::max);

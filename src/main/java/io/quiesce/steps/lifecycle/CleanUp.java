@@ -33,15 +33,12 @@ final class CleanUp {
     private final DrainSettings settings;
     private final FanOut everywhere;
     private final List<StackSupport> stacks;
-    private final OpenChangeProbe openChanges;
 
     CleanUp(
             PresenceProbe presenceProbe,
             DrainSettings settings,
             @Qualifier("everywhere") FanOut everywhere,
-            List<StackSupport> stacks,
-            OpenChangeProbe openChanges) {
-        this.openChanges = openChanges;
+            List<StackSupport> stacks) {
         this.presenceProbe = presenceProbe;
         this.settings = settings;
         this.everywhere = everywhere;
@@ -63,7 +60,7 @@ final class CleanUp {
         // the run of a site only probes the nodes of its clusters, so it has no jobs there
         targets.removeIf(target -> !target.cluster().equals(run.clusterName()));
         // stopping the run's jobs would kill the patch, and no other job can run alongside a patch
-        targets.removeIf(target -> openChanges.hasOwnPatch(run, target));
+        targets.removeIf(target -> OpenChangeProbe.hasOwnPatch(run, target));
         if (targets.isEmpty()) {
             return List.of();
         }

@@ -39,7 +39,6 @@ public final class BatteryPlans implements IndependentShutdown {
     private final Plans plans;
     private final SeriesStore series;
     private final PresenceProbe presence;
-    private final OpenChangeProbe openChanges;
     private final LeftOutHosts leftOut;
     private final DeployedDiagram diagrams;
 
@@ -49,7 +48,6 @@ public final class BatteryPlans implements IndependentShutdown {
             Plans plans,
             SeriesStore series,
             PresenceProbe presence,
-            OpenChangeProbe openChanges,
             LeftOutHosts leftOut,
             DeployedDiagram diagrams) {
         this.battery = battery;
@@ -57,7 +55,6 @@ public final class BatteryPlans implements IndependentShutdown {
         this.plans = plans;
         this.series = series;
         this.presence = presence;
-        this.openChanges = openChanges;
         this.leftOut = leftOut;
         this.diagrams = diagrams;
     }
@@ -84,7 +81,7 @@ public final class BatteryPlans implements IndependentShutdown {
         });
         List<Target> answering =
                 nodes.stream().filter(target -> !absent.contains(target.node())).toList();
-        openChanges.runningPatches(run, answering).forEach(patch -> absent.add(patch.subject()));
+        OpenChangeProbe.runningPatches(run, answering).forEach(patch -> absent.add(patch.subject()));
         if (absent.size() == nodes.size()) {
             return;
         }

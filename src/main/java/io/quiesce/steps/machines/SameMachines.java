@@ -52,7 +52,6 @@ final class SameMachines implements MachineCheck {
     private final RebootDetector rebootDetector;
     private final Plans plans;
     private final Transcript transcript;
-    private final SentShutdowns shutdowns;
     private final ChangeEntries entries;
     private final SeenNodes seenNodes;
 
@@ -62,7 +61,6 @@ final class SameMachines implements MachineCheck {
             RebootDetector rebootDetector,
             Plans plans,
             Transcript transcript,
-            SentShutdowns shutdowns,
             ChangeEntries entries,
             SeenNodes seenNodes) {
         this.machines = machines;
@@ -70,7 +68,6 @@ final class SameMachines implements MachineCheck {
         this.rebootDetector = rebootDetector;
         this.plans = plans;
         this.transcript = transcript;
-        this.shutdowns = shutdowns;
         this.entries = entries;
         this.seenNodes = seenNodes;
     }
@@ -295,7 +292,7 @@ final class SameMachines implements MachineCheck {
             boolean isNewRequest =
                     RebootCommands.takesNodeDown(command) && rebootDetector.request(runId, target.node());
             CommandResult result = command.kind() == Command.Kind.LAST_ACT || Reboot.isRequest(command)
-                    ? shutdowns.send(run, target, command, seen.bootId())
+                    ? SentShutdowns.send(run, target, command, seen.bootId())
                     : runner.run(target, command);
             if (isNewRequest && RebootCommands.hadNoEffect(result)) {
                 rebootDetector.withdrawRequest(runId, target.node());

@@ -66,7 +66,7 @@ public final class PowerWait {
         probe(run, targets).forEach((target, sighting) -> {
             if (sighting.isDown()) {
                 note(run, target, sighting);
-                shutdowns.close(run, target);
+                SentShutdowns.close(run, target);
                 presenceProbe.recordShutdown(target);
                 wentOff.accept(target);
                 bmcs.wentOff(run, target);

@@ -182,7 +182,7 @@ final class RebootHosts implements Step {
         private Map<Target, Boot> probe() {
             Map<Target, Boot> due = new TreeMap<>();
             each(reboots.keySet(), target -> Boot.read(target, run.runner())).forEach((target, reading) -> {
-                reading.asOptional().ifPresent(boot -> shutdowns.closeEarlierBoots(run, target, boot));
+                reading.asOptional().ifPresent(boot -> SentShutdowns.closeEarlierBoots(run, target, boot));
                 RebootVerdict verdict = refusal(target)
                         .orElseGet(
                                 () -> RebootVerdict.of(rebootOf(target), machineOf(target), reading, timing(target)));

@@ -82,7 +82,6 @@ class SameMachinesTest {
                         run.rebootDetector,
                         run.kept.plans(),
                         run.kept.transcript(),
-                        run.shutdowns,
                         run.kept.entries(),
                         run.seen)
                 .guarded(run.context(since), step);

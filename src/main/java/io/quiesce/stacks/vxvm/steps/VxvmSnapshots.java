@@ -14,6 +14,7 @@ import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.ServicesOfMembers;
 import io.quiesce.stacks.vxvm.plan.StorageResults;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
@@ -50,7 +51,7 @@ final class VxvmSnapshots implements StackSnapshots {
         ClusterMembers probe = new ClusterMembers(run);
         Map<String, Reading<Member>> readings = probe.probeStorage(cluster, answering);
         undone.close(run, readings);
-        changes.followVisitors(run);
+        LeaveChanges.followVisitors(run);
         return new ServicesOfMembers(readings, probe.clusterMounts(cluster, answering))
                 .toSnapshot(new StorageResults(cluster, readings, CheckMembers.ASSESS_RECOVERY));
     }

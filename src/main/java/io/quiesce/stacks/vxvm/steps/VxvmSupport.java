@@ -15,10 +15,10 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.RemainingFindings;
 import io.quiesce.stacks.vxvm.steps.leave.RebootVeto;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StopObstacles;
@@ -35,11 +35,9 @@ import org.springframework.stereotype.Component;
 public final class VxvmSupport implements StackSupport {
 
     private final LeaveRecords records;
-    private final NodeChanges changes;
 
-    VxvmSupport(LeaveRecords records, NodeChanges changes) {
+    VxvmSupport(LeaveRecords records) {
         this.records = records;
-        this.changes = changes;
     }
 
     @Override
@@ -54,7 +52,7 @@ public final class VxvmSupport implements StackSupport {
         if (!run.cluster().stack().equals(Vxvm.STACK)) {
             return Optional.empty();
         }
-        LeaveRecord record = records.findByRun(run.id());
+        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
         Map<Target, String> members = new TreeMap<>();
         going.stream()
                 .filter(target ->
@@ -79,7 +77,7 @@ public final class VxvmSupport implements StackSupport {
 
     private Optional<Failure> veto(Run run, Target node) {
         Reading<Member> member = new ClusterMembers(run).probe(node);
-        member.asOptional().ifPresent(now -> changes.closeIfJoined(run, now.membership()));
+        member.asOptional().ifPresent(now -> LeaveChanges.closeIfJoined(run, now.membership()));
         return RebootVeto.check(node, member);
     }
 

@@ -33,7 +33,7 @@ public final class FlushConsents {
     }
 
     /** Returns the volumes and vPools that two people agreed to leave unflushed. */
-    Set<String> findForced(Run run) {
+    static Set<String> findForced(Run run) {
         return run.decisions()
                 .objects(decision -> decision.isConfirmed(Decision.PROCEED)
                         && decision.step().equals(Step.beanOf(SampleFlush.class)));

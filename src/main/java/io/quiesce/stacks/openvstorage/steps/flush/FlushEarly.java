@@ -41,16 +41,14 @@ import org.springframework.stereotype.Component;
 final class FlushEarly implements Step {
 
     private final FlushRequests requests;
-    private final GuestsOfPlan guests;
 
-    FlushEarly(FlushRequests requests, GuestsOfPlan guests) {
+    FlushEarly(FlushRequests requests) {
         this.requests = requests;
-        this.guests = guests;
     }
 
     @Override
     public Outcome run(Run run) {
-        RunningGuests now = guests.read(run);
+        RunningGuests now = GuestsOfPlan.read(run);
         if (!now.failed().isEmpty()) {
             return Outcome.done();
         }
@@ -64,7 +62,7 @@ final class FlushEarly implements Step {
                 run,
                 FlushKind.EARLY,
                 Volumes::snapshotAndPoll,
-                LeftoverNames.earlySnapshot(run.id(), flush.number()),
+                LeftoverNames.earlySnapshot(run, flush.number()),
                 flush.idle()::contains);
         FlushProgress after = ShutdownMemo.read(run).progress();
         if (after.inBackend().size() > before.inBackend().size()) {

@@ -42,12 +42,10 @@ final class FlushRequests {
 
     private final AbsentOwners absentOwners;
     private final FlushResults results;
-    private final FlushConsents consents;
 
-    FlushRequests(AbsentOwners absentOwners, FlushResults results, FlushConsents consents) {
+    FlushRequests(AbsentOwners absentOwners, FlushResults results) {
         this.absentOwners = absentOwners;
         this.results = results;
-        this.consents = consents;
     }
 
     /** The method of {@link Volumes} to call for each node. */
@@ -105,7 +103,7 @@ final class FlushRequests {
     FlushAnswers end(Run run) {
         Set<String> skipped = new HashSet<>(run.participants().exemptFrom(RunPart.FLUSH));
         skipped.addAll(run.approvedPlan(ShutdownPreflightResult.class).plan().leftOut());
-        results.markDecisions(run, consents.findForced(run), skipped);
+        results.markDecisions(run, FlushConsents.findForced(run), skipped);
         results.close(run, FlushKind.EARLY);
         results.close(run, FlushKind.FIRST);
         return ask(run, Volumes::deleteSnapshots, LeftoverNames.snapshot(run.id()), idleVolumes(run));

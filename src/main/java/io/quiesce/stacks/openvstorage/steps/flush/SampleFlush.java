@@ -64,7 +64,7 @@ public final class SampleFlush implements Step {
                     run, DRAIN, "volumes", rows, answers.plan().owners().size(), answers.isWaitingUseless(excused));
         }
         // lets the run page keep showing the progress of the other nodes
-        drains.saveSample(run, DRAIN, "volumes", rows);
+        Drains.saveSample(run, DRAIN, "volumes", rows);
         String others = FlushSentences.progressOfOthers(answers.sample(), excused);
         return Outcome.transientFailure(silence.get().withSentence(others));
     }

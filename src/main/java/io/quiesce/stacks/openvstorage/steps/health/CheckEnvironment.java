@@ -61,7 +61,7 @@ public final class CheckEnvironment implements Step {
         if (!stopped.isEmpty()) {
             VirtualMachines guests = new VirtualMachines(run.runner());
             Map<Target, Reading<MachineListing>> listings = ask(run, node -> Reading.readable(() -> guests.list(node)));
-            changes.closeGuests(run, listings);
+            ChangesInEffect.closeGuests(run, listings);
             found.add(StoppedGuests.check(
                     cluster.name(),
                     stopped,

@@ -69,7 +69,7 @@ final class OpenVStorageSnapshots implements StackSnapshots {
                 new ClusterAnswers(cluster, run.nodes(nodes).ask(node -> examiner.probe(node, cluster.vpools())));
         VirtualMachines libvirt = new VirtualMachines(run.runner());
         Map<Target, Reading<MachineListing>> listings = run.nodes(nodes).read(libvirt::list);
-        changes.closeGuests(run, listings);
+        ChangesInEffect.closeGuests(run, listings);
         changes.noteVolumes(run, answers.volumeSample());
 
         Map<String, Reading<List<String>>> guests = new TreeMap<>();

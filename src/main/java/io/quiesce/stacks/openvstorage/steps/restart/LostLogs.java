@@ -48,7 +48,7 @@ final class LostLogs {
         ShutdownPlan stop = before.get().plan();
         VolumeSample now = volumes(run);
         List<String> lost = Dtl.lost(now, before.get().withLog());
-        changes.recordLostLogs(run, stop.server(), lost);
+        ChangesInEffect.recordLostLogs(run, stop.server(), lost);
         changes.noteVolumes(run, now);
         return lost.stream()
                 .map(key -> new Difference(

@@ -79,7 +79,7 @@ final class EnvironmentProbe {
     }
 
     /** Lists only the volumes, for a wait that polls. A silent node is left out if another one lists its volumes. */
-    Map<Target, Reading<VolumeReport>> listVolumes(Cluster cluster, Run run) {
+    static Map<Target, Reading<VolumeReport>> listVolumes(Cluster cluster, Run run) {
         Map<Target, Reading<VolumeReport>> reports = new TreeMap<>();
         Map<Target, Reading<VolumeReport>> silent = new TreeMap<>();
         NodeProbe probe = new NodeProbe(run.runner(), run.clock());

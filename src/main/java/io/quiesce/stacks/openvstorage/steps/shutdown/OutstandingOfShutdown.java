@@ -49,7 +49,6 @@ public final class OutstandingOfShutdown {
     private final ShutdownRecords records;
     private final Memos memos;
     private final Transcript transcript;
-    private final Drains drains;
     private final Cautions cautions;
     private final NodeReboots reboots;
     private final Plans stored;
@@ -60,7 +59,6 @@ public final class OutstandingOfShutdown {
             ShutdownRecords records,
             Memos memos,
             Transcript transcript,
-            Drains drains,
             Cautions cautions,
             NodeReboots reboots,
             Plans stored,
@@ -69,7 +67,6 @@ public final class OutstandingOfShutdown {
         this.records = records;
         this.memos = memos;
         this.transcript = transcript;
-        this.drains = drains;
         this.cautions = cautions;
         this.reboots = reboots;
         this.stored = stored;
@@ -100,7 +97,7 @@ public final class OutstandingOfShutdown {
     private List<OutstandingItem> findForPlan(String runId, ShutdownPlan plan) {
         Optional<Sample> last = lastSample(runId);
         List<OutstandingItem> outstandingItems = atEnd(runId, plan)
-                .all(isAnyNodeOff(runId), last, last.map(drains::read).orElse(List.of()));
+                .all(isAnyNodeOff(runId), last, last.map(Drains::read).orElse(List.of()));
         Optional<OutstandingItem> unverified = OutstandingItem.of(
                 OutstandingKind.UNVERIFIED,
                 unverified(runId, plan).stream()
@@ -155,7 +152,7 @@ public final class OutstandingOfShutdown {
             unverified(runId, plan).forEach(data -> byNode.put(data.node(), data));
             if (isAnyNodeOff(runId)) {
                 atEnd(runId, plan)
-                        .unflushedByNode(last, last.map(drains::read).orElse(List.of()))
+                        .unflushedByNode(last, last.map(Drains::read).orElse(List.of()))
                         .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::mergedWith));
             }
         });

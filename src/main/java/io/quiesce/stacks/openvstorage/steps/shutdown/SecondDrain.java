@@ -139,7 +139,7 @@ final class SecondDrain {
                 ShutdownMemo.requireSecondFlush(run, running.asPlanned());
                 return rules.mayStop(running) ? Optional.of(stop(running)) : Optional.empty();
             }
-            guests.noteStopped(run, plan, running);
+            GuestsOfPlan.noteStopped(run, plan, running);
             return otherWriters().or(() -> flush(rules.afterFlush()));
         }
 

@@ -51,13 +51,11 @@ final class WaitUntilAsBefore implements Step {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final int NAMED = 5;
 
-    private final EnvironmentProbe probe;
     private final ChangesInEffect changes;
     private final ShutdownRecords records;
     private final NewPlans plans;
 
-    WaitUntilAsBefore(EnvironmentProbe probe, ChangesInEffect changes, ShutdownRecords records, NewPlans plans) {
-        this.probe = probe;
+    WaitUntilAsBefore(ChangesInEffect changes, ShutdownRecords records, NewPlans plans) {
         this.changes = changes;
         this.records = records;
         this.plans = plans;
@@ -69,7 +67,7 @@ final class WaitUntilAsBefore implements Step {
         if (!new Diagnosis(run.memory().get(HealthRecord.MEMO).problems()).healthy()) {
             return Outcome.done(Map.of("asBefore", false));
         }
-        Map<Target, Reading<VolumeReport>> reports = probe.listVolumes(run.cluster(), run);
+        Map<Target, Reading<VolumeReport>> reports = EnvironmentProbe.listVolumes(run.cluster(), run);
         Map<Target, String> unreadable = NodeReadings.unreadable(reports);
         VolumeSample now = Flush.sample(reports);
         List<String> behind = Dtl.notInSync(now, Set.copyOf(before.known()));
@@ -87,7 +85,7 @@ final class WaitUntilAsBefore implements Step {
             return Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));
         }
         unreadable.forEach((node, why) -> run.note(node.node() + ": " + why));
-        changes.recordLostLogs(run, before.plan().server(), lost);
+        ChangesInEffect.recordLostLogs(run, before.plan().server(), lost);
         changes.noteVolumes(run, now);
         if (!behind.isEmpty()) {
             run.note("Transaction logs are not known to be in sync for %s.".formatted(Naming.firstFew(behind, NAMED)));

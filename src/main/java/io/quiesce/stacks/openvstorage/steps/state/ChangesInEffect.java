@@ -57,14 +57,14 @@ public final class ChangesInEffect {
     }
 
     /** Opens a change for each guest. Call it before the guests are asked to shut down. */
-    public void recordStopRequests(Run run, List<MachineToStop> guests) {
+    public static void recordStopRequests(Run run, List<MachineToStop> guests) {
         guests.forEach(guest -> run.openChanges()
                 .open(guest(guest.node(), guest.name(), "was asked to shut down")
                         .withDetail(ASKED)));
     }
 
     /** Records which of the guests have shut down. Their open changes then close as soon as they are seen running. */
-    public void recordStopped(Run run, Predicate<MachineToStart> isOff) {
+    public static void recordStopped(Run run, Predicate<MachineToStart> isOff) {
         run.openChanges().all().stream()
                 .filter(change -> change.is(GUEST) && change.detail().equals(ASKED) && isOff.test(machine(change)))
                 .forEach(change -> run.openChanges().open(guest(change.node(), change.name(), "is stopped")));
@@ -99,7 +99,7 @@ public final class ChangesInEffect {
     }
 
     /** Closes the entries of the guests that are back, apart from those that may still be shutting down. */
-    public void closeGuests(Run run, Map<Target, Reading<MachineListing>> listings) {
+    public static void closeGuests(Run run, Map<Target, Reading<MachineListing>> listings) {
         Predicate<OpenChange> isBack = isBack(listings);
         close(
                 run,
@@ -109,13 +109,13 @@ public final class ChangesInEffect {
     }
 
     /** Like {@link #closeGuests}, after this run has started them. */
-    public void closeStartedGuests(Run run, Map<Target, Reading<MachineListing>> listings) {
+    public static void closeStartedGuests(Run run, Map<Target, Reading<MachineListing>> listings) {
         Predicate<OpenChange> isBack = isBack(listings);
         close(run, entry -> isBack.test(entry.change()) && !isRequestPending(run, entry));
     }
 
     /** A request of this run that hangs may still shut its guest down. */
-    private boolean isRequestPending(Run run, OpenChanges.Entry entry) {
+    private static boolean isRequestPending(Run run, OpenChanges.Entry entry) {
         return entry.change().detail().equals(ASKED)
                 && run.transcript()
                         .findNodesWithOpenJobs()
@@ -132,7 +132,7 @@ public final class ChangesInEffect {
     }
 
     /** @param volumes the keys of the volumes that have lost their log while this node was away */
-    public void recordLostLogs(Run run, String node, List<String> volumes) {
+    public static void recordLostLogs(Run run, String node, List<String> volumes) {
         volumes.forEach(key -> run.openChanges()
                 .open(OpenChange.of(node, LOG, key, "the volume %s has lost its transaction log".formatted(key))));
     }
@@ -163,7 +163,7 @@ public final class ChangesInEffect {
         noteVolumes(run, preflight.volumeSample());
     }
 
-    private void close(Run run, Predicate<OpenChanges.Entry> isUndone) {
+    private static void close(Run run, Predicate<OpenChanges.Entry> isUndone) {
         run.openChanges().entries().stream()
                 .filter(isUndone)
                 .map(OpenChanges.Entry::change)

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.openvstorage.steps.state;
 
 import io.quiesce.record.transcript.Origin;
+import io.quiesce.run.step.Run;
 import io.quiesce.stacks.openvstorage.volumes.Volumes;
 
 /** Names the things that a run makes on vPools, so that the run can find and remove them. */
@@ -16,8 +17,8 @@ public final class LeftoverNames {
      * Names a snapshot that is made while guests still run. The name differs from {@link #snapshot}, so that it is
      * never taken as proof of the final flush. Both are deleted together.
      */
-    public static String earlySnapshot(String runId, int number) {
-        return snapshot(runId) + ".early-" + number;
+    public static String earlySnapshot(Run run, int number) {
+        return snapshot(run.id()) + ".early-" + number;
     }
 
     /** Returns the part of a name that is unique to the run. */

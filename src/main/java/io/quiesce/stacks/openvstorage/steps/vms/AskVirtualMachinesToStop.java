@@ -32,7 +32,7 @@ final class AskVirtualMachinesToStop implements Step {
     public Outcome run(Run run) {
         return guests.stop(
                 run,
-                guests.read(run),
+                GuestsOfPlan.read(run),
                 VirtualMachines::askToStop,
                 name(),
                 "The virtual machines of these nodes are not asked again, and may still run.");

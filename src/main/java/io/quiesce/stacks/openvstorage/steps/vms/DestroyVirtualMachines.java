@@ -33,7 +33,7 @@ final class DestroyVirtualMachines implements Step {
     @Override
     public Outcome run(Run run) {
         Set<String> confirmed = ConfirmedForce.objects(run, "destroy");
-        RunningGuests agreed = guests.read(run).only(confirmed);
+        RunningGuests agreed = GuestsOfPlan.read(run).only(confirmed);
         return guests.stop(
                 run,
                 agreed,

@@ -30,12 +30,10 @@ public final class GuestsOfPlan {
     public static final String DRAIN = "virtual-machines";
 
     private final MayStop mayStop;
-    private final ChangesInEffect changes;
     private final EngineHost engineHost;
 
-    GuestsOfPlan(MayStop mayStop, ChangesInEffect changes, EngineHost engineHost) {
+    GuestsOfPlan(MayStop mayStop, EngineHost engineHost) {
         this.mayStop = mayStop;
-        this.changes = changes;
         this.engineHost = engineHost;
     }
 
@@ -43,15 +41,15 @@ public final class GuestsOfPlan {
         Reading<?> send(VirtualMachines libvirt, Target target, String machine);
     }
 
-    public RunningGuests read(Run run) {
+    public static RunningGuests read(Run run) {
         return read(run.approvedPlan(ShutdownPreflightResult.class).plan(), run);
     }
 
-    RunningGuests read(ShutdownPlan plan, Run run) {
+    static RunningGuests read(ShutdownPlan plan, Run run) {
         return RunningGuests.read(plan, leftOut(run)::contains, run);
     }
 
-    private Set<String> leftOut(Run run) {
+    private static Set<String> leftOut(Run run) {
         return run.participants().exemptFrom(RunPart.GUEST_STOP);
     }
 
@@ -61,10 +59,10 @@ public final class GuestsOfPlan {
     }
 
     /** Notes which of the guests that were asked to stop are off now. */
-    public void noteStopped(Run run, ShutdownPlan plan, RunningGuests machines) {
+    public static void noteStopped(Run run, ShutdownPlan plan, RunningGuests machines) {
         Set<String> skipped = leftOut(run);
         List<Target> read = RunningGuests.nodes(plan, skipped::contains);
-        changes.recordStopped(
+        ChangesInEffect.recordStopped(
                 run, guest -> read.contains(new Target(plan.cluster(), guest.node())) && machines.isOff(guest));
     }
 
@@ -85,7 +83,7 @@ public final class GuestsOfPlan {
                 return refusal.get();
             }
         }
-        changes.recordStopRequests(run, machines.asPlanned());
+        ChangesInEffect.recordStopRequests(run, machines.asPlanned());
         Map<Target, String> problems = new TreeMap<>(machines.notRead());
         VirtualMachines libvirt = new VirtualMachines(run.runner());
         run.nodes(machines.running().keySet())

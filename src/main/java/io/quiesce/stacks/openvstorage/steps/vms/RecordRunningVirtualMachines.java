@@ -22,15 +22,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class RecordRunningVirtualMachines implements Step {
 
-    private final GuestsOfPlan guests;
-
-    RecordRunningVirtualMachines(GuestsOfPlan guests) {
-        this.guests = guests;
-    }
-
     @Override
     public Outcome run(Run run) {
-        RunningGuests machines = guests.read(run);
+        RunningGuests machines = GuestsOfPlan.read(run);
         if (!machines.notRead().isEmpty()) {
             return Outcome.transientFailure(machines.failure(
                     name(),

@@ -34,23 +34,21 @@ final class SampleVirtualMachines implements Step {
     /** Guests that stop within this time need no extra flush. */
     private static final Duration SLOW = Duration.ofSeconds(30);
 
-    private final GuestsOfPlan guests;
     private final Drains drains;
 
-    SampleVirtualMachines(GuestsOfPlan guests, Drains drains) {
-        this.guests = guests;
+    SampleVirtualMachines(Drains drains) {
         this.drains = drains;
     }
 
     @Override
     public Outcome run(Run run) {
         ShutdownPlan plan = run.approvedPlan(ShutdownPreflightResult.class).plan();
-        RunningGuests machines = guests.read(plan, run);
-        guests.noteStopped(run, plan, machines);
+        RunningGuests machines = GuestsOfPlan.read(plan, run);
+        GuestsOfPlan.noteStopped(run, plan, machines);
         List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes
-            drains.saveSample(run, GuestsOfPlan.DRAIN, UNIT, rows);
+            Drains.saveSample(run, GuestsOfPlan.DRAIN, UNIT, rows);
             return Outcome.transientFailure(machines.failure(
                     name(), "The run continues without knowing whether virtual machines still run on these nodes."));
         }

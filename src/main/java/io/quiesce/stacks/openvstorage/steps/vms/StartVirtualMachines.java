@@ -63,7 +63,7 @@ final class StartVirtualMachines implements Step {
         Failure failure = Failures.onNodes(GUESTS_NOT_STARTED, name(), attempt.problems(), GuestsToRestart.SKIPPING);
         if (attempt.hasCopy() || vpools.hasFoundFault()) {
             // close the open changes of the started guests now, because the run may be abandoned before the next step
-            changes.closeStartedGuests(run, machines.listings(libvirt, run));
+            ChangesInEffect.closeStartedGuests(run, machines.listings(libvirt, run));
             return Outcome.failed(failure);
         }
         vpools.forgetPassedTests();

@@ -30,12 +30,10 @@ final class WaitForVirtualMachines implements Step {
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(5);
 
     private final ShutdownRecords records;
-    private final ChangesInEffect changes;
     private final RestartScope scope;
 
-    WaitForVirtualMachines(ShutdownRecords records, ChangesInEffect changes, RestartScope scope) {
+    WaitForVirtualMachines(ShutdownRecords records, RestartScope scope) {
         this.records = records;
-        this.changes = changes;
         this.scope = scope;
     }
 
@@ -49,7 +47,7 @@ final class WaitForVirtualMachines implements Step {
             return Outcome.again(FIRST_SECONDS);
         }
         Map<Target, Reading<MachineListing>> listings = machines.listings(new VirtualMachines(run.runner()), run);
-        changes.closeStartedGuests(run, listings);
+        ChangesInEffect.closeStartedGuests(run, listings);
         Map<Target, String> problems = machines.notRunning(listings, run);
         return problems.isEmpty()
                 ? allRun(run)

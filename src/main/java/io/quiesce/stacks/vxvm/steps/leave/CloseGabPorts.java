@@ -16,6 +16,7 @@ import io.quiesce.stacks.vxvm.cluster.GabClients;
 import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
@@ -53,7 +54,7 @@ final class CloseGabPorts implements Step {
             return round.unanswered(silent);
         }
         Member node = reading.orElseThrow();
-        rounds.nodeChanges().closeIfJoined(run, node.membership());
+        LeaveChanges.closeIfJoined(run, node.membership());
         Outcome outcome = closeNextPort(round, node);
         if (outcome instanceof Outcome.Failed) {
             // people may abandon the run here and reboot the node by hand

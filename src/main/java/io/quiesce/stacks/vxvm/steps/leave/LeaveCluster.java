@@ -23,6 +23,7 @@ import io.quiesce.stacks.vxvm.plan.LeaveWait;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.ForcedLeaveConsent;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
@@ -68,18 +69,18 @@ final class LeaveCluster implements Step {
     public Outcome run(Run run) {
         LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
         NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
-        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
+        LeaveRecord record = round.record();
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             round.recordAndOpenChange(
                     before -> before.withMirrors(plan.mirrors()).withLeave(LeaveProgress.OUT));
-            rounds.recordWait(run, plan, List.of());
+            round.recordWait(List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
         if (record.leave() == LeaveProgress.BACK
                 || (record.leave() == LeaveProgress.OUT
                         && membership.asOptional().isPresent())) {
-            membership.asOptional().ifPresent(now -> rounds.nodeChanges().closeIfJoined(run, now));
+            membership.asOptional().ifPresent(now -> LeaveChanges.closeIfJoined(run, now));
             return round.failed(
                     MEMBER_AGAIN,
                     plan.node() + " was out of the cluster and is a member again."
@@ -93,7 +94,7 @@ final class LeaveCluster implements Step {
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
         List<String> obstacles = LeaveObstacles.find(plan, LeaveProbe.read(round, plan, membership));
         if (!obstacles.isEmpty()) {
-            return round.haltApplications(plan.applications()).orElseGet(() -> heldUp(round, plan, obstacles));
+            return round.haltApplications(plan.applications()).orElseGet(() -> heldUp(round, obstacles));
         }
         round.endWait();
         passPointOfNoReturn(round, plan);
@@ -101,11 +102,11 @@ final class LeaveCluster implements Step {
         if (answer instanceof NotRead<ChangeReceipt> lost && wasNeverSent(lost)) {
             clearPointOfNoReturn(round, plan);
             return lost.isSilence()
-                    ? heldUp(round, plan, List.of("the node could not be asked to leave: " + lost.why()))
+                    ? heldUp(round, List.of("the node could not be asked to leave: " + lost.why()))
                     : round.failed(NOT_SENT, NodeRounds.sentence(lost.why()));
         }
         return recordAnswer(round, plan, record, answer)
-                .orElseGet(() -> waitFor(round, plan, "the node has just been asked to leave"));
+                .orElseGet(() -> waitFor(round, "the node has just been asked to leave"));
     }
 
     private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
@@ -150,8 +151,8 @@ final class LeaveCluster implements Step {
     }
 
     /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
-    private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
-        rounds.recordWait(round.run(), plan, obstacles);
+    private Outcome heldUp(NodeRound round, List<String> obstacles) {
+        round.recordWait(obstacles);
         return round.disturbed(LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
     }
 
@@ -160,7 +161,7 @@ final class LeaveCluster implements Step {
         List<String> counting = plan.survivors().stream().limit(2).toList();
         Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
         if (round.run().approvedPlan(LeavePreflightResult.class).detachesMirrors()) {
-            rounds.nodeChanges().openMirrors(round.run(), plan.node());
+            LeaveChanges.openMirrors(round.run(), plan.node());
         }
         round.recordAndOpenChange(before ->
                 before.withRecovered(recovered).withMirrors(plan.mirrors()).withLeave(LeaveProgress.ASKED));
@@ -184,7 +185,7 @@ final class LeaveCluster implements Step {
             return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
         }
         if (record.leave() != LeaveProgress.ACCEPTED) {
-            round.run().memory().change(LeaveRecord.MEMO, before -> before.withLeave(LeaveProgress.ACCEPTED));
+            round.changeRecord(before -> before.withLeave(LeaveProgress.ACCEPTED));
         }
         return Optional.empty();
     }
@@ -199,7 +200,7 @@ final class LeaveCluster implements Step {
     }
 
     private void clearPointOfNoReturn(NodeRound round, LeavePlan plan) {
-        round.run().memory().change(LeaveRecord.MEMO, before -> before.withLeave(LeaveProgress.NOT_ASKED));
+        round.changeRecord(before -> before.withLeave(LeaveProgress.NOT_ASKED));
         round.closeChange(ChangeKind.MEMBERSHIP, "");
         round.closeChange(ChangeKind.MIRRORS, "");
         round.run().transcript().clearPointOfNoReturn();
@@ -216,11 +217,11 @@ final class LeaveCluster implements Step {
         }
         return round.ifAnyUnreadable(survivors)
                 .filter(any -> NodeRounds.isOffTheNetwork(member))
-                .orElseGet(() -> waitFor(round, plan, LeaveWait.explanation(plan, member, volumeUsage, survivors)));
+                .orElseGet(() -> waitFor(round, LeaveWait.explanation(plan, member, volumeUsage, survivors)));
     }
 
-    private Outcome waitFor(NodeRound round, LeavePlan plan, String reason) {
-        rounds.recordWait(round.run(), plan, List.of(reason));
-        return rounds.again(round.run());
+    private Outcome waitFor(NodeRound round, String reason) {
+        round.recordWait(List.of(reason));
+        return round.again();
     }
 }

@@ -86,7 +86,7 @@ final class UnmountFileSystems implements Step {
         GroupWork work = GroupWork.leaving(plan, round.record());
         Optional<GroupRound> byVcs = groups.map(vcs -> new GroupRound(round, vcs.orElseThrow(), work).knowing(open));
         return byVcs.flatMap(vcs -> vcs.failIfDisturbed()
-                        .or(() -> vcs.failIfFaulted(plan).filter(any -> !rounds.wasRetried(round.run(), this))))
+                        .or(() -> vcs.failIfFaulted(plan).filter(any -> !NodeRounds.wasRetried(round.run(), this))))
                 .orElseGet(() -> unmountNext(round, plan, open, byVcs));
     }
 

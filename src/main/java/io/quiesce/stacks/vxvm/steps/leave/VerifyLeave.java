@@ -64,14 +64,12 @@ final class VerifyLeave implements Step {
 
     private final NodeRounds rounds;
     private final VxvmSettings settings;
-    private final Drains drains;
     private final Cautions cautions;
     private final StepResults results;
 
-    VerifyLeave(NodeRounds rounds, VxvmSettings settings, Drains drains, Cautions cautions, StepResults results) {
+    VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, StepResults results) {
         this.rounds = rounds;
         this.settings = settings;
-        this.drains = drains;
         this.cautions = cautions;
         this.results = results;
     }
@@ -121,7 +119,7 @@ final class VerifyLeave implements Step {
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
     private List<Sample> recordVerdict(Run run, LeavePlan plan, LeaveVerdict verdict) {
         Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
-        return drains.saveSample(run, "proof", "doubts", row.stream().toList());
+        return Drains.saveSample(run, "proof", "doubts", row.stream().toList());
     }
 
     private static Optional<String> doubt(LeaveVerdict verdict) {

@@ -65,7 +65,7 @@ final class WaitUntilNodeMayLeave implements Step {
         if (obstacles.isEmpty()) {
             return Outcome.done();
         }
-        rounds.recordWait(run, plan, obstacles);
+        round.recordWait(obstacles);
         Duration limit = Duration.parse(run.input("drainLimit"));
         return round.ifUnreadable(before.volumeUsage())
                 .or(() -> before.groups().flatMap(round::ifUnreadable))

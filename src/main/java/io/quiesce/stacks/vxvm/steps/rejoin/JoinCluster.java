@@ -65,12 +65,10 @@ final class JoinCluster implements Step {
     private static final String DRAIN = "join";
 
     private final NodeRounds rounds;
-    private final Drains drains;
     private final Cautions cautions;
 
-    JoinCluster(NodeRounds rounds, Drains drains, Cautions cautions) {
+    JoinCluster(NodeRounds rounds, Cautions cautions) {
         this.rounds = rounds;
-        this.drains = drains;
         this.cautions = cautions;
     }
 
@@ -105,7 +103,7 @@ final class JoinCluster implements Step {
     }
 
     private Outcome finish(Run run, String node, Map<String, Reading<Member>> others) {
-        drains.saveSample(run, DRAIN, "reasons", List.of());
+        Drains.saveSample(run, DRAIN, "reasons", List.of());
         run.note(node + " is a member: " + VxvmStepSentences.agreementClause(others));
         // the record of a reboot stays open until all is back, so that a rejoin can finish the work
         if (!run.memory().get(LeaveRecord.MEMO).isPastReturn()) {
@@ -157,14 +155,14 @@ final class JoinCluster implements Step {
 
     private Outcome waitWithoutLimit(NodeRound round, String reason, List<DrainRow> recovering) {
         recordWait(round, reason, recovering);
-        return rounds.again(round.run());
+        return round.again();
     }
 
     /** Records a sample with one row for the reason and one for each volume in recovery. */
     private void recordWait(NodeRound round, String reason, List<DrainRow> recovering) {
         List<DrainRow> rows = new ArrayList<>(recovering);
         rows.add(0, new DrainRow(reason, round.node().node(), "waits"));
-        drains.saveSample(round.run(), DRAIN, "reasons", rows);
+        Drains.saveSample(round.run(), DRAIN, "reasons", rows);
     }
 
     /** Returns the time of the last sample with a volume in recovery, or {@code begun} if there is no later one. */

@@ -9,7 +9,6 @@ import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
@@ -72,7 +71,7 @@ final class MovePrimariesBack implements Step {
     }
 
     private Outcome closeRecord(NodeRound round, NodeToRestore taken) {
-        round.run().memory().change(LeaveRecord.MEMO, record -> record.withLeave(LeaveProgress.BACK));
+        round.changeRecord(record -> record.withLeave(LeaveProgress.BACK));
         String node = taken.node().node();
         List<String> things = ListWhatWasTaken.names(taken.record());
         round.note(

@@ -15,6 +15,7 @@ import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
@@ -85,7 +86,7 @@ public final class SampleRecovery implements Step {
         if (members.containsKey(own.node())) {
             rows.addAll(RecoveryRows.mirrorRows(members.values(), awaitedMirrors(run, members.keySet())));
             if (rows.isEmpty()) {
-                rounds.nodeChanges().close(run, own.node(), ChangeKind.MIRRORS, "");
+                LeaveChanges.close(run, own.node(), ChangeKind.MIRRORS, "");
             }
         }
         if (rows.isEmpty()) {

@@ -37,11 +37,9 @@ import org.springframework.stereotype.Component;
 final class WaitForRecovery implements Step {
 
     private final NodeRounds rounds;
-    private final Drains drains;
 
-    WaitForRecovery(NodeRounds rounds, Drains drains) {
+    WaitForRecovery(NodeRounds rounds) {
         this.rounds = rounds;
-        this.drains = drains;
     }
 
     @Override
@@ -54,7 +52,7 @@ final class WaitForRecovery implements Step {
             return round.forNode(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
         }
         List<DrainRow> rows = reasonsToWait(readings);
-        drains.saveSample(run, "join", "reasons", rows);
+        Drains.saveSample(run, "join", "reasons", rows);
         if (rows.isEmpty()) {
             return Outcome.done();
         }

@@ -121,7 +121,7 @@ public final class GroupRound {
     public Optional<Outcome> failIfDisturbed() {
         Run run = round.run();
         return MountDrain.parse(run.inputs().getOrDefault("awaitedHolders", ""))
-                .filter(any -> !round.rounds().hasRequested(run))
+                .filter(any -> !NodeRounds.hasRequested(run))
                 .flatMap(drain -> drain.disturbedGroup(vcs).map(group -> disturbed(group, drain.system())));
     }
 
@@ -153,7 +153,7 @@ public final class GroupRound {
                 && (request.putsBack() || (request.arrives() && request.move().isVisitor()))) {
             round.closeChange(ChangeKind.GROUP, request.move().label());
         } else if (isDone && request.kind() == GroupRequest.Kind.START && begun.contains(request.move())) {
-            round.rounds().nodeChanges().markArrived(round.run(), request.move());
+            LeaveChanges.markArrived(round.run(), request.move());
         }
         return isDone;
     }
@@ -194,7 +194,7 @@ public final class GroupRound {
     private Outcome awaitTransition(GroupRequest request, ServiceGroup group) {
         Run run = round.run();
         if (!longWait(round).startsWith("phase")
-                || round.rounds().sinceLastRequest(run).compareTo(BRIEF) < 0) {
+                || NodeRounds.sinceLastRequest(run).compareTo(BRIEF) < 0) {
             return round.againOrFailed(VxvmStepSentences.stateOf(group));
         }
         boolean isOurs =
@@ -269,7 +269,7 @@ public final class GroupRound {
 
     private void open(GroupRequest request, ServiceGroup group) {
         if (request.takesAway() || request.stopsForReturn()) {
-            round.rounds().nodeChanges().recordAndOpen(round.run(), request.move(), request.effect(group), planned);
+            LeaveChanges.recordAndOpen(round.run(), request.move(), request.effect(group), planned);
         }
     }
 

@@ -3,20 +3,16 @@ package io.quiesce.stacks.vxvm.steps.state;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.APPLICATION;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.GROUP;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MEMBERSHIP;
-import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MIRRORS;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MOUNT;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
 
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.step.OpenChanges;
-import io.quiesce.run.step.Run;
-import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,12 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps the open changes of the nodes. They tell what is still to be put back, and each run's {@link LeaveRecord} tells
+ * Reads the open changes of the nodes. They tell what is still to be put back, and each run's {@link LeaveRecord} tells
  * how, and in which order. Thread-safe.
  */
 @Component
@@ -41,54 +36,6 @@ public final class NodeChanges {
     NodeChanges(LeaveRecords records, OpenChanges open) {
         this.records = records;
         this.open = open;
-    }
-
-    /** Adds a change to the run's record, and opens it. Call it before the change is sent. */
-    public void recordAndOpen(Run run, UnaryOperator<LeaveRecord> change) {
-        String node = run.lock().setting("node");
-        LeaveRecord before = run.memory().get(LeaveRecord.MEMO);
-        List<OpenChange> fresh =
-                new ArrayList<>(toOpenChanges(change.apply(before).withNode(node)));
-        fresh.removeAll(toOpenChanges(before));
-        fresh.forEach(run.openChanges()::open);
-        run.memory().change(LeaveRecord.MEMO, record -> change.apply(record).withNode(node));
-    }
-
-    /**
-     * Records the move and opens its change, even if the run has closed that change before. A parent group on another
-     * node is stopped twice: once when its child leaves, and once when the child returns.
-     */
-    void recordAndOpen(Run run, GroupMove move, String effect, List<GroupMove> planned) {
-        recordAndOpen(run, record -> record.withGroup(move).inOrderOf(planned));
-        OpenChange change = toOpenChange(run.lock().setting("node"), move, effect);
-        if (!run.openChanges().onNodes(List.of(change.node())).contains(change)) {
-            run.openChanges().open(change);
-        }
-    }
-
-    /** Updates the open change of a group that was offline for its move, and now runs again. */
-    void markArrived(Run run, GroupMove move) {
-        String node = run.lock().setting("node");
-        if (run.openChanges().onNodes(List.of(node)).contains(toOpenChange(node, move))) {
-            run.openChanges().open(toOpenChange(node, arrived(move)));
-        }
-    }
-
-    /**
-     * Lets the changes of other nodes say where this leave has moved their groups. Call it only at the end of the run:
-     * the approver has accepted those changes in their earlier words.
-     */
-    public void followVisitors(Run run) {
-        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
-        record.groups().stream()
-                .filter(move ->
-                        record.isPastReturn() && move.isVisitor() && !move.to().isEmpty() && !move.stays())
-                .forEach(move ->
-                        run.openChanges().replace(GROUP.id(), move.label(), toOpenChange(move.home(), arrived(move))));
-    }
-
-    private static GroupMove arrived(GroupMove move) {
-        return new GroupMove(move.group(), move.to(), move.mounts());
     }
 
     /** Maps each group or CFS primary to the node that has missed it for longest, unless that is this node. */
@@ -105,25 +52,6 @@ public final class NodeChanges {
         return open.findOnNodes(cluster, List.of(node)).stream()
                 .filter(change -> change.is(GROUP.id()) && !change.detail().isEmpty())
                 .collect(Collectors.toMap(OpenChange::name, OpenChange::detail));
-    }
-
-    public void openMirrors(Run run, String node) {
-        run.openChanges().open(MIRRORS.toOpenChange(node, "", "the mirrors on its disks are detached or out of date"));
-    }
-
-    /** Closes a change that this step has seen undone. */
-    public void close(Run run, String node, ChangeKind kind, String name) {
-        run.openChanges().close(node, kind.id(), name);
-    }
-
-    /** Ends the run's leave if its node was out and is a member again, because somebody or a boot has joined it. */
-    public void closeIfJoined(Run run, Membership now) {
-        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
-
-        if (now.isMember() && record.leave() == LeaveProgress.OUT) {
-            close(run, record.node(), MEMBERSHIP, "");
-            run.memory().change(LeaveRecord.MEMO, before -> before.withLeave(LeaveProgress.BACK));
-        }
     }
 
     /** Adds the applications that the run has halted just before the reboot, because somebody had started them. */
@@ -206,32 +134,5 @@ public final class NodeChanges {
         return things.stream()
                 .filter(thing -> names.contains(name.apply(thing)))
                 .toList();
-    }
-
-    private static OpenChange toOpenChange(String node, GroupMove move) {
-        return toOpenChange(node, move, move.effect());
-    }
-
-    private static OpenChange toOpenChange(String node, GroupMove move, String effect) {
-        String phrase = move.leavesNode() ? "the service group %s is %s" : "a dependent service group, %s, is %s";
-        return GROUP.toOpenChange(node, move.label(), phrase.formatted(move.label(), effect))
-                .withDetail(move.stopsPrograms() ? effect : "");
-    }
-
-    static List<OpenChange> toOpenChanges(LeaveRecord record) {
-        String node = record.node();
-        List<OpenChange> changes = new ArrayList<>();
-        record.groups().forEach(move -> changes.add(toOpenChange(node, move)));
-        record.applications().forEach(name -> changes.add(APPLICATION.toOpenChange(node, name, name + " is stopped")));
-        record.primaries()
-                .forEach(point ->
-                        changes.add(PRIMARY.toOpenChange(node, point, "another node is the CFS primary of " + point)));
-        record.mounts()
-                .forEach(
-                        mount -> changes.add(MOUNT.toOpenChange(node, mount.point(), mount.point() + " is unmounted")));
-        if (record.isPastReturn()) {
-            changes.add(MEMBERSHIP.toOpenChange(node, "", "the node is out of the cluster"));
-        }
-        return changes;
     }
 }

@@ -28,6 +28,9 @@ import io.quiesce.steps.applications.ApplicationChange;
 import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.StoppedApplications;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.Waits;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +53,8 @@ public record NodeRound(
         @Nullable String whatSkipMeans) {
 
     private static final String CHANGES = "changes";
+    private static final Duration MIN_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     /** Returns a copy whose failures tell the operator what a skip means. */
     public NodeRound skippedBy(String meaning) {
@@ -64,6 +69,11 @@ public record NodeRound(
     /** Returns what the run has done to its node so far. */
     public LeaveRecord record() {
         return run.memory().get(LeaveRecord.MEMO);
+    }
+
+    /** Changes the record alone. For anything that is taken from the node, use {@link #recordAndOpenChange}. */
+    public void changeRecord(UnaryOperator<LeaveRecord> change) {
+        run.memory().change(LeaveRecord.MEMO, change);
     }
 
     public CommandRunner runner() {
@@ -102,12 +112,12 @@ public record NodeRound(
 
     /** Records and opens a change of the run's node, before it is sent. */
     public void recordAndOpenChange(UnaryOperator<LeaveRecord> change) {
-        rounds.nodeChanges().recordAndOpen(run, change);
+        LeaveChanges.recordAndOpen(run, change);
     }
 
     /** Closes an open change of the node that this round has seen undone. */
     public void closeChange(ChangeKind kind, String name) {
-        rounds.nodeChanges().close(run, node.node(), kind, name);
+        LeaveChanges.close(run, node.node(), kind, name);
     }
 
     /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */
@@ -143,7 +153,7 @@ public record NodeRound(
             case DUE, PENDING -> {
                 showWait(application.name()
                         + (verb == ApplicationChange.Verb.HALT ? " has not stopped" : " has not started"));
-                yield Optional.of(rounds.again(run));
+                yield Optional.of(again());
             }
             case UNANSWERED -> Optional.of(disturbed(progress.reason(), NodeRounds.sentence(progress.problem())));
             case FAILED -> Optional.of(failed(progress.reason(), NodeRounds.sentence(progress.problem())));
@@ -222,6 +232,19 @@ public record NodeRound(
         Waits.show(run, CHANGES, List.of());
     }
 
+    /** Stores why the node may not leave yet, or has not left, as a sample. Without a reason, the wait is over. */
+    public void recordWait(List<String> reasons) {
+        List<DrainRow> rows = reasons.stream()
+                .map(reason -> new DrainRow(reason, node.node(), "waits"))
+                .toList();
+        Drains.saveSample(run, "leave", "reasons", rows);
+    }
+
+    /** Schedules the next poll. No thread waits meanwhile. */
+    public Outcome again() {
+        return Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));
+    }
+
     public Outcome done() {
         endWait();
         return Outcome.done();
@@ -231,13 +254,13 @@ public record NodeRound(
     public Outcome againUntilOverdue(String ifOverdue) {
         Optional<Duration> waited = rounds.overdueWait(run);
         return waited.isEmpty()
-                ? rounds.again(run)
+                ? again()
                 : failed(TIMED_OUT, "%s Waited for %s.".formatted(ifOverdue, Durations.text(waited.get())));
     }
 
     /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
     public Outcome againUntilTimeout(Duration limit, FailureReason reason, String ifOverdue) {
-        return run.waited().compareTo(limit) < 0 ? rounds.again(run) : failed(reason, ifOverdue);
+        return run.waited().compareTo(limit) < 0 ? again() : failed(reason, ifOverdue);
     }
 
     public Outcome refused(String text, String refusal) {

@@ -8,17 +8,12 @@ import io.quiesce.inventory.Application;
 import io.quiesce.record.transcript.Decision;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.execution.SentChanges;
-import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.steps.applications.ApplicationChange;
 import io.quiesce.steps.applications.SecondCopyGuard;
-import io.quiesce.steps.drain.DrainRow;
-import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.support.MayStop;
-import io.quiesce.steps.support.Pauses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,13 +25,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class NodeRounds {
 
-    private static final Duration MIN_PAUSE = Duration.ofMillis(500);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final Set<String> MOVING_STEPS =
             Set.of("haltServiceGroups", "unmountFileSystems", "sampleServiceGroups", "sampleMountHolders");
 
     private final VxvmSettings settings;
-    private final Drains drains;
     private final SentChanges changes;
     private final MayStop mayStop;
     private final NodeChanges nodeChanges;
@@ -44,13 +36,11 @@ public final class NodeRounds {
 
     public NodeRounds(
             VxvmSettings settings,
-            Drains drains,
             SentChanges changes,
             MayStop mayStop,
             NodeChanges nodeChanges,
             SecondCopyGuard secondCopyGuard) {
         this.settings = settings;
-        this.drains = drains;
         this.changes = changes;
         this.mayStop = mayStop;
         this.nodeChanges = nodeChanges;
@@ -97,40 +87,27 @@ public final class NodeRounds {
         return Duration.parse(run.inputs().getOrDefault("drainLimit", "PT30M"));
     }
 
-    /** Schedules the next poll. No thread waits meanwhile. */
-    public Outcome again(Run run) {
-        return Outcome.again(Pauses.after(run.waited(), MIN_PAUSE, MAX_PAUSE));
-    }
-
     /** Returns the time since the step's last request, if it has reached {@link VxvmSettings#doneWithin}. */
     Optional<Duration> overdueWait(Run run) {
         return Optional.of(sinceLastRequest(run)).filter(waited -> waited.compareTo(settings.doneWithin()) >= 0);
     }
 
     /** Whether a person has answered a failure of this step with a retry. */
-    public boolean wasRetried(Run run, Step step) {
+    public static boolean wasRetried(Run run, Step step) {
         return run.decisions().all().stream()
                 .anyMatch(decision ->
                         decision.is(Decision.RETRY) && decision.step().equals(Step.beanOf(step.getClass())));
     }
 
     /** Whether this attempt at the step has sent a change. */
-    boolean hasRequested(Run run) {
+    static boolean hasRequested(Run run) {
         return run.transcript().lastRequest(run.step(), run.since()).isPresent();
     }
 
-    Duration sinceLastRequest(Run run) {
+    static Duration sinceLastRequest(Run run) {
         Instant requested =
                 run.transcript().lastRequest(run.step(), run.since()).orElse(run.since());
         return Duration.between(requested, run.now());
-    }
-
-    /** Records a sample with the reasons why the node cannot leave yet. An empty list means that the wait is over. */
-    public void recordWait(Run run, LeavePlan plan, List<String> reasons) {
-        List<DrainRow> rows = reasons.stream()
-                .map(reason -> new DrainRow(reason, plan.node(), "waits"))
-                .toList();
-        drains.saveSample(run, "leave", "reasons", rows);
     }
 
     /** Whether the probe could not even be started. False if it started, but failed or could not be parsed. */

@@ -46,7 +46,7 @@ final class OpenChangesOfEarlierLeaves extends BaseJavaMigration {
                     record.leave() != LeaveProgress.NOT_ASKED && seen.add(List.of(row.cluster(), record.node()));
             boolean isOpen = isLast ? record.isPastReturn() : row.hasLock();
             if (isOpen && !body.path("listed").asBoolean()) {
-                NodeChanges.toOpenChanges(record).forEach(change -> insert(jdbc, row, record.node(), change));
+                LeaveChanges.toOpenChanges(record).forEach(change -> insert(jdbc, row, record.node(), change));
             }
         }
     }

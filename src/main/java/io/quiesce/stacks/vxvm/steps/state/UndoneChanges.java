@@ -55,7 +55,7 @@ public final class UndoneChanges {
     private void close(Run run, Target node, ChangeKind kind, Predicate<String> isUndone) {
         changes.names(node.cluster(), node.node(), kind).stream()
                 .filter(isUndone)
-                .forEach(name -> changes.close(run, node.node(), kind, name));
+                .forEach(name -> LeaveChanges.close(run, node.node(), kind, name));
     }
 
     private static boolean runsOrIsGone(Run run, Target node, String name) {

@@ -26,7 +26,6 @@ import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.run.step.StepRefusedException;
 import io.quiesce.stacks.openvstorage.plan.NodeToPowerOff;
 import io.quiesce.stacks.openvstorage.plan.ShutdownPlan;
-import io.quiesce.stacks.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.stacks.openvstorage.steps.state.ShutdownPreflightResult;
 import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.machines.EngineHost;
@@ -132,8 +131,7 @@ class DestroyVirtualMachinesTest {
     }
 
     private Outcome destroy() {
-        GuestsOfPlan guests =
-                new GuestsOfPlan(new SpareNodes(), new ChangesInEffect(openChanges, null), new EngineHost());
+        GuestsOfPlan guests = new GuestsOfPlan(new SpareNodes(), new EngineHost());
         RunSources services = RunsInMemory.sources(locks, new Inventory(List.of()), check, Clock.systemUTC());
         return new DestroyVirtualMachines(guests)
                 .run(new Run(

@@ -45,7 +45,7 @@ class GuestsOfPlanTest {
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();
 
-        new GuestsOfPlan(new SpareNodes(), null, new EngineHost())
+        new GuestsOfPlan(new SpareNodes(), new EngineHost())
                 .read(
                         plan,
                         new Run(

@@ -26,7 +26,7 @@ class SampleRecoveryTest {
 
     private final BmcsInMemory database = new BmcsInMemory();
     private final LeaveRecords records = new LeaveRecords(database.memos(Clock.systemUTC()));
-    private final NodeRounds rounds = new NodeRounds(null, null, null, null, null, null);
+    private final NodeRounds rounds = new NodeRounds(null, null, null, null, null);
 
     /** The application has restarted with another inventory while the run was watching a recovery. */
     @Test

@@ -35,7 +35,7 @@ class NodeRoundTest {
     private NodeRound round(String attempt, int minutesLater) {
         Duration later = Duration.ofMinutes(minutesLater);
         VxvmSettings settings = new VxvmSettings(Duration.ofMinutes(10), Duration.ZERO);
-        NodeRounds rounds = new NodeRounds(settings, null, tries.changes(later), new SpareNodes(), null, null);
+        NodeRounds rounds = new NodeRounds(settings, tries.changes(later), new SpareNodes(), null, null);
         RunSources services = RunsInMemory.sources(stores, StepTries.clock(later));
         return new NodeRound(rounds, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }
