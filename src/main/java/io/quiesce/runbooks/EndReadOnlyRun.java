@@ -16,15 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Ends a read-only run that has its answer, wherever its tokens are. No diagram uses this step. */
 @Component
-final class EndReadOnlyRun implements Step {
-
-    private final ReadOnlyRuns runs;
-    private final Engine engine;
-
-    EndReadOnlyRun(ReadOnlyRuns runs, Engine engine) {
-        this.runs = runs;
-        this.engine = engine;
-    }
+record EndReadOnlyRun(ReadOnlyRuns runs, Engine engine) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -18,31 +18,10 @@ import org.springframework.stereotype.Component;
  * run, because they would go on unwatched. Stops read-only runs that are stuck or overdue.
  */
 @Component
-final class Reconciler {
+record Reconciler(
+        ClusterLocks locks, Work work, RunEnd runEnd, RuntimeService runtime, ReadOnlyEnds readOnly, JdbcClient jdbc) {
 
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
-
-    private final ClusterLocks locks;
-    private final Work work;
-    private final RunEnd runEnd;
-    private final RuntimeService runtime;
-    private final ReadOnlyEnds readOnly;
-    private final JdbcClient jdbc;
-
-    Reconciler(
-            ClusterLocks locks,
-            Work work,
-            RunEnd runEnd,
-            RuntimeService runtime,
-            ReadOnlyEnds readOnly,
-            JdbcClient jdbc) {
-        this.locks = locks;
-        this.work = work;
-        this.runEnd = runEnd;
-        this.runtime = runtime;
-        this.readOnly = readOnly;
-        this.jdbc = jdbc;
-    }
 
     @Scheduled(fixedDelayString = "${quiesce.reconcile-every:PT5S}")
     void poll() {

@@ -45,64 +45,28 @@ import org.springframework.stereotype.Component;
  * lock. A read-only run has no lock, and leaves nothing to clean up.
  */
 @Component
-final class RunEnd {
+record RunEnd(
+        ClusterLocks locks,
+        Work work,
+        Transcript transcript,
+        ChangeEntries changes,
+        AbortedRuns aborted,
+        List<RunEndListener> listeners,
+        ReadOnlyEnds readOnly,
+        ChildRuns children,
+        RunTimes times,
+        AuditLog audit,
+        StepResults results,
+        OutstandingItems outstandingItems,
+        Decisions decisions,
+        WaitingRuns waiting,
+        List<ClusterLockListener> stateWatchers,
+        ResultCheck resultCheck) {
 
     /** The step that ends remote work and removes what a run created. */
     static final String CLEAN_UP = "cleanUpDeletedRun";
 
     private static final Logger log = LoggerFactory.getLogger(RunEnd.class);
-
-    private final ClusterLocks locks;
-    private final Work work;
-    private final Transcript transcript;
-    private final ChangeEntries changes;
-    private final AbortedRuns aborted;
-    private final List<RunEndListener> listeners;
-    private final ReadOnlyEnds readOnly;
-    private final ChildRuns children;
-    private final RunTimes times;
-    private final AuditLog audit;
-    private final StepResults results;
-    private final OutstandingItems outstandingItems;
-    private final Decisions decisions;
-    private final WaitingRuns waiting;
-    private final List<ClusterLockListener> stateWatchers;
-    private final ResultCheck resultCheck;
-
-    RunEnd(
-            ClusterLocks locks,
-            Work work,
-            Transcript transcript,
-            ChangeEntries changes,
-            AbortedRuns aborted,
-            List<RunEndListener> listeners,
-            ReadOnlyEnds readOnly,
-            ChildRuns children,
-            RunTimes times,
-            AuditLog audit,
-            StepResults results,
-            OutstandingItems outstandingItems,
-            Decisions decisions,
-            WaitingRuns waiting,
-            List<ClusterLockListener> stateWatchers,
-            ResultCheck resultCheck) {
-        this.resultCheck = resultCheck;
-        this.results = results;
-        this.outstandingItems = outstandingItems;
-        this.locks = locks;
-        this.work = work;
-        this.transcript = transcript;
-        this.changes = changes;
-        this.aborted = aborted;
-        this.listeners = listeners;
-        this.children = children;
-        this.readOnly = readOnly;
-        this.times = times;
-        this.audit = audit;
-        this.decisions = decisions;
-        this.waiting = waiting;
-        this.stateWatchers = stateWatchers;
-    }
 
     void ended(ExecutionEntity process) {
         String runId = process.getRootProcessInstanceId();

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Lets an administrator decide whether the logins of two sources are one person. Thread-safe. */
 @Component
-final class AccountJoins {
+record AccountJoins(SubjectRows rows, DirectoryAccounts accounts, EngineUsers users, AuditLog audit) {
 
     /**
      * Two logins that may be one person.
@@ -19,18 +19,6 @@ final class AccountJoins {
      * @param isRequest whether {@code second} is no part of the account yet
      */
     public record Pair(DirectorySubject first, DirectorySubject second, boolean isRequest) {}
-
-    private final SubjectRows rows;
-    private final DirectoryAccounts accounts;
-    private final EngineUsers users;
-    private final AuditLog audit;
-
-    AccountJoins(SubjectRows rows, DirectoryAccounts accounts, EngineUsers users, AuditLog audit) {
-        this.rows = rows;
-        this.accounts = accounts;
-        this.users = users;
-        this.audit = audit;
-    }
 
     List<Pair> open() {
         Stream<Pair> inDoubt = rows.findAll().stream()

@@ -13,13 +13,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The page on which administrators decide whether two logins are one person. */
 @Controller
-final class AccountsPage {
-
-    private final AccountJoins joins;
-
-    AccountsPage(AccountJoins joins) {
-        this.joins = joins;
-    }
+record AccountsPage(AccountJoins joins) {
 
     @GetMapping("/accounts")
     String show(Authentication login, Model model) {

@@ -15,13 +15,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads and writes the engine's users, whoever is logged in. Thread-safe. */
 @Component
-final class EngineUsers {
-
-    private final IdentityService identities;
-
-    EngineUsers(IdentityService identities) {
-        this.identities = identities;
-    }
+record EngineUsers(IdentityService identities) {
 
     List<String> ids() {
         return unchecked(() -> identities.createUserQuery().list()).stream()

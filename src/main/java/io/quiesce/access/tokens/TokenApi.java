@@ -20,13 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Lists, issues and revokes tokens for programs. */
 @RestController
-final class TokenApi {
-
-    private final Tokens tokens;
-
-    TokenApi(Tokens tokens) {
-        this.tokens = tokens;
-    }
+record TokenApi(Tokens tokens) {
 
     @Operation(summary = "List your tokens; for an administrator, everybody's. Ended ones are listed for 30 days.")
     @GetMapping(Routes.TOKENS)

@@ -16,15 +16,9 @@ import org.springframework.stereotype.Component;
  * service account, so that a token which an administrator has issued never acts as a person.
  */
 @Component
-final class TokenOwners {
+record TokenOwners(IdentityService identities) {
 
     private static final String KEY = "quiesce.token.";
-
-    private final IdentityService identities;
-
-    TokenOwners(IdentityService identities) {
-        this.identities = identities;
-    }
 
     List<String> membersOf(String group) {
         return identities.createUserQuery().memberOfGroup(group).orderByUserId().asc().list().stream()

@@ -14,15 +14,9 @@ import org.springframework.web.servlet.ModelAndView;
 
 /** The page on which a person manages tokens. */
 @Controller
-final class TokenPage {
+record TokenPage(Tokens tokens) {
 
     private static final int USUAL_DAYS = 90;
-
-    private final Tokens tokens;
-
-    TokenPage(Tokens tokens) {
-        this.tokens = tokens;
-    }
 
     @GetMapping("/tokens")
     ModelAndView show(Authentication login) {

@@ -10,15 +10,9 @@ import org.springframework.stereotype.Component;
 
 /** Exits when another engine has taken this engine's name. A supervisor sees the exit and may restart the process. */
 @Component
-final class NameLostExit {
+record NameLostExit(ApplicationContext application) {
 
     private static final Logger log = LoggerFactory.getLogger(NameLostExit.class);
-
-    private final ApplicationContext application;
-
-    NameLostExit(ApplicationContext application) {
-        this.application = application;
-    }
 
     @EventListener
     void end(NameLost lost) {

@@ -17,19 +17,9 @@ import org.springframework.stereotype.Component;
 
 /** Records the start of the server, and each change of the approval rules in its settings or in the inventory. */
 @Component
-final class ServerEvents {
+record ServerEvents(AuditLog audit, ClusterRules rules, Inventory inventory) {
 
     private static final Logger log = LoggerFactory.getLogger(ServerEvents.class);
-
-    private final AuditLog audit;
-    private final ClusterRules rules;
-    private final Inventory inventory;
-
-    ServerEvents(AuditLog audit, ClusterRules rules, Inventory inventory) {
-        this.audit = audit;
-        this.rules = rules;
-        this.inventory = inventory;
-    }
 
     @EventListener(ApplicationReadyEvent.class)
     void started() {

@@ -14,32 +14,16 @@ import org.springframework.stereotype.Component;
 
 /** Writes the notification about a question, a stuck step or the end of a run, and decides which groups get it. */
 @Component
-final class NotificationComposer {
+record NotificationComposer(
+        NotificationThreadRows rows,
+        NotificationRows notifications,
+        Receivers receivers,
+        RunWordings runs,
+        HomeAddress home,
+        ClusterRules rules) {
 
     /** Gets questions without candidate groups. Also gets stuck steps, which only operators and admins can retry. */
     private static final String OPERATOR = "operator";
-
-    private final NotificationThreadRows rows;
-    private final NotificationRows notifications;
-    private final Receivers receivers;
-    private final RunWordings runs;
-    private final HomeAddress home;
-    private final ClusterRules rules;
-
-    NotificationComposer(
-            NotificationThreadRows rows,
-            NotificationRows notifications,
-            Receivers receivers,
-            RunWordings runs,
-            HomeAddress home,
-            ClusterRules rules) {
-        this.rows = rows;
-        this.notifications = notifications;
-        this.receivers = receivers;
-        this.runs = runs;
-        this.home = home;
-        this.rules = rules;
-    }
 
     /** A notification, and the groups that it is for. */
     record AddressedNotification(Notification notification, Set<String> groups) {}

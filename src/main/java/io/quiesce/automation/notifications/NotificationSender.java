@@ -7,19 +7,7 @@ import org.springframework.stereotype.Component;
 
 /** Hands a notification to the mail server or to a webhook. */
 @Component
-final class NotificationSender {
-
-    private final Receivers receivers;
-    private final Mails mails;
-    private final NotificationSettings settings;
-    private final Clock clock;
-
-    NotificationSender(Receivers receivers, Mails mails, NotificationSettings settings, Clock clock) {
-        this.receivers = receivers;
-        this.mails = mails;
-        this.settings = settings;
-        this.clock = clock;
-    }
+record NotificationSender(Receivers receivers, Mails mails, NotificationSettings settings, Clock clock) {
 
     /**
      * Sends one message now, on the caller's thread.

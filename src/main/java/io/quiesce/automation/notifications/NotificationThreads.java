@@ -12,41 +12,19 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Follows each notification thread from its first message through its reminders to the all-clear. */
 @Component
-final class NotificationThreads {
+record NotificationThreads(
+        NotificationThreadRows rows,
+        NotificationRows notifications,
+        NotificationComposer drafts,
+        Outbox outbox,
+        Alarm alarm,
+        AutomaticAnswers automaticAnswers,
+        NotificationSettings settings,
+        TransactionTemplate transaction,
+        Clock clock) {
 
     /** People are told of a question after this time even if the automatic answer is still undecided. */
     private static final Duration MAX_HOLD = Duration.ofMinutes(1);
-
-    private final NotificationThreadRows rows;
-    private final NotificationRows notifications;
-    private final NotificationComposer drafts;
-    private final Outbox outbox;
-    private final Alarm alarm;
-    private final AutomaticAnswers automaticAnswers;
-    private final NotificationSettings settings;
-    private final TransactionTemplate transaction;
-    private final Clock clock;
-
-    NotificationThreads(
-            NotificationThreadRows rows,
-            NotificationRows notifications,
-            NotificationComposer drafts,
-            Outbox outbox,
-            Alarm alarm,
-            AutomaticAnswers automaticAnswers,
-            NotificationSettings settings,
-            TransactionTemplate transaction,
-            Clock clock) {
-        this.rows = rows;
-        this.notifications = notifications;
-        this.drafts = drafts;
-        this.outbox = outbox;
-        this.alarm = alarm;
-        this.automaticAnswers = automaticAnswers;
-        this.settings = settings;
-        this.transaction = transaction;
-        this.clock = clock;
-    }
 
     /** Records new threads, closes those that are over, and queues the notifications that are due. */
     void poll() {

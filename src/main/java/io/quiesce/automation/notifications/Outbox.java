@@ -10,17 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Queues notifications in the caller's transaction. {@link Delivery} sends them shortly afterwards. */
 @Component
-final class Outbox {
-
-    private final NotificationRows rows;
-    private final Receivers receivers;
-    private final Transcript transcript;
-
-    Outbox(NotificationRows rows, Receivers receivers, Transcript transcript) {
-        this.rows = rows;
-        this.receivers = receivers;
-        this.transcript = transcript;
-    }
+record Outbox(NotificationRows rows, Receivers receivers, Transcript transcript) {
 
     void queue(NotificationThread thread, Collection<String> groups, Notification notification) {
         receivers.routes(groups).forEach(route -> queue(thread, route, notification));

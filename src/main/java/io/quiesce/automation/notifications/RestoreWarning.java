@@ -10,18 +10,12 @@ import org.springframework.stereotype.Component;
 
 /** Tells the administrators what a restored database may have brought back. */
 @Component
-final class RestoreWarning {
+record RestoreWarning(Notifier notifier) {
 
     private static final String DETAIL =
             "%s Runs that were aborted, tokens that were revoked and approvals in advance that were withdrawn in that time may have come back. Check them, and end them again. Unfinished runs send no new change until a person answers.";
 
     private static final Logger log = LoggerFactory.getLogger(RestoreWarning.class);
-
-    private final Notifier notifier;
-
-    RestoreWarning(Notifier notifier) {
-        this.notifier = notifier;
-    }
 
     @EventListener
     void tell(Downtime downtime) {

@@ -11,29 +11,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Queues a message from a runbook for the groups that it names. The same message is queued only once. */
 @Component
-final class RunbookMessenger implements Messenger {
-
-    private final NotificationThreadRows threads;
-    private final Outbox outbox;
-    private final RunWordings runs;
-    private final HomeAddress home;
-    private final TransactionTemplate transaction;
-    private final Clock clock;
-
-    RunbookMessenger(
-            NotificationThreadRows threads,
-            Outbox outbox,
-            RunWordings runs,
-            HomeAddress home,
-            TransactionTemplate transaction,
-            Clock clock) {
-        this.threads = threads;
-        this.outbox = outbox;
-        this.runs = runs;
-        this.home = home;
-        this.transaction = transaction;
-        this.clock = clock;
-    }
+record RunbookMessenger(
+        NotificationThreadRows threads,
+        Outbox outbox,
+        RunWordings runs,
+        HomeAddress home,
+        TransactionTemplate transaction,
+        Clock clock)
+        implements Messenger {
 
     @Override
     public void enqueue(RunbookMessage message) {

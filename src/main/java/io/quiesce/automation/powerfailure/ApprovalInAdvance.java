@@ -18,44 +18,23 @@ import org.springframework.stereotype.Component;
  * The standing approval for a power failure. It holds no plan: it covers the first plan of a shutdown if {@link FindingAcceptance} finds no obstacle in it. The approval for a site covers the runs of its clusters in the same way.
  */
 @Component
-final class ApprovalInAdvance implements StandingApproval {
+record ApprovalInAdvance(
+        PowerFailureRuns runs,
+        Approvals approvals,
+        ClusterLocks locks,
+        Plans plans,
+        DelegatedDecisions delegatedDecisions,
+        Clock clock,
+        FindingAcceptance acceptance,
+        BatteryState battery,
+        PowerFailureRows failures)
+        implements StandingApproval {
 
     sealed interface Verdict {}
 
     record Covered(Grant grant) implements Verdict {}
 
     record NotCovered(String why) implements Verdict {}
-
-    private final PowerFailureRuns runs;
-    private final Approvals approvals;
-    private final ClusterLocks locks;
-    private final Plans plans;
-    private final DelegatedDecisions delegatedDecisions;
-    private final Clock clock;
-    private final FindingAcceptance acceptance;
-    private final BatteryState battery;
-    private final PowerFailureRows failures;
-
-    ApprovalInAdvance(
-            PowerFailureRuns runs,
-            Approvals approvals,
-            ClusterLocks locks,
-            Plans plans,
-            DelegatedDecisions delegatedDecisions,
-            Clock clock,
-            FindingAcceptance acceptance,
-            BatteryState battery,
-            PowerFailureRows failures) {
-        this.runs = runs;
-        this.approvals = approvals;
-        this.locks = locks;
-        this.plans = plans;
-        this.delegatedDecisions = delegatedDecisions;
-        this.clock = clock;
-        this.acceptance = acceptance;
-        this.battery = battery;
-        this.failures = failures;
-    }
 
     /** Takes row locks, so power reports and a withdrawal of the approval wait until the caller's transaction ends. */
     @Override

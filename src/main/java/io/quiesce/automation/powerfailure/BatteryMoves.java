@@ -24,46 +24,20 @@ import org.springframework.transaction.support.TransactionTemplate;
  * since it was read.
  */
 @Component
-final class BatteryMoves {
+record BatteryMoves(
+        PowerFailureRows failures,
+        PowerFailureRuns runs,
+        ShutdownRuns shutdowns,
+        Preemption preemption,
+        ApprovalInAdvance rule,
+        DelegatedDecisions delegatedDecisions,
+        LeftOutHosts leftOut,
+        ChildRuns children,
+        SeriesControl series,
+        PowerAlarms alarms,
+        TransactionTemplate transaction) {
 
     private static final Logger log = LoggerFactory.getLogger(BatteryMoves.class);
-
-    private final PowerFailureRows failures;
-    private final PowerFailureRuns runs;
-    private final ShutdownRuns shutdowns;
-    private final Preemption preemption;
-    private final ApprovalInAdvance rule;
-    private final DelegatedDecisions delegatedDecisions;
-    private final LeftOutHosts leftOut;
-    private final ChildRuns children;
-    private final SeriesControl series;
-    private final PowerAlarms alarms;
-    private final TransactionTemplate transaction;
-
-    BatteryMoves(
-            PowerFailureRows failures,
-            PowerFailureRuns runs,
-            ShutdownRuns shutdowns,
-            Preemption preemption,
-            ApprovalInAdvance rule,
-            DelegatedDecisions delegatedDecisions,
-            LeftOutHosts leftOut,
-            ChildRuns children,
-            SeriesControl series,
-            PowerAlarms alarms,
-            TransactionTemplate transaction) {
-        this.failures = failures;
-        this.runs = runs;
-        this.shutdowns = shutdowns;
-        this.preemption = preemption;
-        this.rule = rule;
-        this.delegatedDecisions = delegatedDecisions;
-        this.leftOut = leftOut;
-        this.children = children;
-        this.series = series;
-        this.alarms = alarms;
-        this.transaction = transaction;
-    }
 
     /**
      * Returns the move that was actually made; empty if the facts are outdated. A move that fails becomes an alarm or a

@@ -20,32 +20,15 @@ import org.springframework.stereotype.Component;
  * engine, because the engine depends on the steps.
  */
 @Component
-final class BatteryState implements Battery {
-
-    private final Inventory inventory;
-    private final PowerFailureRows failures;
-    private final PowerFailureRuns runs;
-    private final Approvals approvals;
-    private final OutlookRows outlooks;
-    private final Clock clock;
-    private final HostWatch watch;
-
-    BatteryState(
-            Inventory inventory,
-            PowerFailureRows failures,
-            PowerFailureRuns runs,
-            Approvals approvals,
-            OutlookRows outlooks,
-            Clock clock,
-            HostWatch watch) {
-        this.inventory = inventory;
-        this.failures = failures;
-        this.runs = runs;
-        this.approvals = approvals;
-        this.outlooks = outlooks;
-        this.clock = clock;
-        this.watch = watch;
-    }
+record BatteryState(
+        Inventory inventory,
+        PowerFailureRows failures,
+        PowerFailureRuns runs,
+        Approvals approvals,
+        OutlookRows outlooks,
+        Clock clock,
+        HostWatch watch)
+        implements Battery {
 
     @Override
     public Optional<Instant> onBatterySince(String cluster) {

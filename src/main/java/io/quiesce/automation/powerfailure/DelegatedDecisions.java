@@ -16,19 +16,9 @@ import org.springframework.stereotype.Component;
 
 /** Carries out a person's earlier decision under that person's name and current rights. */
 @Component
-final class DelegatedDecisions {
+record DelegatedDecisions(IdentityService identity, ClusterRules rules, FormService forms) {
 
     private static final String OPERATOR = "operator";
-
-    private final IdentityService identity;
-    private final ClusterRules rules;
-    private final FormService forms;
-
-    DelegatedDecisions(IdentityService identity, ClusterRules rules, FormService forms) {
-        this.identity = identity;
-        this.rules = rules;
-        this.forms = forms;
-    }
 
     void approve(String task, Grant grant) {
         List<String> groups =

@@ -22,33 +22,17 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tells all groups what became of a report about the power. Works in the caller's transaction. */
 @Component
-final class PowerAlarms {
+record PowerAlarms(
+        Alarm alarm,
+        RefusedAttempts attempts,
+        Clock clock,
+        TaskQuestions forms,
+        Transcript transcript,
+        TransactionTemplate transaction) {
 
     private static final Logger log = LoggerFactory.getLogger(PowerAlarms.class);
 
     private static final String ON_ITS_WAY = "Power failure: a shutdown is in progress";
-
-    private final Alarm alarm;
-    private final RefusedAttempts attempts;
-    private final Clock clock;
-    private final TaskQuestions forms;
-    private final Transcript transcript;
-    private final TransactionTemplate transaction;
-
-    PowerAlarms(
-            Alarm alarm,
-            RefusedAttempts attempts,
-            Clock clock,
-            TaskQuestions forms,
-            Transcript transcript,
-            TransactionTemplate transaction) {
-        this.alarm = alarm;
-        this.attempts = attempts;
-        this.clock = clock;
-        this.forms = forms;
-        this.transcript = transcript;
-        this.transaction = transaction;
-    }
 
     void shutdownBegins(String run, String cluster) {
         alarm.raise(run, run, cluster, "Power failure: planning the shutdown", "");

@@ -34,52 +34,22 @@ import org.springframework.transaction.support.TransactionTemplate;
  * decides. Safe to repeat, on any engine.
  */
 @Component
-final class Preemption {
+record Preemption(
+        ShutdownRuns shutdowns,
+        PowerFailureRuns runs,
+        BatteryState battery,
+        ClusterLocks locks,
+        ChildRuns children,
+        RefusedNodes refused,
+        DeployedDiagram diagrams,
+        Transcript transcript,
+        AuditLog audit,
+        RunAborts aborts,
+        DelegatedDecisions delegatedDecisions,
+        TransactionTemplate transaction,
+        Clock clock) {
 
     private static final Logger log = LoggerFactory.getLogger(Preemption.class);
-
-    private final ShutdownRuns shutdowns;
-    private final PowerFailureRuns runs;
-    private final BatteryState battery;
-    private final ClusterLocks locks;
-    private final ChildRuns children;
-    private final RefusedNodes refused;
-    private final DeployedDiagram diagrams;
-    private final Transcript transcript;
-    private final AuditLog audit;
-    private final RunAborts aborts;
-    private final DelegatedDecisions delegatedDecisions;
-    private final TransactionTemplate transaction;
-    private final Clock clock;
-
-    Preemption(
-            ShutdownRuns shutdowns,
-            PowerFailureRuns runs,
-            BatteryState battery,
-            ClusterLocks locks,
-            ChildRuns children,
-            RefusedNodes refused,
-            DeployedDiagram diagrams,
-            Transcript transcript,
-            AuditLog audit,
-            RunAborts aborts,
-            DelegatedDecisions delegatedDecisions,
-            TransactionTemplate transaction,
-            Clock clock) {
-        this.shutdowns = shutdowns;
-        this.runs = runs;
-        this.battery = battery;
-        this.locks = locks;
-        this.children = children;
-        this.refused = refused;
-        this.diagrams = diagrams;
-        this.transcript = transcript;
-        this.audit = audit;
-        this.aborts = aborts;
-        this.delegatedDecisions = delegatedDecisions;
-        this.transaction = transaction;
-        this.clock = clock;
-    }
 
     /** Marks the run as yielding, so that it begins no further disruption. Uses the caller's transaction. */
     void begin(String run, PowerFailure failure) {

@@ -21,21 +21,9 @@ import org.springframework.stereotype.Component;
 
 /** Predicts from a shutdown's plan-only run whether each cluster would shut down unattended in a power failure. */
 @Component
-final class ShutdownPredictor {
+record ShutdownPredictor(Inventory inventory, Plans plans, FindingAcceptance acceptance, NewPlans stored) {
 
     private static final int NAMED = 3;
-
-    private final Inventory inventory;
-    private final Plans plans;
-    private final FindingAcceptance acceptance;
-    private final NewPlans stored;
-
-    ShutdownPredictor(Inventory inventory, Plans plans, FindingAcceptance acceptance, NewPlans stored) {
-        this.inventory = inventory;
-        this.plans = plans;
-        this.acceptance = acceptance;
-        this.stored = stored;
-    }
 
     List<ClusterPrediction> predict(ReadOnlyRun run, Approval approval) {
         String name = run.lock().cluster();

@@ -24,37 +24,19 @@ import org.springframework.stereotype.Component;
 
 /** Reads the open questions of a shutdown and of its child runs. */
 @Component
-final class ShutdownQuestions {
+record ShutdownQuestions(
+        PowerFailureRuns runs,
+        ClusterLocks locks,
+        Plans plans,
+        ChildRuns children,
+        ApprovalInAdvance rule,
+        StepFailures failures,
+        LeftOutHosts leftOut) {
 
     /** The kind under which plans store the finding that a BMC reported no power state. */
     private static final String SILENT_BMC = "controller";
 
     private static final int NAMED = 5;
-
-    private final PowerFailureRuns runs;
-    private final ClusterLocks locks;
-    private final Plans plans;
-    private final ChildRuns children;
-    private final ApprovalInAdvance rule;
-    private final StepFailures failures;
-    private final LeftOutHosts leftOut;
-
-    ShutdownQuestions(
-            PowerFailureRuns runs,
-            ClusterLocks locks,
-            Plans plans,
-            ChildRuns children,
-            ApprovalInAdvance rule,
-            StepFailures failures,
-            LeftOutHosts leftOut) {
-        this.runs = runs;
-        this.locks = locks;
-        this.plans = plans;
-        this.children = children;
-        this.rule = rule;
-        this.failures = failures;
-        this.leftOut = leftOut;
-    }
 
     List<Question> findOpen(String run) {
         return runs.findOpenTasks(run).stream()

@@ -31,59 +31,25 @@ import org.springframework.stereotype.Component;
 
 /** Finds the running shutdown of a cluster, or starts one for a power failure. */
 @Component
-final class ShutdownRuns {
+record ShutdownRuns(
+        Inventory inventory,
+        Originals runbooks,
+        CustomStartFields further,
+        Approvals approvals,
+        ClusterLocks locks,
+        Decisions decisions,
+        RunbookVersions versions,
+        VersionHistory history,
+        Plans plans,
+        RunRows rows,
+        SeriesStore series,
+        Battery battery,
+        DelegatedDecisions delegatedDecisions,
+        Downtimes downtimes,
+        ChildRuns children) {
 
     /** A short drain limit, so that people learn early why a shutdown is slow. Reaching the limit forces nothing. */
     private static final String ASK_AFTER = "PT5M";
-
-    private final Inventory inventory;
-    private final Originals runbooks;
-    private final CustomStartFields further;
-    private final Approvals approvals;
-    private final ClusterLocks locks;
-    private final Decisions decisions;
-    private final RunbookVersions versions;
-    private final VersionHistory history;
-    private final Plans plans;
-    private final RunRows rows;
-    private final SeriesStore series;
-    private final Battery battery;
-    private final DelegatedDecisions delegatedDecisions;
-    private final Downtimes downtimes;
-    private final ChildRuns children;
-
-    ShutdownRuns(
-            Inventory inventory,
-            Originals runbooks,
-            CustomStartFields further,
-            Approvals approvals,
-            ClusterLocks locks,
-            Decisions decisions,
-            RunbookVersions versions,
-            VersionHistory history,
-            Plans plans,
-            RunRows rows,
-            SeriesStore series,
-            Battery battery,
-            DelegatedDecisions delegatedDecisions,
-            Downtimes downtimes,
-            ChildRuns children) {
-        this.inventory = inventory;
-        this.runbooks = runbooks;
-        this.further = further;
-        this.approvals = approvals;
-        this.locks = locks;
-        this.decisions = decisions;
-        this.versions = versions;
-        this.history = history;
-        this.plans = plans;
-        this.rows = rows;
-        this.series = series;
-        this.battery = battery;
-        this.delegatedDecisions = delegatedDecisions;
-        this.downtimes = downtimes;
-        this.children = children;
-    }
 
     /**
      * Returns the clusters and sites that can shut down unattended: their shutdown runbook has a plan, and needs no

@@ -29,41 +29,17 @@ import org.springframework.stereotype.Component;
 
 /** Reads the facts about a power failure from the database. Sends nothing to any host. */
 @Component
-final class SituationReader {
-
-    private final PowerFailureRuns runs;
-    private final ShutdownRuns shutdowns;
-    private final ShutdownQuestions questions;
-    private final RunRows rows;
-    private final VersionHistory history;
-    private final RunResults results;
-    private final HostWatch watch;
-    private final LeftOutHosts leftOut;
-    private final Clock clock;
-    private final ClusterLocks locks;
-
-    SituationReader(
-            PowerFailureRuns runs,
-            ShutdownRuns shutdowns,
-            ShutdownQuestions questions,
-            RunRows rows,
-            VersionHistory history,
-            RunResults results,
-            HostWatch watch,
-            LeftOutHosts leftOut,
-            Clock clock,
-            ClusterLocks locks) {
-        this.runs = runs;
-        this.shutdowns = shutdowns;
-        this.questions = questions;
-        this.rows = rows;
-        this.history = history;
-        this.results = results;
-        this.watch = watch;
-        this.leftOut = leftOut;
-        this.clock = clock;
-        this.locks = locks;
-    }
+record SituationReader(
+        PowerFailureRuns runs,
+        ShutdownRuns shutdowns,
+        ShutdownQuestions questions,
+        RunRows rows,
+        VersionHistory history,
+        RunResults results,
+        HostWatch watch,
+        LeftOutHosts leftOut,
+        Clock clock,
+        ClusterLocks locks) {
 
     Situation read(PowerFailure failure) {
         String name = failure.cluster();

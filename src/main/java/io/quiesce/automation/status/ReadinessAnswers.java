@@ -22,35 +22,16 @@ import org.springframework.stereotype.Component;
 
 /** Stores the results of scheduled plan-only runs as readiness, and notifies people when a result changes. */
 @Component
-final class ReadinessAnswers implements ReadOnlyRunEndListener {
-
-    private final Readinesses readinesses;
-    private final ClusterLocks locks;
-    private final ChildRuns children;
-    private final Inventory inventory;
-    private final Alarm alarm;
-    private final ManagementService jobs;
-    private final Clock clock;
-    private final RunTimes times;
-
-    ReadinessAnswers(
-            Readinesses readinesses,
-            ClusterLocks locks,
-            ChildRuns children,
-            Inventory inventory,
-            Alarm alarm,
-            ManagementService jobs,
-            Clock clock,
-            RunTimes times) {
-        this.readinesses = readinesses;
-        this.locks = locks;
-        this.children = children;
-        this.inventory = inventory;
-        this.alarm = alarm;
-        this.jobs = jobs;
-        this.clock = clock;
-        this.times = times;
-    }
+record ReadinessAnswers(
+        Readinesses readinesses,
+        ClusterLocks locks,
+        ChildRuns children,
+        Inventory inventory,
+        Alarm alarm,
+        ManagementService jobs,
+        Clock clock,
+        RunTimes times)
+        implements ReadOnlyRunEndListener {
 
     /**
      * Ignores a plan that was made during maintenance, which says nothing about readiness. Also ignores child runs,

@@ -12,44 +12,22 @@ import org.springframework.stereotype.Component;
  * work and the removal of old job directories.
  */
 @Component
-final class EngineStartup {
+record EngineStartup(
+        ScheduledTasks scheduledTasks,
+        Workers workers,
+        WorkPoll poll,
+        Presence presence,
+        WorkRows rows,
+        HostLeftovers leftovers,
+        WorkSettings settings,
+        ApplicationEventPublisher events,
+        Downtimes downtimes) {
 
     /**
      * How long after a step's end its job directories are swept from the hosts. Most are removed sooner, but not those
      * of a job that was left running.
      */
     private static final Duration SWEEP_AGE = Duration.ofMinutes(1);
-
-    private final ScheduledTasks scheduledTasks;
-    private final Workers workers;
-    private final WorkPoll poll;
-    private final Presence presence;
-    private final WorkRows rows;
-    private final HostLeftovers leftovers;
-    private final WorkSettings settings;
-    private final ApplicationEventPublisher events;
-    private final Downtimes downtimes;
-
-    EngineStartup(
-            ScheduledTasks scheduledTasks,
-            Workers workers,
-            WorkPoll poll,
-            Presence presence,
-            WorkRows rows,
-            HostLeftovers leftovers,
-            WorkSettings settings,
-            ApplicationEventPublisher events,
-            Downtimes downtimes) {
-        this.scheduledTasks = scheduledTasks;
-        this.workers = workers;
-        this.poll = poll;
-        this.presence = presence;
-        this.rows = rows;
-        this.leftovers = leftovers;
-        this.settings = settings;
-        this.events = events;
-        this.downtimes = downtimes;
-    }
 
     @EventListener(ApplicationReadyEvent.class)
     void begin() {

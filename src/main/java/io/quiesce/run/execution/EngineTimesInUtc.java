@@ -24,13 +24,7 @@ import org.springframework.stereotype.Component;
  * written in the configured zone.
  */
 @Component
-final class EngineTimesInUtc implements JavaMigration {
-
-    private final ZoneId zone;
-
-    EngineTimesInUtc(ZoneId zone) {
-        this.zone = zone;
-    }
+record EngineTimesInUtc(ZoneId zone) implements JavaMigration {
 
     @Override
     public MigrationVersion getVersion() {

@@ -14,29 +14,13 @@ import org.springframework.stereotype.Component;
 
 /** Clears the hosts of the files of finished steps and the processes of cancelled ones. Thread-safe. */
 @Component
-final class HostLeftovers {
-
-    private final Transcript transcript;
-    private final CommandRunner wire;
-    private final FanOut everywhere;
-    private final VisitedRuns runs;
-    private final WorkRows rows;
-    private final Clock clock;
-
-    HostLeftovers(
-            Transcript transcript,
-            CommandRunner wire,
-            @Qualifier("everywhere") FanOut everywhere,
-            VisitedRuns runs,
-            WorkRows rows,
-            Clock clock) {
-        this.transcript = transcript;
-        this.wire = wire;
-        this.everywhere = everywhere;
-        this.runs = runs;
-        this.rows = rows;
-        this.clock = clock;
-    }
+record HostLeftovers(
+        Transcript transcript,
+        CommandRunner wire,
+        @Qualifier("everywhere") FanOut everywhere,
+        VisitedRuns runs,
+        WorkRows rows,
+        Clock clock) {
 
     /** At the first step of a run in this JVM, removes the files of the steps that another JVM finished. */
     void removeInheritedFiles(String runId) {

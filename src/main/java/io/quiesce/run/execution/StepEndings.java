@@ -19,23 +19,9 @@ import org.springframework.stereotype.Component;
  * <p>If a method has postponed the work, it returns the pause after which the work is due again.
  */
 @Component
-final class StepEndings {
+record StepEndings(WorkRows rows, WorkSettings settings, Tokens tokens, Transcript transcript, ChangeEntries changes) {
 
     private static final Logger log = LoggerFactory.getLogger(StepEndings.class);
-
-    private final WorkRows rows;
-    private final WorkSettings settings;
-    private final Tokens tokens;
-    private final Transcript transcript;
-    private final ChangeEntries changes;
-
-    StepEndings(WorkRows rows, WorkSettings settings, Tokens tokens, Transcript transcript, ChangeEntries changes) {
-        this.rows = rows;
-        this.settings = settings;
-        this.tokens = tokens;
-        this.transcript = transcript;
-        this.changes = changes;
-    }
 
     /** Postpones the work, or stores its final outcome, moves the token and lets the nodes remove its job files. */
     Optional<Duration> settle(WorkItem item, Outcome outcome, TranscribingRunner runner) {

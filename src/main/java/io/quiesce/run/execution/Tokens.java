@@ -24,24 +24,12 @@ import org.springframework.transaction.support.TransactionTemplate;
  * since Camunda creates none for signals from outside threads.
  */
 @Component
-final class Tokens {
+record Tokens(WorkRows rows, Engine engine, TransactionTemplate transaction, WorkSettings settings) {
 
     static final String INCIDENT = "stepOutcome";
 
     private static final Logger log = LoggerFactory.getLogger(Tokens.class);
     private static final int TRIES = 20;
-
-    private final WorkRows rows;
-    private final Engine engine;
-    private final TransactionTemplate transaction;
-    private final WorkSettings settings;
-
-    Tokens(WorkRows rows, Engine engine, TransactionTemplate transaction, WorkSettings settings) {
-        this.rows = rows;
-        this.engine = engine;
-        this.transaction = transaction;
-        this.settings = settings;
-    }
 
     /** Moves the token of a row that ended; nothing happens if it has moved already. */
     void move(String id) {

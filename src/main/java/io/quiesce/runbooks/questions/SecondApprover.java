@@ -14,22 +14,8 @@ import org.springframework.stereotype.Component;
  * answer alone lets changes pass.
  */
 @Component
-final class SecondApprover {
-
-    private final ClusterRules rules;
-    private final ClusterLocks locks;
-    private final SamePerson same;
-    private final Engine engine;
-    private final List<StandingApproval> standing;
-
-    SecondApprover(
-            ClusterRules rules, ClusterLocks locks, SamePerson same, Engine engine, List<StandingApproval> standing) {
-        this.rules = rules;
-        this.locks = locks;
-        this.same = same;
-        this.engine = engine;
-        this.standing = standing;
-    }
+record SecondApprover(
+        ClusterRules rules, ClusterLocks locks, SamePerson same, Engine engine, List<StandingApproval> standing) {
 
     /** Returns a sentence on who cannot approve the run's plan; an empty one if the rule excludes no person. */
     String sentence(String runId) {

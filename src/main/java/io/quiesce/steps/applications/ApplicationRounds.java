@@ -22,19 +22,11 @@ import org.springframework.stereotype.Component;
 
 /** Halts or starts one application on several nodes together, one round at a time. */
 @Component
-final class ApplicationRounds {
+record ApplicationRounds(SentChanges changes, DrainSettings settings) {
 
     private static final String WAIT = "applications";
     private static final Duration MIN_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
-
-    private final SentChanges changes;
-    private final DrainSettings settings;
-
-    ApplicationRounds(SentChanges changes, DrainSettings settings) {
-        this.changes = changes;
-        this.settings = settings;
-    }
 
     /** The progress on each node after one round. */
     record Round(ApplicationChange change, Map<Target, Progress> nodes, Duration pause) {

@@ -31,16 +31,10 @@ import org.springframework.stereotype.Component;
  * from being rebooted or shut down. Thread-safe.
  */
 @Component
-final class PatchGuard implements MachineCheck {
+record PatchGuard(HeldJobs held) implements MachineCheck {
 
     /** The short ids of reboot and power-off requests. A running one alters no data, so it does not block another. */
     private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
-
-    private final HeldJobs held;
-
-    PatchGuard(HeldJobs held) {
-        this.held = held;
-    }
 
     @Override
     public CommandRunner guarded(Run run, Step step) {

@@ -9,13 +9,7 @@ import org.springframework.stereotype.Component;
  * never starts a second child run for a turn.
  */
 @Component
-final class FailedTurnRule implements DecisionRule {
-
-    private final SeriesControl control;
-
-    FailedTurnRule(SeriesControl control) {
-        this.control = control;
-    }
+record FailedTurnRule(SeriesControl control) implements DecisionRule {
 
     @Override
     public String task() {

@@ -24,32 +24,14 @@ import org.springframework.stereotype.Component;
 
 /** Says what a series does about a turn whose run has not succeeded. Thread-safe. */
 @Component
-final class FailedTurns {
-
-    private final OpenChanges changes;
-    private final RunRows rows;
-    private final Transcript transcript;
-    private final StepFailures failures;
-    private final Decisions decisions;
-    private final SeriesControl control;
-    private final SkippedPatches skippedPatches;
-
-    FailedTurns(
-            OpenChanges changes,
-            RunRows rows,
-            Transcript transcript,
-            StepFailures failures,
-            Decisions decisions,
-            SeriesControl control,
-            SkippedPatches skippedPatches) {
-        this.skippedPatches = skippedPatches;
-        this.changes = changes;
-        this.rows = rows;
-        this.transcript = transcript;
-        this.failures = failures;
-        this.decisions = decisions;
-        this.control = control;
-    }
+record FailedTurns(
+        OpenChanges changes,
+        RunRows rows,
+        Transcript transcript,
+        StepFailures failures,
+        Decisions decisions,
+        SeriesControl control,
+        SkippedPatches skippedPatches) {
 
     /**
      * Takes the turn back if it was not allowed to begin, or if Quiesce has rejected its plan to make a new one. Follows the choice of whoever skipped

@@ -34,32 +34,14 @@ import org.springframework.stereotype.Component;
 
 /** Lists the turns of a series over the nodes of one cluster. A listing with a blocking finding has no turn. */
 @Component
-final class NodeTurns {
-
-    private final SeriesStore store;
-    private final ChildRuns children;
-    private final ReadOnlyStarts starts;
-    private final List<StackSupport> stacks;
-    private final OpenChanges changes;
-    private final NodeReboots reboots;
-    private final Memos memos;
-
-    NodeTurns(
-            SeriesStore store,
-            ChildRuns children,
-            ReadOnlyStarts starts,
-            List<StackSupport> stacks,
-            OpenChanges changes,
-            NodeReboots reboots,
-            Memos memos) {
-        this.store = store;
-        this.children = children;
-        this.starts = starts;
-        this.stacks = stacks;
-        this.changes = changes;
-        this.reboots = reboots;
-        this.memos = memos;
-    }
+record NodeTurns(
+        SeriesStore store,
+        ChildRuns children,
+        ReadOnlyStarts starts,
+        List<StackSupport> stacks,
+        OpenChanges changes,
+        NodeReboots reboots,
+        Memos memos) {
 
     Listing list(Run run, SeriesOrder order) {
         RunScope scope = RunScope.of(run);

@@ -27,35 +27,17 @@ import org.springframework.stereotype.Component;
 
 /** Starts the plan-only runs of a series, a few at a time, and collects their plans. */
 @Component
-final class PlanRuns {
+record PlanRuns(
+        SeriesStore store,
+        ChildRunControl childRunControl,
+        ReadOnlyRuns readOnlyRuns,
+        Plans plans,
+        SiteTurns siteTurns,
+        ReadOnlyStarts starts,
+        Memos memos) {
 
     /** Limits the concurrent plan-only runs: they often probe the same node, and other runs need threads too. */
     static final int AT_ONCE = 4;
-
-    private final SeriesStore store;
-    private final ChildRunControl childRunControl;
-    private final ReadOnlyRuns readOnlyRuns;
-    private final Plans plans;
-    private final SiteTurns siteTurns;
-    private final ReadOnlyStarts starts;
-    private final Memos memos;
-
-    PlanRuns(
-            SeriesStore store,
-            ChildRunControl childRunControl,
-            ReadOnlyRuns readOnlyRuns,
-            Plans plans,
-            SiteTurns siteTurns,
-            ReadOnlyStarts starts,
-            Memos memos) {
-        this.store = store;
-        this.childRunControl = childRunControl;
-        this.readOnlyRuns = readOnlyRuns;
-        this.plans = plans;
-        this.siteTurns = siteTurns;
-        this.starts = starts;
-        this.memos = memos;
-    }
 
     /**
      * Starts the next plan-only runs, and returns whether any is active. Once planning has failed for one turn, no more

@@ -70,41 +70,18 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class PlanSeries implements CompositePreflight {
-
-    private final SeriesStore store;
-    private final NodeTurns nodeTurns;
-    private final PlanRuns planRuns;
-    private final NewPlans plans;
-    private final DeployedDiagram diagrams;
-    private final DiagramFindings diagramFindings;
-    private final ChildRuns children;
-    private final ParentApproval approval;
-    private final SiteTurns siteTurns;
-    private final BatteryPlans battery;
-
-    PlanSeries(
-            SeriesStore store,
-            NodeTurns nodeTurns,
-            PlanRuns planRuns,
-            NewPlans plans,
-            DeployedDiagram diagrams,
-            DiagramFindings diagramFindings,
-            ChildRuns children,
-            ParentApproval approval,
-            SiteTurns siteTurns,
-            BatteryPlans battery) {
-        this.store = store;
-        this.nodeTurns = nodeTurns;
-        this.planRuns = planRuns;
-        this.plans = plans;
-        this.diagrams = diagrams;
-        this.diagramFindings = diagramFindings;
-        this.children = children;
-        this.approval = approval;
-        this.siteTurns = siteTurns;
-        this.battery = battery;
-    }
+record PlanSeries(
+        SeriesStore store,
+        NodeTurns nodeTurns,
+        PlanRuns planRuns,
+        NewPlans plans,
+        DeployedDiagram diagrams,
+        DiagramFindings diagramFindings,
+        ChildRuns children,
+        ParentApproval approval,
+        SiteTurns siteTurns,
+        BatteryPlans battery)
+        implements CompositePreflight {
 
     @Override
     public Class<SeriesPlan> planType() {

@@ -39,13 +39,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class PlanSite implements Step {
-
-    private final PlanSeries series;
-
-    PlanSite(PlanSeries series) {
-        this.series = series;
-    }
+record PlanSite(PlanSeries series) implements Step {
 
     @Override
     public Outcome run(Run run) {

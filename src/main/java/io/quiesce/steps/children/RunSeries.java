@@ -35,38 +35,19 @@ import org.springframework.stereotype.Component;
         },
         plan = true)
 @Component
-final class RunSeries implements Step {
+record RunSeries(
+        SeriesStore store,
+        ChildRunControl childRunControl,
+        ChildRuns childRuns,
+        Inventory inventory,
+        SiteRound site,
+        PlanRuns planRuns,
+        TurnLosses losses,
+        FailedTurns failedTurns)
+        implements Step {
 
     /** The end of a child wakes the step at once. The poll catches missed wake-ups, and requests such as a pause. */
     static final Duration POLL = Duration.ofSeconds(1);
-
-    private final SeriesStore store;
-    private final ChildRunControl childRunControl;
-    private final ChildRuns childRuns;
-    private final Inventory inventory;
-    private final SiteRound site;
-    private final PlanRuns planRuns;
-    private final TurnLosses losses;
-    private final FailedTurns failedTurns;
-
-    RunSeries(
-            SeriesStore store,
-            ChildRunControl childRunControl,
-            ChildRuns childRuns,
-            Inventory inventory,
-            SiteRound site,
-            PlanRuns planRuns,
-            TurnLosses losses,
-            FailedTurns failedTurns) {
-        this.store = store;
-        this.childRunControl = childRunControl;
-        this.childRuns = childRuns;
-        this.inventory = inventory;
-        this.site = site;
-        this.planRuns = planRuns;
-        this.losses = losses;
-        this.failedTurns = failedTurns;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -24,34 +24,16 @@ import org.springframework.stereotype.Component;
 
 /** The site-specific part of {@link RunSeries}: handles locked or powered-off clusters, and power failures. */
 @Component
-final class SiteRound {
+record SiteRound(
+        SeriesStore store,
+        SiteTurns turns,
+        ClusterLocks locks,
+        RunTimes times,
+        Transcript transcript,
+        LeftOutHosts leftOut,
+        Inventory inventory) {
 
     private static final String SILENT = "No node answers, so the cluster is left out. It is not known to be off.";
-
-    private final SeriesStore store;
-    private final SiteTurns turns;
-    private final ClusterLocks locks;
-    private final RunTimes times;
-    private final Transcript transcript;
-    private final LeftOutHosts leftOut;
-    private final Inventory inventory;
-
-    SiteRound(
-            SeriesStore store,
-            SiteTurns turns,
-            ClusterLocks locks,
-            RunTimes times,
-            Transcript transcript,
-            LeftOutHosts leftOut,
-            Inventory inventory) {
-        this.store = store;
-        this.turns = turns;
-        this.locks = locks;
-        this.times = times;
-        this.transcript = transcript;
-        this.leftOut = leftOut;
-        this.inventory = inventory;
-    }
 
     /** Locks the clusters that have become free. Under the {@code go-on} policy, also begins the turns that are due. */
     void prepare(Run run, Series whole) {

@@ -36,35 +36,15 @@ import org.springframework.stereotype.Component;
 
 /** Lists the clusters of a site as the turns of a series, and prepares their plans for the site's approver. */
 @Component
-final class SiteTurns {
-
-    private final Inventory inventory;
-    private final ReadOnlyStarts starts;
-    private final Originals runbooks;
-    private final Plans plans;
-    private final DeployedDiagram diagrams;
-    private final ClusterLocks locks;
-    private final ShutdownNodes nodes;
-    private final OpenChanges changes;
-
-    SiteTurns(
-            Inventory inventory,
-            ReadOnlyStarts starts,
-            Originals runbooks,
-            Plans plans,
-            DeployedDiagram diagrams,
-            ClusterLocks locks,
-            ShutdownNodes nodes,
-            OpenChanges changes) {
-        this.inventory = inventory;
-        this.starts = starts;
-        this.runbooks = runbooks;
-        this.plans = plans;
-        this.diagrams = diagrams;
-        this.locks = locks;
-        this.nodes = nodes;
-        this.changes = changes;
-    }
+record SiteTurns(
+        Inventory inventory,
+        ReadOnlyStarts starts,
+        Originals runbooks,
+        Plans plans,
+        DeployedDiagram diagrams,
+        ClusterLocks locks,
+        ShutdownNodes nodes,
+        OpenChanges changes) {
 
     Listing list(Run run, SeriesOrder order) {
         ClusterLock lock = run.lock();

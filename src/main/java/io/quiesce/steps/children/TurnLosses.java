@@ -17,19 +17,11 @@ import org.springframework.stereotype.Component;
 
 /** Pauses a series once for each turn whose final check found a loss, such as a stopped service. Thread-safe. */
 @Component
-final class TurnLosses {
+record TurnLosses(OutstandingItems outstandingItems, Memos memos) {
 
     private static final Memo<List<String>> REPORTED = Memo.ofNames("run whose loss has paused the series");
 
     private static final int MAX_NAMED = 3;
-
-    private final OutstandingItems outstandingItems;
-    private final Memos memos;
-
-    TurnLosses(OutstandingItems outstandingItems, Memos memos) {
-        this.outstandingItems = outstandingItems;
-        this.memos = memos;
-    }
 
     /** Never true for a site, whose later tiers should not stay off because of a warning. */
     boolean needsPause(Series series) {

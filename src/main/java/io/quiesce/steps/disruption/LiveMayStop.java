@@ -44,7 +44,17 @@ import org.springframework.stereotype.Component;
  * unless the run can return a drained node and waiting cannot help.
  */
 @Component
-final class LiveMayStop implements MayStop {
+record LiveMayStop(
+        List<StackSupport> stacks,
+        MayStopChecks checks,
+        RefusedNodes refused,
+        DeployedDiagram diagrams,
+        RunbookVersions versions,
+        SentCommands commands,
+        DrainSettings settings,
+        StackPreflight preflight,
+        NodeReturn nodeReturn)
+        implements MayStop {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Duration MIN_PAUSE = Duration.ofSeconds(3);
@@ -53,37 +63,6 @@ final class LiveMayStop implements MayStop {
     private static final int MAX_NAMED = 5;
     private static final String RETRY_OVERRULES =
             "Retry only once the power is back: a retry continues even if nobody has reported that.";
-
-    private final List<StackSupport> stacks;
-    private final MayStopChecks checks;
-    private final RefusedNodes refused;
-    private final DeployedDiagram diagrams;
-    private final RunbookVersions versions;
-    private final SentCommands commands;
-    private final DrainSettings settings;
-    private final StackPreflight preflight;
-    private final NodeReturn nodeReturn;
-
-    LiveMayStop(
-            List<StackSupport> stacks,
-            MayStopChecks checks,
-            RefusedNodes refused,
-            DeployedDiagram diagrams,
-            RunbookVersions versions,
-            SentCommands commands,
-            DrainSettings settings,
-            StackPreflight preflight,
-            NodeReturn nodeReturn) {
-        this.stacks = stacks;
-        this.checks = checks;
-        this.refused = refused;
-        this.diagrams = diagrams;
-        this.versions = versions;
-        this.commands = commands;
-        this.settings = settings;
-        this.preflight = preflight;
-        this.nodeReturn = nodeReturn;
-    }
 
     @Override
     public Optional<Outcome> ask(Run run, String step, Collection<Target> going) {

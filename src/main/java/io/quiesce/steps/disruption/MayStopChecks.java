@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
  * no longer counts. A stack written in Java probes its hosts itself. Thread-safe.
  */
 @Component
-final class MayStopChecks {
+record MayStopChecks(MayStopScript script, RemainingHostsProbe probe, RunWarnings warnings) {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -34,18 +34,6 @@ final class MayStopChecks {
     /** Quiesce knows nothing of the data on plain hosts, so an approver may accept whatever is found. */
     private static final CheckDefinition OF_HOSTS =
             new CheckDefinition("", true, "", Duration.ZERO, true, FindingSeverity.NEEDS_CONSENT);
-
-    private final MayStopScript script;
-    private final RemainingHostsProbe probe;
-
-    private final RunWarnings warnings;
-
-    MayStopChecks(MayStopScript script, RemainingHostsProbe probe, RunWarnings warnings) {
-        this.script = script;
-        this.probe = probe;
-
-        this.warnings = warnings;
-    }
 
     /**
      * Runs the checks and stores them for the plan. Returns findings that say where applications were running.

@@ -27,17 +27,9 @@ import org.springframework.stereotype.Component;
 
 /** Runs the script {@code may-stop} of a cluster's stack. Thread-safe. */
 @Component
-final class MayStopScript {
+record MayStopScript(DeployedDiagram diagrams, DeployedScripts scripts) {
 
     static final String NAME = "Cluster can spare the host";
-
-    private final DeployedDiagram diagrams;
-    private final DeployedScripts scripts;
-
-    MayStopScript(DeployedDiagram diagrams, DeployedScripts scripts) {
-        this.diagrams = diagrams;
-        this.scripts = scripts;
-    }
 
     /** @param line empty if no script could be run */
     record Answer(String line, CheckResult result) {}

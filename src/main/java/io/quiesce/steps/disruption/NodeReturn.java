@@ -21,22 +21,10 @@ import org.springframework.stereotype.Component;
  * need those very nodes, and a person may take hours to answer. Thread-safe.
  */
 @Component
-final class NodeReturn {
+record NodeReturn(DeployedDiagram diagrams, SentSteps steps, NodeReboots reboots, RebootDetector boots) {
 
     private static final Set<String> AFTER_DRAIN =
             Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.STOP_AGAIN, SharedSteps.REBOOT_HOSTS);
-
-    private final DeployedDiagram diagrams;
-    private final SentSteps steps;
-    private final NodeReboots reboots;
-    private final RebootDetector boots;
-
-    NodeReturn(DeployedDiagram diagrams, SentSteps steps, NodeReboots reboots, RebootDetector boots) {
-        this.diagrams = diagrams;
-        this.steps = steps;
-        this.reboots = reboots;
-        this.boots = boots;
-    }
 
     /** False if a person must be asked first, or if the run has changed nothing that it could put back. */
     boolean isDue(Run run, List<String> nodes) {

@@ -37,26 +37,12 @@ import org.springframework.stereotype.Component;
 
 /** Probes the hosts that stay in service, and looks up what ran on them when the plans were made. Thread-safe. */
 @Component
-final class RemainingHostsProbe {
-
-    private final SeriesStore seriesStore;
-    private final Plans plans;
-    private final OpenChangeProbe changeProbe;
-    private final RunWarnings warnings;
-    private final RecentReadings recent;
-
-    RemainingHostsProbe(
-            SeriesStore seriesStore,
-            Plans plans,
-            OpenChangeProbe changeProbe,
-            RunWarnings warnings,
-            RecentReadings recent) {
-        this.seriesStore = seriesStore;
-        this.plans = plans;
-        this.changeProbe = changeProbe;
-        this.warnings = warnings;
-        this.recent = recent;
-    }
+record RemainingHostsProbe(
+        SeriesStore seriesStore,
+        Plans plans,
+        OpenChangeProbe changeProbe,
+        RunWarnings warnings,
+        RecentReadings recent) {
 
     /**
      * @param found the findings of the run's own plan

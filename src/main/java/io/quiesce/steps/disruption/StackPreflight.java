@@ -28,21 +28,11 @@ import org.springframework.stereotype.Component;
 
 /** Runs the checks that a stack lists under {@code preflight}, and keeps their results for the plan. Thread-safe. */
 @Component
-final class StackPreflight {
+record StackPreflight(DeployedDiagram diagrams, DeployedScripts scripts, RunWarnings warnings) {
 
     private static final String ID = "preflight/";
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration TIMEOUT_ON_BATTERY = Duration.ofSeconds(10);
-
-    private final DeployedDiagram diagrams;
-    private final DeployedScripts scripts;
-    private final RunWarnings warnings;
-
-    StackPreflight(DeployedDiagram diagrams, DeployedScripts scripts, RunWarnings warnings) {
-        this.diagrams = diagrams;
-        this.scripts = scripts;
-        this.warnings = warnings;
-    }
 
     /**
      * A reboot or shutdown to check for.

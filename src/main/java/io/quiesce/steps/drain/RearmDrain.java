@@ -17,13 +17,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class RearmDrain implements JavaDelegate {
-
-    private final Clock clock;
-
-    RearmDrain(Clock clock) {
-        this.clock = clock;
-    }
+record RearmDrain(Clock clock) implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {

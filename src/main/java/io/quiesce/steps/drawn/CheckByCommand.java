@@ -16,13 +16,7 @@ import org.springframework.stereotype.Component;
         parts = CheckInputs.class,
         inputsOfCall = true)
 @Component
-final class CheckByCommand implements Step {
-
-    private final DrawnCheck check;
-
-    CheckByCommand(DrawnCheck check) {
-        this.check = check;
-    }
+record CheckByCommand(DrawnCheck check) implements Step {
 
     @Override
     public Outcome run(Run run) {

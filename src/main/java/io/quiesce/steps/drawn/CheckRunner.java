@@ -30,18 +30,10 @@ import org.springframework.stereotype.Component;
 
 /** Runs a check once on its nodes. Thread-safe. */
 @Component
-final class CheckRunner {
+record CheckRunner(DeployedScripts deployedScripts, RunWarnings warnings) {
 
     /** The maximum duration of one attempt, which occupies a thread and a connection. */
     private static final Duration MAX_TRY = Duration.ofMinutes(2);
-
-    private final DeployedScripts deployedScripts;
-    private final RunWarnings warnings;
-
-    CheckRunner(DeployedScripts deployedScripts, RunWarnings warnings) {
-        this.deployedScripts = deployedScripts;
-        this.warnings = warnings;
-    }
 
     /**
      * Runs a check on the nodes that it selects. A node gets no result if people have skipped it, or if the check

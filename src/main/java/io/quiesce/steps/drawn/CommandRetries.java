@@ -29,16 +29,10 @@ import org.springframework.stereotype.Component;
  * skipped the failure. Read-only commands always start afresh.
  */
 @Component
-final class CommandRetries {
+record CommandRetries(HeldJobs held) {
 
     /** The choice that waits for the jobs that are still running, and sends nothing again. */
     private static final String WAIT = "wait";
-
-    private final HeldJobs held;
-
-    CommandRetries(HeldJobs held) {
-        this.held = held;
-    }
 
     /** Returns the progress of this try (one {@code workId}). A retry begins where the failed try ended. */
     CommandProgress progress(Run run, ParsedCommand order, CommandChecks checks) {

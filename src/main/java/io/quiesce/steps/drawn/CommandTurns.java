@@ -35,16 +35,10 @@ import org.springframework.stereotype.Component;
 
 /** Runs a command of a diagram, turn by turn: on all nodes together, on some at a time, or on one that answers. */
 @Component
-final class CommandTurns {
+record CommandTurns(CommandRetries retries) {
 
     private static final String LEFT_ALONE = "The command was not sent to these nodes, nor to any remaining node.";
     private static final String NOT_SENT_TO_OTHERS = " It was not sent to the remaining nodes.";
-
-    private final CommandRetries retries;
-
-    CommandTurns(CommandRetries retries) {
-        this.retries = retries;
-    }
 
     /**
      * The result of one round.

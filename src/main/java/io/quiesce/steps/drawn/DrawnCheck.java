@@ -30,29 +30,14 @@ import org.springframework.stereotype.Component;
  * {@linkplain Finding#countsOnBattery count on battery}, and {@link #accepted} may let new warnings pass. Thread-safe.
  */
 @Component
-final class DrawnCheck implements RepeatedChecks {
-
-    private final CheckRunner runner;
-    private final DeployedDiagram diagrams;
-    private final SentSteps steps;
-    private final ReadOnlyRuns readOnly;
-    private final PassingWait passingWait;
-    private final RunWarnings warnings;
-
-    DrawnCheck(
-            CheckRunner runner,
-            DeployedDiagram diagrams,
-            SentSteps steps,
-            ReadOnlyRuns readOnly,
-            PassingWait passingWait,
-            RunWarnings warnings) {
-        this.runner = runner;
-        this.diagrams = diagrams;
-        this.steps = steps;
-        this.readOnly = readOnly;
-        this.passingWait = passingWait;
-        this.warnings = warnings;
-    }
+record DrawnCheck(
+        CheckRunner runner,
+        DeployedDiagram diagrams,
+        SentSteps steps,
+        ReadOnlyRuns readOnly,
+        PassingWait passingWait,
+        RunWarnings warnings)
+        implements RepeatedChecks {
 
     Outcome run(Run run) {
         Outline runbook = diagrams.readForRun(run.id()).runbook().outline();

@@ -15,17 +15,9 @@ import org.springframework.stereotype.Component;
  * fails, because only its question lets a person put the node back into service. Thread-safe.
  */
 @Component
-final class FailedDrains {
+record FailedDrains(DeployedDiagram diagrams, SentSteps steps) {
 
     private static final Memo<List<String>> DEFERRED = Memo.ofNames("failed drain");
-
-    private final DeployedDiagram diagrams;
-    private final SentSteps steps;
-
-    FailedDrains(DeployedDiagram diagrams, SentSteps steps) {
-        this.diagrams = diagrams;
-        this.steps = steps;
-    }
 
     /**
      * Defers the failure if the next step is always a patch or reboot. Otherwise returns false, and the wait must ask a

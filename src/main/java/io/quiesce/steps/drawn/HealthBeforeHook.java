@@ -22,20 +22,10 @@ import org.springframework.stereotype.Component;
  * of that reboot says whether there is a health check, and which warnings were accepted. Thread-safe.
  */
 @Component
-final class HealthBeforeHook implements HookGate {
+record HealthBeforeHook(CheckRunner runner, Plans plans, DeployedDiagram diagrams) implements HookGate {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final String SKIPPING = "The hook reboot.after is not run, so its nodes stay out of service.";
-
-    private final CheckRunner runner;
-    private final Plans plans;
-    private final DeployedDiagram diagrams;
-
-    HealthBeforeHook(CheckRunner runner, Plans plans, DeployedDiagram diagrams) {
-        this.runner = runner;
-        this.plans = plans;
-        this.diagrams = diagrams;
-    }
 
     @Override
     public Optional<Outcome> check(Run run, List<Target> targets) {

@@ -16,13 +16,7 @@ import org.springframework.stereotype.Component;
         check = CommandInputs.ChangeByDefault.class,
         parts = CheckInputs.class)
 @Component
-final class RunCheck implements Step {
-
-    private final DrawnCheck check;
-
-    RunCheck(DrawnCheck check) {
-        this.check = check;
-    }
+record RunCheck(DrawnCheck check) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -124,7 +124,8 @@ import org.springframework.stereotype.Component;
         },
         doneWhen = "drained")
 @Component
-final class SampleCommand implements Step {
+record SampleCommand(Drains drains, DeployedScripts deployed, FailedDrains failedDrains, RunWarnings warnings)
+        implements Step {
 
     static final String EVERY = "every";
     static final String HARMLESS = "harmless";
@@ -134,18 +135,6 @@ final class SampleCommand implements Step {
 
     private static final String SKIPPING = "The run continues without knowing whether anything is left to wait for.";
     private static final Duration DEADLINE = Duration.ofMinutes(1);
-
-    private final Drains drains;
-    private final DeployedScripts deployed;
-    private final FailedDrains failedDrains;
-    private final RunWarnings warnings;
-
-    SampleCommand(Drains drains, DeployedScripts deployed, FailedDrains failedDrains, RunWarnings warnings) {
-        this.drains = drains;
-        this.deployed = deployed;
-        this.failedDrains = failedDrains;
-        this.warnings = warnings;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -32,37 +32,18 @@ import org.springframework.stereotype.Component;
  * Thread-safe.
  */
 @Component
-final class EndCheck implements ResultCheck {
+record EndCheck(
+        Inventory inventory,
+        RunbookVersions versions,
+        Decisions decisions,
+        SeriesStore series,
+        FinalChecks finalChecks,
+        PowerStates power,
+        PlannedChanges changes,
+        List<StackGoal> goals)
+        implements ResultCheck {
 
     private static final Set<String> GIVING_UP = Set.of("reject", "abandon", "abort");
-
-    private final Inventory inventory;
-    private final RunbookVersions versions;
-    private final Decisions decisions;
-    private final SeriesStore series;
-    private final FinalChecks finalChecks;
-    private final PowerStates power;
-    private final PlannedChanges changes;
-    private final List<StackGoal> goals;
-
-    EndCheck(
-            Inventory inventory,
-            RunbookVersions versions,
-            Decisions decisions,
-            SeriesStore series,
-            FinalChecks finalChecks,
-            PowerStates power,
-            PlannedChanges changes,
-            List<StackGoal> goals) {
-        this.inventory = inventory;
-        this.versions = versions;
-        this.decisions = decisions;
-        this.series = series;
-        this.finalChecks = finalChecks;
-        this.power = power;
-        this.changes = changes;
-        this.goals = goals;
-    }
 
     /** Returns only the first reason, as the later ones follow from it. */
     @Override

@@ -18,15 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Collects the differences that the final check expects, because they were planned or decided. Thread-safe. */
 @Component
-final class Intents {
-
-    private final SnapshotProbe probe;
-    private final SeenNodes seen;
-
-    Intents(SnapshotProbe probe, SeenNodes seen) {
-        this.probe = probe;
-        this.seen = seen;
-    }
+record Intents(SnapshotProbe probe, SeenNodes seen) {
 
     Intent find(Run run, FinalCheckRecord record, Snapshot before, Snapshot after) {
         Cluster cluster = run.cluster();

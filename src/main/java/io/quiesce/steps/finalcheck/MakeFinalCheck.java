@@ -34,43 +34,20 @@ import org.springframework.stereotype.Component;
 
 /** Compares the cluster with how it was, while the run waits in its end event. It never fails, and asks nobody. */
 @Component
-final class MakeFinalCheck implements Step {
+record MakeFinalCheck(
+        FinalChecks records,
+        SnapshotProbe probe,
+        StatusChecks checks,
+        Intents intents,
+        OpenChangeProbe changeProbe,
+        SeenNodes seen,
+        OutstandingItems outstandingItems,
+        FinalCheckSettings settings,
+        SeriesBaseline series,
+        RecentReadings recent)
+        implements Step {
 
     private static final Duration PAUSE = Duration.ofSeconds(10);
-
-    private final FinalChecks records;
-    private final SnapshotProbe probe;
-    private final StatusChecks checks;
-    private final Intents intents;
-    private final OpenChangeProbe changeProbe;
-    private final SeenNodes seen;
-    private final OutstandingItems outstandingItems;
-    private final FinalCheckSettings settings;
-    private final SeriesBaseline series;
-    private final RecentReadings recent;
-
-    MakeFinalCheck(
-            FinalChecks records,
-            SnapshotProbe probe,
-            StatusChecks checks,
-            Intents intents,
-            OpenChangeProbe changeProbe,
-            SeenNodes seen,
-            OutstandingItems outstandingItems,
-            FinalCheckSettings settings,
-            SeriesBaseline series,
-            RecentReadings recent) {
-        this.records = records;
-        this.probe = probe;
-        this.checks = checks;
-        this.intents = intents;
-        this.changeProbe = changeProbe;
-        this.seen = seen;
-        this.outstandingItems = outstandingItems;
-        this.settings = settings;
-        this.series = series;
-        this.recent = recent;
-    }
 
     @Override
     public String name() {

@@ -20,19 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds the changes that a run's plan promised without a condition, and that the run has not made. Thread-safe. */
 @Component
-final class PlannedChanges {
-
-    private final SentSteps steps;
-    private final Decisions decisions;
-    private final NodeReboots reboots;
-    private final OutstandingItems outstandingItems;
-
-    PlannedChanges(SentSteps steps, Decisions decisions, NodeReboots reboots, OutstandingItems outstandingItems) {
-        this.steps = steps;
-        this.decisions = decisions;
-        this.reboots = reboots;
-        this.outstandingItems = outstandingItems;
-    }
+record PlannedChanges(SentSteps steps, Decisions decisions, NodeReboots reboots, OutstandingItems outstandingItems) {
 
     /**
      * Returns the names of those that were neither found unnecessary nor left out by a decision. An editor's command

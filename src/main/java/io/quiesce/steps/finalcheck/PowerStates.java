@@ -31,34 +31,16 @@ import org.springframework.stereotype.Component;
 
 /** Compares the power state that an end claims with what the run has seen of each node. Asks no host. Thread-safe. */
 @Component
-final class PowerStates {
+record PowerStates(
+        SeenNodes seen,
+        Memos memos,
+        List<StackSupport> stacks,
+        StoredAbsences participants,
+        ShutdownNodes shutdownNodes,
+        OutstandingItems outstandingItems,
+        Transcript transcript) {
 
     private static final int MAX_NAMED = 5;
-
-    private final SeenNodes seen;
-    private final Memos memos;
-    private final List<StackSupport> stacks;
-    private final StoredAbsences participants;
-    private final ShutdownNodes shutdownNodes;
-    private final OutstandingItems outstandingItems;
-    private final Transcript transcript;
-
-    PowerStates(
-            SeenNodes seen,
-            Memos memos,
-            List<StackSupport> stacks,
-            StoredAbsences participants,
-            ShutdownNodes shutdownNodes,
-            OutstandingItems outstandingItems,
-            Transcript transcript) {
-        this.seen = seen;
-        this.memos = memos;
-        this.stacks = stacks;
-        this.participants = participants;
-        this.shutdownNodes = shutdownNodes;
-        this.outstandingItems = outstandingItems;
-        this.transcript = transcript;
-    }
 
     /** Notes each node that stays on for a reason. Returns a clause that names the others that are not off. */
     Optional<String> findNotOff(RunScope scope, List<DrawnAction> actions) {

@@ -31,19 +31,7 @@ import org.springframework.stereotype.Component;
  * some minutes after a bad patch. Thread-safe.
  */
 @Component
-final class SeriesBaseline {
-
-    private final FinalChecks records;
-    private final ChildRuns children;
-    private final SeriesStore store;
-    private final StatusChecks checks;
-
-    SeriesBaseline(FinalChecks records, ChildRuns children, SeriesStore store, StatusChecks checks) {
-        this.records = records;
-        this.children = children;
-        this.store = store;
-        this.checks = checks;
-    }
+record SeriesBaseline(FinalChecks records, ChildRuns children, SeriesStore store, StatusChecks checks) {
 
     /** Returns the nodes of the series' latest turn that has succeeded. */
     List<String> nodesDoneLast(Run run) {

@@ -44,38 +44,21 @@ import org.springframework.util.StringUtils;
  * of the run's series, or since the run that it undoes. Thread-safe.
  */
 @Component
-final class SnapshotAtPlan implements PreflightListener {
+record SnapshotAtPlan(
+        FinalChecks records,
+        SnapshotProbe probe,
+        StatusChecks checks,
+        ReadOnlyRuns readOnly,
+        SeenNodes seen,
+        SeriesBaseline series,
+        Plans plans)
+        implements PreflightListener {
 
     private static final String ID = "earlier-state/";
     private static final int MAX_NAMED = 5;
 
     /** How long the snapshot of a run counts once nothing of that run is in effect any more. */
     private static final Duration BASELINE_LIFE = Duration.ofDays(1);
-
-    private final FinalChecks records;
-    private final SnapshotProbe probe;
-    private final StatusChecks checks;
-    private final ReadOnlyRuns readOnly;
-    private final SeenNodes seen;
-    private final SeriesBaseline series;
-    private final Plans plans;
-
-    SnapshotAtPlan(
-            FinalChecks records,
-            SnapshotProbe probe,
-            StatusChecks checks,
-            ReadOnlyRuns readOnly,
-            SeenNodes seen,
-            SeriesBaseline series,
-            Plans plans) {
-        this.records = records;
-        this.probe = probe;
-        this.checks = checks;
-        this.readOnly = readOnly;
-        this.seen = seen;
-        this.series = series;
-        this.plans = plans;
-    }
 
     @Override
     public void afterPreflight(Run run, PreflightStep preflight) {

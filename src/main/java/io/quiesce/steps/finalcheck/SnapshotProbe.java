@@ -27,25 +27,13 @@ import org.springframework.stereotype.Component;
 
 /** Finds out what a cluster has in service, with the probes of its status runbook. Thread-safe. */
 @Component
-final class SnapshotProbe {
+record SnapshotProbe(
+        @Qualifier("everywhere") FanOut everywhere,
+        Inventory inventory,
+        List<StackSnapshots> stacks,
+        RecentReadings recent) {
 
     static final String APPLICATION = "application";
-
-    private final FanOut everywhere;
-    private final Inventory inventory;
-    private final List<StackSnapshots> stacks;
-    private final RecentReadings recent;
-
-    SnapshotProbe(
-            @Qualifier("everywhere") FanOut everywhere,
-            Inventory inventory,
-            List<StackSnapshots> stacks,
-            RecentReadings recent) {
-        this.everywhere = everywhere;
-        this.inventory = inventory;
-        this.stacks = stacks;
-        this.recent = recent;
-    }
 
     Optional<StackSnapshots> stackOf(Cluster cluster) {
         return stacks.stream()

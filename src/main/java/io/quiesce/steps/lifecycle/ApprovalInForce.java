@@ -46,34 +46,19 @@ import org.springframework.util.function.SingletonSupplier;
  * progress. The question then replaces whatever the step has made of that.
  */
 @Component
-final class ApprovalInForce implements ApprovalTerm {
+record ApprovalInForce(
+        Downtimes downtimes,
+        StartWindow window,
+        ClusterLocks locks,
+        ChangeEntries entries,
+        PresenceProbe presence,
+        RebootDetector reboots)
+        implements ApprovalTerm {
 
     /** Begins the object of either question. A decision covers only the end of an approval that it was shown. */
     static final String OBJECT_PREFIX = "approval-ended:";
 
     private static final int MAX_NAMED = 10;
-
-    private final Downtimes downtimes;
-    private final StartWindow window;
-    private final ClusterLocks locks;
-    private final ChangeEntries entries;
-    private final PresenceProbe presence;
-    private final RebootDetector reboots;
-
-    ApprovalInForce(
-            Downtimes downtimes,
-            StartWindow window,
-            ClusterLocks locks,
-            ChangeEntries entries,
-            PresenceProbe presence,
-            RebootDetector reboots) {
-        this.downtimes = downtimes;
-        this.window = window;
-        this.locks = locks;
-        this.entries = entries;
-        this.presence = presence;
-        this.reboots = reboots;
-    }
 
     private record Ended(StepFailureReason reason, Instant at, String sentence) {
 

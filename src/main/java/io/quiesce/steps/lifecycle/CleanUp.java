@@ -27,23 +27,11 @@ import org.springframework.stereotype.Component;
  * Safe to repeat.
  */
 @Component
-final class CleanUp {
-
-    private final PresenceProbe presenceProbe;
-    private final DrainSettings settings;
-    private final FanOut everywhere;
-    private final List<StackSupport> stacks;
-
-    CleanUp(
-            PresenceProbe presenceProbe,
-            DrainSettings settings,
-            @Qualifier("everywhere") FanOut everywhere,
-            List<StackSupport> stacks) {
-        this.presenceProbe = presenceProbe;
-        this.settings = settings;
-        this.everywhere = everywhere;
-        this.stacks = stacks;
-    }
+record CleanUp(
+        PresenceProbe presenceProbe,
+        DrainSettings settings,
+        @Qualifier("everywhere") FanOut everywhere,
+        List<StackSupport> stacks) {
 
     CleanUpReport run(Run run) {
         CleanUpReport report = new CleanUpReport();

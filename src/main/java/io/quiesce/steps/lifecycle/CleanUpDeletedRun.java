@@ -22,38 +22,17 @@ import org.springframework.stereotype.Component;
  * cluster. After an upgrade has ended the run, it sends nothing at all.
  */
 @Component
-final class CleanUpDeletedRun implements Step {
-
-    private final Step cleanUp;
-    private final Step reportNodeStates;
-    private final ClusterLocks locks;
-    private final List<StackSupport> stacks;
-    private final OutstandingItemRecorder outstandingItems;
-    private final StillInEffect stillInEffect;
-    private final AbortedRuns aborted;
-    private final Transcript transcript;
-    private final ChildRunControl children;
-
-    CleanUpDeletedRun(
-            @Qualifier("cleanUpRun") Step cleanUp,
-            @Qualifier("reportNodeStates") Step reportNodeStates,
-            ClusterLocks locks,
-            List<StackSupport> stacks,
-            OutstandingItemRecorder outstandingItems,
-            StillInEffect stillInEffect,
-            AbortedRuns aborted,
-            Transcript transcript,
-            ChildRunControl children) {
-        this.aborted = aborted;
-        this.transcript = transcript;
-        this.children = children;
-        this.stillInEffect = stillInEffect;
-        this.cleanUp = cleanUp;
-        this.reportNodeStates = reportNodeStates;
-        this.locks = locks;
-        this.stacks = stacks;
-        this.outstandingItems = outstandingItems;
-    }
+record CleanUpDeletedRun(
+        @Qualifier("cleanUpRun") Step cleanUp,
+        @Qualifier("reportNodeStates") Step reportNodeStates,
+        ClusterLocks locks,
+        List<StackSupport> stacks,
+        OutstandingItemRecorder outstandingItems,
+        StillInEffect stillInEffect,
+        AbortedRuns aborted,
+        Transcript transcript,
+        ChildRunControl children)
+        implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -25,21 +25,11 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.CLUSTER,
         raisesStepFailed = false)
 @Component
-final class CleanUpRun implements Step {
+record CleanUpRun(CleanUp cleanUp, ClusterLocks locks, ChildRunControl childRunControl) implements Step {
 
     static final int TRIES = 3;
     static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
-
-    private final CleanUp cleanUp;
-    private final ClusterLocks locks;
-    private final ChildRunControl childRunControl;
-
-    CleanUpRun(CleanUp cleanUp, ClusterLocks locks, ChildRunControl childRunControl) {
-        this.cleanUp = cleanUp;
-        this.locks = locks;
-        this.childRunControl = childRunControl;
-    }
 
     @Override
     public Outcome run(Run run) {

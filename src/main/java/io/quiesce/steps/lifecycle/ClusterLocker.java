@@ -17,29 +17,13 @@ import org.springframework.stereotype.Component;
 
 /** Takes the lock of a run's cluster, or of its site with all clusters. Works in the caller's transaction. */
 @Component
-final class ClusterLocker {
-
-    private final ClusterLocks locks;
-    private final List<ClusterLockListener> listeners;
-    private final Inventory inventory;
-    private final InventoryInForce inForce;
-    private final StartRights rights;
-    private final SiteClusters siteClusters;
-
-    ClusterLocker(
-            ClusterLocks locks,
-            List<ClusterLockListener> listeners,
-            Inventory inventory,
-            InventoryInForce inForce,
-            StartRights rights,
-            SiteClusters siteClusters) {
-        this.locks = locks;
-        this.listeners = listeners;
-        this.inventory = inventory;
-        this.inForce = inForce;
-        this.rights = rights;
-        this.siteClusters = siteClusters;
-    }
+record ClusterLocker(
+        ClusterLocks locks,
+        List<ClusterLockListener> listeners,
+        Inventory inventory,
+        InventoryInForce inForce,
+        StartRights rights,
+        SiteClusters siteClusters) {
 
     /** @throws RequestRefused if a cluster is locked or on hold; the caller must then roll its transaction back */
     void take(ClusterLock lock, Optional<ChildRun> child, Collection<String> groupsOfStarter) {

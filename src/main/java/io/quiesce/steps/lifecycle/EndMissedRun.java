@@ -14,15 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Ends a {@link WaitingRun} that has not begun in time, wherever it waits. No diagram uses this step. */
 @Component
-final class EndMissedRun implements Step {
-
-    private final TimedStart timed;
-    private final Plans plans;
-
-    EndMissedRun(TimedStart timed, Plans plans) {
-        this.timed = timed;
-        this.plans = plans;
-    }
+record EndMissedRun(TimedStart timed, Plans plans) implements Step {
 
     @Override
     public Outcome run(Run run) {

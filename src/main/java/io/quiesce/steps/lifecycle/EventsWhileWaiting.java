@@ -26,42 +26,20 @@ import org.springframework.stereotype.Component;
  * approval even if the plan is unchanged. Thread-safe.
  */
 @Component
-final class EventsWhileWaiting {
+record EventsWhileWaiting(
+        SiteClusters siteClusters,
+        Inventory inventory,
+        Battery battery,
+        OpenChanges changes,
+        DeployedDiagram diagrams,
+        ChildRuns children,
+        ReadOnlyRuns readOnlyRuns,
+        Downtimes downtimes,
+        RebootsSinceApproval reboots) {
 
     private static final String SUPERSEDED =
             "Another version of the runbook or of its scripts was deployed. This run keeps the old one."
                     + " To use the new one, reject this plan and start a new run.";
-
-    private final SiteClusters siteClusters;
-    private final Inventory inventory;
-    private final Battery battery;
-    private final OpenChanges changes;
-    private final DeployedDiagram diagrams;
-    private final ChildRuns children;
-    private final ReadOnlyRuns readOnlyRuns;
-    private final Downtimes downtimes;
-    private final RebootsSinceApproval reboots;
-
-    EventsWhileWaiting(
-            SiteClusters siteClusters,
-            Inventory inventory,
-            Battery battery,
-            OpenChanges changes,
-            DeployedDiagram diagrams,
-            ChildRuns children,
-            ReadOnlyRuns readOnlyRuns,
-            Downtimes downtimes,
-            RebootsSinceApproval reboots) {
-        this.siteClusters = siteClusters;
-        this.inventory = inventory;
-        this.battery = battery;
-        this.changes = changes;
-        this.diagrams = diagrams;
-        this.children = children;
-        this.readOnlyRuns = readOnlyRuns;
-        this.downtimes = downtimes;
-        this.reboots = reboots;
-    }
 
     /** Call it once the plan has been made again. */
     List<PlanChange> find(WaitingRun run) {

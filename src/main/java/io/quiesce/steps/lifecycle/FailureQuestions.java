@@ -26,7 +26,12 @@ import org.springframework.stereotype.Component;
 
 /** Reads and answers questions in the name of Quiesce itself. */
 @Component
-final class FailureQuestions {
+record FailureQuestions(
+        TaskQuestions questions,
+        TaskService tasks,
+        FormService forms,
+        IdentityService identity,
+        StepFailures failures) {
 
     private static final Logger log = LoggerFactory.getLogger(FailureQuestions.class);
 
@@ -34,25 +39,6 @@ final class FailureQuestions {
     static final String ITSELF = "Quiesce";
 
     private static final String OPERATOR = "operator";
-
-    private final TaskQuestions questions;
-    private final TaskService tasks;
-    private final FormService forms;
-    private final IdentityService identity;
-    private final StepFailures failures;
-
-    FailureQuestions(
-            TaskQuestions questions,
-            TaskService tasks,
-            FormService forms,
-            IdentityService identity,
-            StepFailures failures) {
-        this.questions = questions;
-        this.tasks = tasks;
-        this.forms = forms;
-        this.identity = identity;
-        this.failures = failures;
-    }
 
     /** Runs a round of a step that may answer a question. If that fails, the question simply stays open. */
     static Outcome orLeaveToPerson(Run run, Supplier<Outcome> round) {

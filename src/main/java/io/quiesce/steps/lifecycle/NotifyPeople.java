@@ -48,15 +48,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class NotifyPeople implements Step {
-
-    private final Messenger messenger;
-    private final ReadOnlyRuns readOnly;
-
-    NotifyPeople(Messenger messenger, ReadOnlyRuns readOnly) {
-        this.messenger = messenger;
-        this.readOnly = readOnly;
-    }
+record NotifyPeople(Messenger messenger, ReadOnlyRuns readOnly) implements Step {
 
     @Override
     public Outcome run(Run run) {

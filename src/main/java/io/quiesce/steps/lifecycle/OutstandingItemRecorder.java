@@ -33,7 +33,16 @@ import org.springframework.stereotype.Component;
 
 /** Records what a finished run has left outstanding. That determines how its end is labelled. */
 @Component
-final class OutstandingItemRecorder implements RunEndListener {
+record OutstandingItemRecorder(
+        List<StackSupport> stacks,
+        Decisions decisions,
+        Memos memos,
+        OutstandingItems outstandingItems,
+        ChildRuns children,
+        ClusterLocks locks,
+        StoredAbsences participants,
+        FinalChecks finalChecks)
+        implements RunEndListener {
 
     /**
      * Skipping one of these shared steps leaves work outstanding. {@link StackSupport} reports on a stack's own steps.
@@ -46,34 +55,6 @@ final class OutstandingItemRecorder implements RunEndListener {
             SharedSteps.CHECK_BY_COMMAND,
             Step.beanOf(HaltApplications.class),
             Step.beanOf(StartApplications.class));
-
-    private final List<StackSupport> stacks;
-    private final Decisions decisions;
-    private final Memos memos;
-    private final OutstandingItems outstandingItems;
-    private final ChildRuns children;
-    private final ClusterLocks locks;
-    private final StoredAbsences participants;
-    private final FinalChecks finalChecks;
-
-    OutstandingItemRecorder(
-            List<StackSupport> stacks,
-            Decisions decisions,
-            Memos memos,
-            OutstandingItems outstandingItems,
-            ChildRuns children,
-            ClusterLocks locks,
-            StoredAbsences participants,
-            FinalChecks finalChecks) {
-        this.stacks = stacks;
-        this.decisions = decisions;
-        this.memos = memos;
-        this.outstandingItems = outstandingItems;
-        this.children = children;
-        this.locks = locks;
-        this.participants = participants;
-        this.finalChecks = finalChecks;
-    }
 
     @Override
     public void onRunEnded(String runId) {

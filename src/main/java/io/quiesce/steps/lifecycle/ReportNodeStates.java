@@ -32,29 +32,14 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class ReportNodeStates implements Step {
-
-    private final ClusterLocks locks;
-    private final Inventory inventory;
-    private final PresenceProbe presenceProbe;
-    private final List<StackSupport> stacks;
-    private final OutstandingItems outstandingItems;
-    private final OpenChangeProbe openChanges;
-
-    ReportNodeStates(
-            ClusterLocks locks,
-            Inventory inventory,
-            PresenceProbe presenceProbe,
-            List<StackSupport> stacks,
-            OutstandingItems outstandingItems,
-            OpenChangeProbe openChanges) {
-        this.openChanges = openChanges;
-        this.locks = locks;
-        this.inventory = inventory;
-        this.presenceProbe = presenceProbe;
-        this.stacks = stacks;
-        this.outstandingItems = outstandingItems;
-    }
+record ReportNodeStates(
+        ClusterLocks locks,
+        Inventory inventory,
+        PresenceProbe presenceProbe,
+        List<StackSupport> stacks,
+        OutstandingItems outstandingItems,
+        OpenChangeProbe openChanges)
+        implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -29,31 +29,18 @@ import org.springframework.stereotype.Component;
  * counts as off only if its BMC says so, since a hung or rebooting host can look off.
  */
 @Component
-final class RetryOnceMended implements Step {
+record RetryOnceMended(
+        FailureQuestions questions,
+        ClusterLocks locks,
+        PresenceProbe presenceProbe,
+        Transcript transcript,
+        DrainSettings settings)
+        implements Step {
 
     private static final int MAX_RETRIES = 3;
 
     /** The time limit for automatic retries. Operators do not expect a run to resume by itself hours later. */
     private static final Duration MAX_WAIT = Duration.ofHours(1);
-
-    private final FailureQuestions questions;
-    private final ClusterLocks locks;
-    private final PresenceProbe presenceProbe;
-    private final Transcript transcript;
-    private final DrainSettings settings;
-
-    RetryOnceMended(
-            FailureQuestions questions,
-            ClusterLocks locks,
-            PresenceProbe presenceProbe,
-            Transcript transcript,
-            DrainSettings settings) {
-        this.questions = questions;
-        this.locks = locks;
-        this.presenceProbe = presenceProbe;
-        this.transcript = transcript;
-        this.settings = settings;
-    }
 
     @Override
     public Outcome run(Run run) {

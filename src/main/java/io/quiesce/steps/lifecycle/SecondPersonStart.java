@@ -14,19 +14,9 @@ import org.springframework.stereotype.Component;
 
 /** Refuses the start of a run that the gate would stop, on a cluster that needs a second person. */
 @Component
-final class SecondPersonStart {
+record SecondPersonStart(ClusterRules rules, RunbookVersions versions, DeployedTerms terms) {
 
     private static final String CLEAN_UP = "cleanUpRun";
-
-    private final ClusterRules rules;
-    private final RunbookVersions versions;
-    private final DeployedTerms terms;
-
-    SecondPersonStart(ClusterRules rules, RunbookVersions versions, DeployedTerms terms) {
-        this.rules = rules;
-        this.versions = versions;
-        this.terms = terms;
-    }
 
     /** @throws RequestRefused if the run could not do its work under the rule */
     void checkStart(ProcessDefinition runbook, String cluster, boolean isReadOnly, Respondent starter) {

@@ -11,17 +11,9 @@ import org.springframework.stereotype.Component;
 
 /** Lists the clusters that a run changes. A site locks only these, so work on its other clusters does not block it. */
 @Component
-final class SiteClusters {
+record SiteClusters(Inventory inventory, ReadOnlyStarts starts) {
 
     private static final Set<String> SHIPPED = Set.of("-shutdown", "-restart");
-
-    private final Inventory inventory;
-    private final ReadOnlyStarts starts;
-
-    SiteClusters(Inventory inventory, ReadOnlyStarts starts) {
-        this.inventory = inventory;
-        this.starts = starts;
-    }
 
     /** Returns the run's own cluster, or those of its site that are not left out and have the runbook. */
     List<String> findAffected(ClusterLock lock) {

@@ -30,29 +30,13 @@ import org.springframework.stereotype.Component;
 
 /** Checks the variables of a start against the runbook and the inventory. Changes nothing. */
 @Component
-final class StartCheck {
-
-    private final KnownRunbooks runbooks;
-    private final DeployedStart deployed;
-    private final Inventory inventory;
-    private final Clock clock;
-    private final StoredRunbooks stored;
-    private final Battery battery;
-
-    StartCheck(
-            KnownRunbooks runbooks,
-            DeployedStart deployed,
-            Inventory inventory,
-            Clock clock,
-            StoredRunbooks stored,
-            Battery battery) {
-        this.stored = stored;
-        this.battery = battery;
-        this.runbooks = runbooks;
-        this.deployed = deployed;
-        this.inventory = inventory;
-        this.clock = clock;
-    }
+record StartCheck(
+        KnownRunbooks runbooks,
+        DeployedStart deployed,
+        Inventory inventory,
+        Clock clock,
+        StoredRunbooks stored,
+        Battery battery) {
 
     /**
      * @param furtherFields the values of the fields that an editor added to the start form

@@ -24,21 +24,8 @@ import org.springframework.stereotype.Component;
  * applies to the shutdown for a power failure.
  */
 @Component
-final class StartRights {
-
-    private final ClusterRules rules;
-    private final Holds holds;
-    private final Inventory inventory;
-    private final ClusterLocks locks;
-    private final SiteClusters siteClusters;
-
-    StartRights(ClusterRules rules, Holds holds, Inventory inventory, ClusterLocks locks, SiteClusters siteClusters) {
-        this.rules = rules;
-        this.holds = holds;
-        this.inventory = inventory;
-        this.locks = locks;
-        this.siteClusters = siteClusters;
-    }
+record StartRights(
+        ClusterRules rules, Holds holds, Inventory inventory, ClusterLocks locks, SiteClusters siteClusters) {
 
     /** @throws RequestRefused if the run may not start */
     void require(

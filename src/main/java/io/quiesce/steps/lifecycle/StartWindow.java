@@ -19,29 +19,13 @@ import org.springframework.stereotype.Component;
  * a hold, and the series then takes it back. Thread-safe.
  */
 @Component
-final class StartWindow {
-
-    private final ClusterLocks locks;
-    private final ChildRuns children;
-    private final SeriesStore series;
-    private final Holds holds;
-    private final Transcript transcript;
-    private final TimedStart timed;
-
-    StartWindow(
-            ClusterLocks locks,
-            ChildRuns children,
-            SeriesStore series,
-            Holds holds,
-            Transcript transcript,
-            TimedStart timed) {
-        this.locks = locks;
-        this.children = children;
-        this.series = series;
-        this.holds = holds;
-        this.transcript = transcript;
-        this.timed = timed;
-    }
+record StartWindow(
+        ClusterLocks locks,
+        ChildRuns children,
+        SeriesStore series,
+        Holds holds,
+        Transcript transcript,
+        TimedStart timed) {
 
     /** Returns whether the run must not go on. If its end has lost a race, the next call tries again. */
     boolean endIfMissed(Run run) {

@@ -20,31 +20,16 @@ import org.springframework.stereotype.Component;
 
 /** Names the open changes of a cluster in the record of each run that ends there. */
 @Component
-final class StillInEffect implements RunEndListener {
+record StillInEffect(
+        OpenChanges changes,
+        HeldJobs held,
+        ClusterLocks locks,
+        NodeReboots reboots,
+        OutstandingItems outstandingItems,
+        Transcript transcript)
+        implements RunEndListener {
 
     private static final int MAX_LINE = 80;
-
-    private final OpenChanges changes;
-    private final HeldJobs held;
-    private final ClusterLocks locks;
-    private final NodeReboots reboots;
-    private final OutstandingItems outstandingItems;
-    private final Transcript transcript;
-
-    StillInEffect(
-            OpenChanges changes,
-            HeldJobs held,
-            ClusterLocks locks,
-            NodeReboots reboots,
-            OutstandingItems outstandingItems,
-            Transcript transcript) {
-        this.changes = changes;
-        this.held = held;
-        this.locks = locks;
-        this.reboots = reboots;
-        this.outstandingItems = outstandingItems;
-        this.transcript = transcript;
-    }
 
     @Override
     public void onRunEnded(String runId) {

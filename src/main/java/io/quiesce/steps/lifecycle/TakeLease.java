@@ -140,53 +140,22 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class TakeLease implements JavaDelegate {
-
-    private final StartCheck check;
-    private final ClusterLocks locks;
-    private final Memos memos;
-    private final Transcript transcript;
-    private final Engine engine;
-    private final Clock clock;
-    private final ReadOnlyRuns readOnlyRuns;
-    private final ChildRuns children;
-    private final InventoryInForce inForce;
-    private final SecondPersonStart secondPerson;
-    private final StartRights rights;
-    private final AuditLog audit;
-    private final ClusterLocker locker;
-    private final TimedStart timed;
-
-    TakeLease(
-            StartCheck check,
-            ClusterLocks locks,
-            Memos memos,
-            Transcript transcript,
-            Engine engine,
-            Clock clock,
-            ReadOnlyRuns readOnlyRuns,
-            ChildRuns children,
-            InventoryInForce inForce,
-            SecondPersonStart secondPerson,
-            StartRights rights,
-            AuditLog audit,
-            ClusterLocker locker,
-            TimedStart timed) {
-        this.check = check;
-        this.locks = locks;
-        this.memos = memos;
-        this.transcript = transcript;
-        this.engine = engine;
-        this.clock = clock;
-        this.readOnlyRuns = readOnlyRuns;
-        this.children = children;
-        this.inForce = inForce;
-        this.secondPerson = secondPerson;
-        this.rights = rights;
-        this.audit = audit;
-        this.locker = locker;
-        this.timed = timed;
-    }
+record TakeLease(
+        StartCheck check,
+        ClusterLocks locks,
+        Memos memos,
+        Transcript transcript,
+        Engine engine,
+        Clock clock,
+        ReadOnlyRuns readOnlyRuns,
+        ChildRuns children,
+        InventoryInForce inForce,
+        SecondPersonStart secondPerson,
+        StartRights rights,
+        AuditLog audit,
+        ClusterLocker locker,
+        TimedStart timed)
+        implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {

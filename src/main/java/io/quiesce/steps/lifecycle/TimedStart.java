@@ -36,53 +36,24 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Keeps an approved run waiting for its time and for the cluster lock, or ends it as missed. Thread-safe. */
 @Component
-final class TimedStart implements LateStart {
+record TimedStart(
+        WaitingRuns waiting,
+        ClusterLocker locker,
+        EventsWhileWaiting events,
+        Inventory inventory,
+        Approvers approvers,
+        Memos memos,
+        Transcript transcript,
+        Messenger messenger,
+        ObjectProvider<Work> work,
+        UndrawnAbort aborts,
+        TransactionTemplate transaction,
+        ClusterLocks locks,
+        Downtimes downtimes)
+        implements LateStart {
 
     private static final Duration RETRY = Duration.ofSeconds(10);
     private static final List<String> NOTIFIED = List.of("operator", "approver");
-
-    private final WaitingRuns waiting;
-    private final ClusterLocker locker;
-    private final EventsWhileWaiting events;
-    private final Inventory inventory;
-    private final Approvers approvers;
-    private final Memos memos;
-    private final Transcript transcript;
-    private final Messenger messenger;
-    private final ObjectProvider<Work> work;
-    private final UndrawnAbort aborts;
-    private final TransactionTemplate transaction;
-    private final ClusterLocks locks;
-    private final Downtimes downtimes;
-
-    TimedStart(
-            WaitingRuns waiting,
-            ClusterLocker locker,
-            EventsWhileWaiting events,
-            Inventory inventory,
-            Approvers approvers,
-            Memos memos,
-            Transcript transcript,
-            Messenger messenger,
-            ObjectProvider<Work> work,
-            UndrawnAbort aborts,
-            TransactionTemplate transaction,
-            ClusterLocks locks,
-            Downtimes downtimes) {
-        this.waiting = waiting;
-        this.locker = locker;
-        this.events = events;
-        this.inventory = inventory;
-        this.approvers = approvers;
-        this.memos = memos;
-        this.transcript = transcript;
-        this.messenger = messenger;
-        this.work = work;
-        this.aborts = aborts;
-        this.transaction = transaction;
-        this.locks = locks;
-        this.downtimes = downtimes;
-    }
 
     /** Call it in the transaction that starts the run. */
     void schedule(ClusterLock lock, TimeWindow window) {

@@ -38,7 +38,7 @@ import org.springframework.stereotype.Component;
         seen = "6.1")
 @Sends(value = "dmidecode -s system-uuid", source = "dmidecode 3.4, dmidecode(8)")
 @Component
-final class BmcProbe {
+record BmcProbe(BmcIdentities bmcs, Inventory inventory, FanOut fanOut) {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
@@ -47,16 +47,6 @@ final class BmcProbe {
             uuid=$(cat /sys/class/dmi/id/product_uuid 2>/dev/null || dmidecode -s system-uuid 2>/dev/null)
             printf '%s\\n' "$id" "$uuid"
             """;
-
-    private final BmcIdentities bmcs;
-    private final Inventory inventory;
-    private final FanOut fanOut;
-
-    BmcProbe(BmcIdentities bmcs, Inventory inventory, FanOut fanOut) {
-        this.bmcs = bmcs;
-        this.inventory = inventory;
-        this.fanOut = fanOut;
-    }
 
     /** The current answers of one node and its BMC. */
     private record NodeAndBmc(CommandResult host, Optional<BmcReading> bmc) {}

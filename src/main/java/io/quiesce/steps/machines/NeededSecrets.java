@@ -21,15 +21,7 @@ import org.springframework.stereotype.Component;
 
 /** Checks that the secrets used by a plan's commands are available. Other secrets are not fetched. */
 @Component
-final class NeededSecrets {
-
-    private final DrawnActions drawn;
-    private final SecretFetcher fetcher;
-
-    NeededSecrets(DrawnActions drawn, SecretFetcher fetcher) {
-        this.drawn = drawn;
-        this.fetcher = fetcher;
-    }
+record NeededSecrets(DrawnActions drawn, SecretFetcher fetcher) {
 
     /** @param linesOfStack the inventory's lines that the stack's own steps send, by the name to show for them */
     List<Finding> findings(Run run, Cluster cluster, List<DrawnAction> actions, Map<String, String> linesOfStack) {

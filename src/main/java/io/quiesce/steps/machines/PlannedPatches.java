@@ -17,15 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** The pre-flight check of the nodes that a run patches. Stores the versions of their stack's packages. */
 @Component
-final class PlannedPatches {
-
-    private final NodeReboots reboots;
-    private final StackPackages stackPackages;
-
-    PlannedPatches(NodeReboots reboots, StackPackages stackPackages) {
-        this.reboots = reboots;
-        this.stackPackages = stackPackages;
-    }
+record PlannedPatches(NodeReboots reboots, StackPackages stackPackages) {
 
     List<Finding> findings(Run run, List<Target> targets) {
         List<String> packages = stackPackages.findPatterns(run);

@@ -30,18 +30,10 @@ import org.springframework.stereotype.Component;
 
 /** The pre-flight check of the nodes that a diagram patches and reboots. Stores the kernel of each. */
 @Component
-final class PlannedReboots {
+record PlannedReboots(NodeReboots reboots, PlannedPatches patches) {
 
     /** How many nodes to check for a step that needs only one answer. The first may be the one that reboots. */
     private static final int CANDIDATES = 2;
-
-    private final NodeReboots reboots;
-    private final PlannedPatches patches;
-
-    PlannedReboots(NodeReboots reboots, PlannedPatches patches) {
-        this.reboots = reboots;
-        this.patches = patches;
-    }
 
     /** Returns the nodes on which the diagram runs a step. */
     static Set<String> nodesOf(String step, List<DrawnAction> actions, RunScope scope) {

@@ -18,19 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Ties a run to the machines that its pre-flight checks saw. */
 @Component
-final class RunMachines {
-
-    private final NodeMachines machines;
-    private final MachineLocks locks;
-    private final NodeBoots boots;
-    private final Inventory inventory;
-
-    RunMachines(NodeMachines machines, MachineLocks locks, NodeBoots boots, Inventory inventory) {
-        this.machines = machines;
-        this.locks = locks;
-        this.boots = boots;
-        this.inventory = inventory;
-    }
+record RunMachines(NodeMachines machines, MachineLocks locks, NodeBoots boots, Inventory inventory) {
 
     /**
      * Stores and locks the machines, and returns the findings about them. Left-out nodes are only locked, since the

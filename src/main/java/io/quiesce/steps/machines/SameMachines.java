@@ -45,32 +45,15 @@ import org.springframework.stereotype.Component;
  * once a plan is approved, and only in steps whose failure reaches a person.
  */
 @Component
-final class SameMachines implements MachineCheck {
-
-    private final NodeMachines machines;
-    private final MachineLocks locks;
-    private final RebootDetector rebootDetector;
-    private final Plans plans;
-    private final Transcript transcript;
-    private final ChangeEntries entries;
-    private final SeenNodes seenNodes;
-
-    SameMachines(
-            NodeMachines machines,
-            MachineLocks locks,
-            RebootDetector rebootDetector,
-            Plans plans,
-            Transcript transcript,
-            ChangeEntries entries,
-            SeenNodes seenNodes) {
-        this.machines = machines;
-        this.locks = locks;
-        this.rebootDetector = rebootDetector;
-        this.plans = plans;
-        this.transcript = transcript;
-        this.entries = entries;
-        this.seenNodes = seenNodes;
-    }
+record SameMachines(
+        NodeMachines machines,
+        MachineLocks locks,
+        RebootDetector rebootDetector,
+        Plans plans,
+        Transcript transcript,
+        ChangeEntries entries,
+        SeenNodes seenNodes)
+        implements MachineCheck {
 
     @Override
     public CommandRunner guarded(Run run, Step step) {

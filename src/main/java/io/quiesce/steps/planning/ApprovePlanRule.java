@@ -14,19 +14,11 @@ import org.springframework.stereotype.Component;
 
 /** Refuses to approve a plan with a blocking finding. An approval covers the plan exactly as it was shown. */
 @Component
-final class ApprovePlanRule implements DecisionRule {
+record ApprovePlanRule(Plans plans, NodeMachines machines) implements DecisionRule {
 
     private static final String APPROVE = "approve";
     private static final int NAMED = 5;
     private static final String NO_PLAN = "There is no plan to approve; reject it and start again.";
-
-    private final Plans plans;
-    private final NodeMachines machines;
-
-    ApprovePlanRule(Plans plans, NodeMachines machines) {
-        this.plans = plans;
-        this.machines = machines;
-    }
 
     @Override
     public String task() {

@@ -14,17 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Makes the results of a run's checks a part of its plan, in any stack. The fingerprint covers them. Thread-safe. */
 @Component
-final class PlanChecks implements PlanCompletion {
-
-    private final Plans plans;
-    private final PlanTypes types;
-    private final Memos memos;
-
-    PlanChecks(Plans plans, PlanTypes types, Memos memos) {
-        this.plans = plans;
-        this.types = types;
-        this.memos = memos;
-    }
+record PlanChecks(Plans plans, PlanTypes types, Memos memos) implements PlanCompletion {
 
     @Override
     public Optional<StoredView> complete(String runId) {

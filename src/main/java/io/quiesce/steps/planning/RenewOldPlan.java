@@ -46,35 +46,16 @@ import org.springframework.stereotype.Component;
                 + "approval, the step updates planView and raises StepFailed: lead that error back to "
                 + "Approve plan. A run with notBefore waits here for its time, and is then checked again.")
 @Component
-final class RenewOldPlan implements Step {
-
-    private final Plans plans;
-    private final NodeMachines machines;
-    private final PlanTypes planTypes;
-    private final PlanSettings settings;
-    private final RepeatedChecks checks;
-    private final PlanCompletion completion;
-    private final LateStart lateStart;
-    private final PreflightListener preflightListener;
-
-    RenewOldPlan(
-            Plans plans,
-            NodeMachines machines,
-            PlanTypes planTypes,
-            PlanSettings settings,
-            RepeatedChecks checks,
-            PlanCompletion completion,
-            LateStart lateStart,
-            PreflightListener preflightListener) {
-        this.plans = plans;
-        this.machines = machines;
-        this.planTypes = planTypes;
-        this.settings = settings;
-        this.checks = checks;
-        this.completion = completion;
-        this.lateStart = lateStart;
-        this.preflightListener = preflightListener;
-    }
+record RenewOldPlan(
+        Plans plans,
+        NodeMachines machines,
+        PlanTypes planTypes,
+        PlanSettings settings,
+        RepeatedChecks checks,
+        PlanCompletion completion,
+        LateStart lateStart,
+        PreflightListener preflightListener)
+        implements Step {
 
     @Override
     public Outcome run(Run run) {

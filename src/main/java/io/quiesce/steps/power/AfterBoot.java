@@ -31,22 +31,12 @@ import org.springframework.stereotype.Component;
  * accept these before the run returns the node to service.
  */
 @Component
-final class AfterBoot {
+record AfterBoot(NodeReboots reboots, NodeMachines machines, DeployedDiagram diagrams) {
 
     private static final String ACCEPTING = "The nodes are accepted as they are now, and return to service.";
     private static final String UNCHECKED =
             "The run continues without knowing whether these nodes have booted correctly.";
     private static final int MAX_NAMED = 20;
-
-    private final NodeReboots reboots;
-    private final NodeMachines machines;
-    private final DeployedDiagram diagrams;
-
-    AfterBoot(NodeReboots reboots, NodeMachines machines, DeployedDiagram diagrams) {
-        this.reboots = reboots;
-        this.machines = machines;
-        this.diagrams = diagrams;
-    }
 
     /**
      * Returns empty if all is well on those of the nodes that have rebooted, or has been accepted.

@@ -28,15 +28,7 @@ import org.springframework.stereotype.Component;
                                         + "install or has a change still in effect"),
         raisesStepFailed = false)
 @Component
-final class AskIfRebootIsDue implements Step {
-
-    private final NodeReboots reboots;
-    private final SentCommands commands;
-
-    AskIfRebootIsDue(NodeReboots reboots, SentCommands commands) {
-        this.commands = commands;
-        this.reboots = reboots;
-    }
+record AskIfRebootIsDue(NodeReboots reboots, SentCommands commands) implements Step {
 
     @Override
     public Outcome run(Run run) {

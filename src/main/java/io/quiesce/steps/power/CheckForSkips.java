@@ -28,15 +28,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class CheckForSkips implements Step {
-
-    private final StepFailures failures;
-    private final NodeReboots reboots;
-
-    CheckForSkips(StepFailures failures, NodeReboots reboots) {
-        this.reboots = reboots;
-        this.failures = failures;
-    }
+record CheckForSkips(StepFailures failures, NodeReboots reboots) implements Step {
 
     @Override
     public Outcome run(Run run) {

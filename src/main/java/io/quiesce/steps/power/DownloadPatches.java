@@ -45,24 +45,11 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.SELECTED_BY_TASK,
         plan = true)
 @Component
-final class DownloadPatches implements Step {
+record DownloadPatches(
+        SentChanges changes, SentCommands commands, BlockerWait blockers, StackPackages packages, SeriesTurn turn)
+        implements Step {
     private static final String SKIPPING =
             "The run drains these nodes anyway. The patch then downloads what it needs without checking the space, and may fail for the same reason.";
-
-    private final SentChanges changes;
-    private final SentCommands commands;
-    private final BlockerWait blockers;
-    private final StackPackages packages;
-    private final SeriesTurn turn;
-
-    DownloadPatches(
-            SentChanges changes, SentCommands commands, BlockerWait blockers, StackPackages packages, SeriesTurn turn) {
-        this.changes = changes;
-        this.commands = commands;
-        this.blockers = blockers;
-        this.packages = packages;
-        this.turn = turn;
-    }
 
     @Override
     public Outcome run(Run run) {

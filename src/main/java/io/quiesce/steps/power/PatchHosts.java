@@ -58,41 +58,22 @@ import org.springframework.stereotype.Component;
         plan = true,
         skipMeans = Absence.SKIPPED_AT_REBOOT)
 @Component
-final class PatchHosts implements Step {
+record PatchHosts(
+        RebootNodes nodes,
+        NodeReboots reboots,
+        SentChanges changes,
+        BlockerWait blockers,
+        StackPackages packages,
+        SeriesTurn turn,
+        PatchKill kill,
+        SentCommands commands)
+        implements Step {
 
     private static final String SKIPPING = "These nodes are not rebooted, and may be half patched.";
     private static final String NOT_PATCHED = "These nodes are neither patched nor rebooted. The run continues.";
     private static final String ACCEPTING =
             "These nodes keep the new versions, and the run continues to their reboot. Other nodes may have the old ones.";
     private static final int MAX_NAMED = 20;
-
-    private final RebootNodes nodes;
-    private final NodeReboots reboots;
-    private final SentChanges changes;
-    private final BlockerWait blockers;
-    private final StackPackages packages;
-    private final SeriesTurn turn;
-    private final PatchKill kill;
-    private final SentCommands commands;
-
-    PatchHosts(
-            RebootNodes nodes,
-            NodeReboots reboots,
-            SentChanges changes,
-            BlockerWait blockers,
-            StackPackages packages,
-            SeriesTurn turn,
-            PatchKill kill,
-            SentCommands commands) {
-        this.nodes = nodes;
-        this.reboots = reboots;
-        this.changes = changes;
-        this.blockers = blockers;
-        this.packages = packages;
-        this.turn = turn;
-        this.kill = kill;
-        this.commands = commands;
-    }
 
     @Override
     public Outcome run(Run run) {

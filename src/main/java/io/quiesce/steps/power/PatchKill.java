@@ -22,18 +22,10 @@ import org.springframework.stereotype.Component;
 
 /** The only way in which Quiesce ends a patch: one person has chosen it, and another has confirmed it. Thread-safe. */
 @Component
-final class PatchKill implements DecisionRule {
+record PatchKill(OpenChanges changes, ClusterLocks locks) implements DecisionRule {
 
     private static final String KILL = "kill";
     private static final String SKIPPING = "These nodes are not rebooted, and may be half patched.";
-
-    private final OpenChanges changes;
-    private final ClusterLocks locks;
-
-    PatchKill(OpenChanges changes, ClusterLocks locks) {
-        this.changes = changes;
-        this.locks = locks;
-    }
 
     /**
      * Kills the patches that two people have chosen to kill. The step then fails, so that they can repair the node

@@ -68,50 +68,25 @@ import org.springframework.stereotype.Component;
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"),
         skipMeans = Absence.SKIPPED_AT_REBOOT)
 @Component
-final class RebootHosts implements Step {
+record RebootHosts(
+        RebootNodes nodes,
+        NodeReboots records,
+        NodeMachines machines,
+        RebootDetector boots,
+        SentChanges changes,
+        BlockerWait blockers,
+        EngineHost engineHost,
+        DrainSettings settings,
+        AfterBoot afterBoot,
+        SeriesTurn turn,
+        SentShutdowns shutdowns)
+        implements Step {
 
     private static final String SKIPPING =
             "The run treats these nodes as they are, whether they have rebooted or not. One that has got the command may still go down.";
     private static final String NOT_REBOOTED = "These nodes are not rebooted. The run continues.";
     private static final Duration MIN_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
-
-    private final RebootNodes nodes;
-    private final NodeReboots records;
-    private final NodeMachines machines;
-    private final RebootDetector boots;
-    private final SentChanges changes;
-    private final BlockerWait blockers;
-    private final EngineHost engineHost;
-    private final DrainSettings settings;
-    private final AfterBoot afterBoot;
-    private final SeriesTurn turn;
-    private final SentShutdowns shutdowns;
-
-    RebootHosts(
-            RebootNodes nodes,
-            NodeReboots records,
-            NodeMachines machines,
-            RebootDetector boots,
-            SentChanges changes,
-            BlockerWait blockers,
-            EngineHost engineHost,
-            DrainSettings settings,
-            AfterBoot afterBoot,
-            SeriesTurn turn,
-            SentShutdowns shutdowns) {
-        this.nodes = nodes;
-        this.records = records;
-        this.machines = machines;
-        this.boots = boots;
-        this.changes = changes;
-        this.blockers = blockers;
-        this.engineHost = engineHost;
-        this.settings = settings;
-        this.afterBoot = afterBoot;
-        this.turn = turn;
-        this.shutdowns = shutdowns;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -20,29 +20,15 @@ import org.springframework.stereotype.Component;
 
 /** Says which nodes the steps of a reboot work on, and whether their stack lets them go. Thread-safe. */
 @Component
-final class RebootNodes {
+record RebootNodes(
+        List<StackSupport> stacks,
+        MayStop mayStop,
+        RestartedApplications restartedApplications,
+        NodeReboots reboots,
+        RepeatedWaits waits) {
 
     /** A node that a person skips at one of these steps is left out of all. */
     static final Set<String> PHASE = Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.STOP_AGAIN, SharedSteps.REBOOT_HOSTS);
-
-    private final List<StackSupport> stacks;
-    private final MayStop mayStop;
-    private final RestartedApplications restartedApplications;
-    private final NodeReboots reboots;
-    private final RepeatedWaits waits;
-
-    RebootNodes(
-            List<StackSupport> stacks,
-            MayStop mayStop,
-            RestartedApplications restartedApplications,
-            NodeReboots reboots,
-            RepeatedWaits waits) {
-        this.reboots = reboots;
-        this.stacks = stacks;
-        this.mayStop = mayStop;
-        this.restartedApplications = restartedApplications;
-        this.waits = waits;
-    }
 
     List<Target> select(Run run) {
         return ChosenNodes.takingPartIn(RunPart.REBOOT, run).stream()

@@ -20,19 +20,9 @@ import org.springframework.stereotype.Component;
 
 /** Adapts a node's patch and reboot to a retry or an abort of the series that it belongs to. Thread-safe. */
 @Component
-final class SeriesTurn {
+record SeriesTurn(ChildRuns children, NodeReboots reboots, Decisions decisions) {
 
     private static final Duration WAIT_AFTER_ABORT = Duration.ofMinutes(1);
-
-    private final ChildRuns children;
-    private final NodeReboots reboots;
-    private final Decisions decisions;
-
-    SeriesTurn(ChildRuns children, NodeReboots reboots, Decisions decisions) {
-        this.children = children;
-        this.reboots = reboots;
-        this.decisions = decisions;
-    }
 
     /**
      * Takes over the patch and the reboot of the turn's earlier runs, so that a retry repeats neither. The reboot is

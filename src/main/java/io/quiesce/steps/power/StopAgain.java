@@ -33,29 +33,14 @@ import org.springframework.stereotype.Component;
         plan = true,
         skipMeans = Absence.SKIPPED_AT_REBOOT)
 @Component
-final class StopAgain implements Step {
-
-    private final RebootNodes nodes;
-    private final NodeReboots reboots;
-    private final DeployedDiagram diagrams;
-    private final SentSteps steps;
-    private final DrawnCommand command;
-    private final RepeatedWaits waits;
-
-    StopAgain(
-            RebootNodes nodes,
-            NodeReboots reboots,
-            DeployedDiagram diagrams,
-            SentSteps steps,
-            DrawnCommand command,
-            RepeatedWaits waits) {
-        this.nodes = nodes;
-        this.reboots = reboots;
-        this.diagrams = diagrams;
-        this.steps = steps;
-        this.command = command;
-        this.waits = waits;
-    }
+record StopAgain(
+        RebootNodes nodes,
+        NodeReboots reboots,
+        DeployedDiagram diagrams,
+        SentSteps steps,
+        DrawnCommand command,
+        RepeatedWaits waits)
+        implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -31,13 +31,7 @@ import org.springframework.stereotype.Component;
         owes = "waitUntilHostsAnswer",
         skipMeans = Absence.SKIPPED_AT_POWER_ON)
 @Component
-final class SwitchOnHosts implements Step {
-
-    private final SwitchOnRequest request;
-
-    SwitchOnHosts(SwitchOnRequest request) {
-        this.request = request;
-    }
+record SwitchOnHosts(SwitchOnRequest request) implements Step {
 
     @Override
     public Outcome run(Run run) {

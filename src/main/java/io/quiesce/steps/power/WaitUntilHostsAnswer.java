@@ -35,13 +35,7 @@ import org.springframework.stereotype.Component;
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"),
         skipMeans = Absence.SKIPPED_AT_POWER_ON)
 @Component
-final class WaitUntilHostsAnswer implements Step {
-
-    private final PowerWait power;
-
-    WaitUntilHostsAnswer(PowerWait power) {
-        this.power = power;
-    }
+record WaitUntilHostsAnswer(PowerWait power) implements Step {
 
     @Override
     public Outcome run(Run run) {

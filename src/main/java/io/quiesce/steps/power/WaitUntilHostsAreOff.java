@@ -23,13 +23,7 @@ import org.springframework.stereotype.Component;
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if some of the chosen nodes were skipped"),
         skipMeans = Absence.SKIPPED_AT_SHUTDOWN)
 @Component
-final class WaitUntilHostsAreOff implements Step {
-
-    private final PowerWait power;
-
-    WaitUntilHostsAreOff(PowerWait power) {
-        this.power = power;
-    }
+record WaitUntilHostsAreOff(PowerWait power) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -33,38 +33,17 @@ import org.springframework.stereotype.Component;
 
 /** Builds the {@link DrawnPlan} of a run from the diagram that the run was started with. */
 @Component
-final class DiagramActions implements DrawnActions {
-
-    private final ClusterLocks locks;
-    private final Inventory inventory;
-    private final DeployedDiagram diagrams;
-    private final Memos memos;
-    private final SentSteps sentSteps;
-    private final RunbookVersions versions;
-    private final WaitingRuns waiting;
-    private final StatusChecks status;
-    private final OpenChanges changes;
-
-    DiagramActions(
-            ClusterLocks locks,
-            Inventory inventory,
-            DeployedDiagram diagrams,
-            Memos memos,
-            SentSteps sentSteps,
-            RunbookVersions versions,
-            WaitingRuns waiting,
-            StatusChecks status,
-            OpenChanges changes) {
-        this.locks = locks;
-        this.inventory = inventory;
-        this.diagrams = diagrams;
-        this.memos = memos;
-        this.sentSteps = sentSteps;
-        this.versions = versions;
-        this.waiting = waiting;
-        this.status = status;
-        this.changes = changes;
-    }
+record DiagramActions(
+        ClusterLocks locks,
+        Inventory inventory,
+        DeployedDiagram diagrams,
+        Memos memos,
+        SentSteps sentSteps,
+        RunbookVersions versions,
+        WaitingRuns waiting,
+        StatusChecks status,
+        OpenChanges changes)
+        implements DrawnActions {
 
     @Override
     public DrawnPlan plan(String runId) {

@@ -46,32 +46,15 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyHosts implements PreflightStep {
-
-    private final DeployedDiagram diagrams;
-    private final NewPlans plans;
-    private final HostCheck hosts;
-    private final BatteryPlans battery;
-    private final ShutdownNodes shutdowns;
-    private final PassingWait passingWait;
-    private final ClusterLocks locks;
-
-    SurveyHosts(
-            DeployedDiagram diagrams,
-            NewPlans plans,
-            HostCheck hosts,
-            BatteryPlans battery,
-            ShutdownNodes shutdowns,
-            PassingWait passingWait,
-            ClusterLocks locks) {
-        this.diagrams = diagrams;
-        this.plans = plans;
-        this.hosts = hosts;
-        this.battery = battery;
-        this.shutdowns = shutdowns;
-        this.passingWait = passingWait;
-        this.locks = locks;
-    }
+record SurveyHosts(
+        DeployedDiagram diagrams,
+        NewPlans plans,
+        HostCheck hosts,
+        BatteryPlans battery,
+        ShutdownNodes shutdowns,
+        PassingWait passingWait,
+        ClusterLocks locks)
+        implements PreflightStep {
 
     @Override
     public Class<DiagramPreflightResult> planType() {

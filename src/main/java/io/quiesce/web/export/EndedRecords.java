@@ -9,17 +9,7 @@ import org.springframework.stereotype.Component;
 
 /** Supplies the records of ended runs for sealing, as the JSON that users download, without the children of a series. */
 @Component
-final class EndedRecords implements RecordsToSeal {
-
-    private final RunList runs;
-    private final RunExportReader reader;
-    private final RunExportWriter writer;
-
-    EndedRecords(RunList runs, RunExportReader reader, RunExportWriter writer) {
-        this.runs = runs;
-        this.reader = reader;
-        this.writer = writer;
-    }
+record EndedRecords(RunList runs, RunExportReader reader, RunExportWriter writer) implements RecordsToSeal {
 
     @Override
     public List<String> pending(int max) {

@@ -23,41 +23,17 @@ import org.springframework.stereotype.Component;
 
 /** Reads what is known about the cluster of a run. Thread-safe. */
 @Component
-final class ClusterViews {
-
-    private final Inventory inventory;
-    private final ClusterStatus status;
-    private final Cautions cautions;
-    private final ClusterLocks locks;
-    private final StartButtons buttons;
-    private final LastRuns lastRuns;
-    private final RepeatedRun again;
-    private final RemainingNodes remaining;
-    private final ShownChanges changes;
-    private final NodeReboots reboots;
-
-    ClusterViews(
-            Inventory inventory,
-            ClusterStatus status,
-            Cautions cautions,
-            ClusterLocks locks,
-            StartButtons buttons,
-            LastRuns lastRuns,
-            RepeatedRun again,
-            RemainingNodes remaining,
-            ShownChanges changes,
-            NodeReboots reboots) {
-        this.reboots = reboots;
-        this.inventory = inventory;
-        this.status = status;
-        this.cautions = cautions;
-        this.locks = locks;
-        this.buttons = buttons;
-        this.lastRuns = lastRuns;
-        this.again = again;
-        this.remaining = remaining;
-        this.changes = changes;
-    }
+record ClusterViews(
+        Inventory inventory,
+        ClusterStatus status,
+        Cautions cautions,
+        ClusterLocks locks,
+        StartButtons buttons,
+        LastRuns lastRuns,
+        RepeatedRun again,
+        RemainingNodes remaining,
+        ShownChanges changes,
+        NodeReboots reboots) {
 
     /** For a run that has made its plan and has changed nothing. An old plan-only run offers no remedy. */
     ClusterView atPlan(RunFacts run, PlanVerdict plan) {

@@ -18,22 +18,12 @@ import org.springframework.stereotype.Component;
 
 /** Reads what the current child of a series is doing. Thread-safe. */
 @Component
-final class CurrentChildren {
+record CurrentChildren(ActivityQueries activities, Evidence evidence, Inventory inventory) {
 
     /** Enough to tell the pace of a wait. */
     private static final int SAMPLES = 100;
 
     private static final int RUNNING_CHANGES = 3;
-
-    private final ActivityQueries activities;
-    private final Evidence evidence;
-    private final Inventory inventory;
-
-    CurrentChildren(ActivityQueries activities, Evidence evidence, Inventory inventory) {
-        this.activities = activities;
-        this.evidence = evidence;
-        this.inventory = inventory;
-    }
 
     /** @param stage the index of the stage that the child is in */
     record Found(CurrentChild child, int stage) {}

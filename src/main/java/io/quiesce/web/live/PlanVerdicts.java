@@ -23,32 +23,14 @@ import org.springframework.stereotype.Component;
 
 /** Builds the summary that is shown above a plan. Thread-safe. */
 @Component
-final class PlanVerdicts {
-
-    private final Plans plans;
-    private final PlanViews views;
-    private final PlanTypes planTypes;
-    private final StartButtons buttons;
-    private final PlanAtApproval approvals;
-    private final RepeatedRun again;
-    private final LastDurations durations;
-
-    PlanVerdicts(
-            Plans plans,
-            PlanViews views,
-            PlanTypes planTypes,
-            StartButtons buttons,
-            PlanAtApproval approvals,
-            RepeatedRun again,
-            LastDurations durations) {
-        this.durations = durations;
-        this.plans = plans;
-        this.views = views;
-        this.planTypes = planTypes;
-        this.buttons = buttons;
-        this.approvals = approvals;
-        this.again = again;
-    }
+record PlanVerdicts(
+        Plans plans,
+        PlanViews views,
+        PlanTypes planTypes,
+        StartButtons buttons,
+        PlanAtApproval approvals,
+        RepeatedRun again,
+        LastDurations durations) {
 
     /** Whether one of these tasks is the approval of a plan. */
     boolean containsApproval(List<OpenTask> tasks) {

@@ -18,24 +18,12 @@ import org.springframework.stereotype.Component;
 
 /** Describes the cluster's state and its open changes for the person who answers a question. Thread-safe. */
 @Component
-final class QuestionContexts {
+record QuestionContexts(ClusterStatus status, OpenChanges changes, NodeReboots reboots, SeenNodes seen) {
 
     private static final int MAX_NAMED = 6;
 
     /** A placeholder for object names. A line break is safe for that, because no phrase contains one. */
     private static final String NAMES_PLACEHOLDER = "\n";
-
-    private final ClusterStatus status;
-    private final OpenChanges changes;
-    private final NodeReboots reboots;
-    private final SeenNodes seen;
-
-    QuestionContexts(ClusterStatus status, OpenChanges changes, NodeReboots reboots, SeenNodes seen) {
-        this.status = status;
-        this.changes = changes;
-        this.reboots = reboots;
-        this.seen = seen;
-    }
 
     List<FormPart> describe(String runId, String cluster, OpenTask task) {
         List<OpenChange> open = changes.findByCluster(cluster);

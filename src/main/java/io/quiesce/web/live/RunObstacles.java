@@ -10,17 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds what stands in the way of a run. Each method returns null if nothing does. Thread-safe. */
 @Component
-final class RunObstacles {
-
-    private final RunAbort aborts;
-    private final Work work;
-    private final RetainedLocks kept;
-
-    RunObstacles(RunAbort aborts, Work work, RetainedLocks kept) {
-        this.aborts = aborts;
-        this.work = work;
-        this.kept = kept;
-    }
+record RunObstacles(RunAbort aborts, Work work, RetainedLocks kept) {
 
     @Nullable
     String toAbort(RunFacts run) {

@@ -22,41 +22,17 @@ import org.springframework.stereotype.Component;
 
 /** Makes the top of a run's page: the summary, the state of the cluster, and the summary of its plan. Thread-safe. */
 @Component
-final class RunSummaries {
-
-    private final RunList runs;
-    private final ClusterViews clusters;
-    private final PlanVerdicts plans;
-    private final StartableRunbooks startable;
-    private final Work work;
-    private final Clock clock;
-    private final ActivityQueries activities;
-    private final WaitingRuns waiting;
-    private final Plans approvals;
-    private final ShownFailures failures;
-
-    RunSummaries(
-            RunList runs,
-            ClusterViews clusters,
-            PlanVerdicts plans,
-            StartableRunbooks startable,
-            Work work,
-            Clock clock,
-            ActivityQueries activities,
-            WaitingRuns waiting,
-            Plans approvals,
-            ShownFailures failures) {
-        this.failures = failures;
-        this.runs = runs;
-        this.clusters = clusters;
-        this.plans = plans;
-        this.startable = startable;
-        this.work = work;
-        this.clock = clock;
-        this.activities = activities;
-        this.waiting = waiting;
-        this.approvals = approvals;
-    }
+record RunSummaries(
+        RunList runs,
+        ClusterViews clusters,
+        PlanVerdicts plans,
+        StartableRunbooks startable,
+        Work work,
+        Clock clock,
+        ActivityQueries activities,
+        WaitingRuns waiting,
+        Plans approvals,
+        ShownFailures failures) {
 
     /**
      * @param plan null unless the run waits for its approval or was plan-only

@@ -24,17 +24,9 @@ import org.springframework.stereotype.Component;
 
 /** The field with which the skip of a failed patch says whether the series goes on. No form has it. Thread-safe. */
 @Component
-final class SeriesField {
+record SeriesField(SkippedPatches patches, ClusterPrivileges privileges) {
 
     static final String KEY = "series";
-
-    private final SkippedPatches patches;
-    private final ClusterPrivileges privileges;
-
-    SeriesField(SkippedPatches patches, ClusterPrivileges privileges) {
-        this.patches = patches;
-        this.privileges = privileges;
-    }
 
     /** Returns empty for any other question, and for a visitor who may not steer the series. */
     Optional<FormField> find(String runId, String cluster, TaskQuestion question, Visitor visitor) {

@@ -28,37 +28,17 @@ import org.springframework.stereotype.Component;
 
 /** Reads a series for its page. The number of queries does not depend on the number of nodes. Thread-safe. */
 @Component
-final class SeriesViews {
+record SeriesViews(
+        SeriesStore store,
+        ChildRuns children,
+        NodeReboots reboots,
+        StagedDiagrams diagrams,
+        CurrentChildren currents,
+        Evidence evidence,
+        RunList runs,
+        Inventory inventory) {
 
     private static final int LATEST_CHANGES = 5;
-
-    private final SeriesStore store;
-    private final ChildRuns children;
-    private final NodeReboots reboots;
-    private final StagedDiagrams diagrams;
-    private final CurrentChildren currents;
-    private final Evidence evidence;
-    private final RunList runs;
-    private final Inventory inventory;
-
-    SeriesViews(
-            SeriesStore store,
-            ChildRuns children,
-            NodeReboots reboots,
-            StagedDiagrams diagrams,
-            CurrentChildren currents,
-            Evidence evidence,
-            RunList runs,
-            Inventory inventory) {
-        this.store = store;
-        this.children = children;
-        this.reboots = reboots;
-        this.diagrams = diagrams;
-        this.currents = currents;
-        this.evidence = evidence;
-        this.runs = runs;
-        this.inventory = inventory;
-    }
 
     /** Returns the id of the series that has started this run; empty if none has. */
     public Optional<String> parentOf(String runId) {

@@ -11,17 +11,9 @@ import org.springframework.stereotype.Component;
 
 /** Finds the failure that explains an ended run. Thread-safe. */
 @Component
-final class ShownFailures {
+record ShownFailures(Decisions decisions, Evidence evidence) {
 
     private static final String ABANDON = "abandon";
-
-    private final Decisions decisions;
-    private final Evidence evidence;
-
-    ShownFailures(Decisions decisions, Evidence evidence) {
-        this.decisions = decisions;
-        this.evidence = evidence;
-    }
 
     /** A series only says that a node has failed, so the failure in that node's run is preferred. */
     Optional<ShownFailure> find(String runId, @Nullable SeriesView series) {

@@ -26,35 +26,15 @@ import org.springframework.stereotype.Component;
 
 /** Reads what is known about all clusters and sites. Each query answers for all of them. Thread-safe. */
 @Component
-final class ClusterStates {
-
-    private final Inventory inventory;
-    private final ClusterStatus status;
-    private final Readinesses readinesses;
-    private final ClusterLocks locks;
-    private final RetainedLocks kept;
-    private final RunList runs;
-    private final LastRuns lastRuns;
-    private final ClusterNodes nodes;
-
-    ClusterStates(
-            Inventory inventory,
-            ClusterStatus status,
-            Readinesses readinesses,
-            ClusterLocks locks,
-            RetainedLocks kept,
-            RunList runs,
-            LastRuns lastRuns,
-            ClusterNodes nodes) {
-        this.inventory = inventory;
-        this.status = status;
-        this.readinesses = readinesses;
-        this.locks = locks;
-        this.kept = kept;
-        this.runs = runs;
-        this.lastRuns = lastRuns;
-        this.nodes = nodes;
-    }
+record ClusterStates(
+        Inventory inventory,
+        ClusterStatus status,
+        Readinesses readinesses,
+        ClusterLocks locks,
+        RetainedLocks kept,
+        RunList runs,
+        LastRuns lastRuns,
+        ClusterNodes nodes) {
 
     /** @param asking the ids of the runs that wait for a person */
     List<ClusterNow> all(Set<String> asking, RunbookEnds ends) {

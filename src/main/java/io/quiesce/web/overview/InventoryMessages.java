@@ -17,28 +17,10 @@ import org.springframework.stereotype.Component;
 
 /** Collects the inventory's errors and warnings for the front page. Thread-safe; sends no query. */
 @Component
-final class InventoryMessages {
+record InventoryMessages(
+        Inventory inventory, InventoryInForce inForce, RunbookDeployer deployer, KeyWarnings keys, Silences silences) {
 
     private static final int MAX_FAULTS = 10;
-
-    private final Inventory inventory;
-    private final InventoryInForce inForce;
-    private final RunbookDeployer deployer;
-    private final KeyWarnings keys;
-    private final Silences silences;
-
-    InventoryMessages(
-            Inventory inventory,
-            InventoryInForce inForce,
-            RunbookDeployer deployer,
-            KeyWarnings keys,
-            Silences silences) {
-        this.silences = silences;
-        this.inventory = inventory;
-        this.inForce = inForce;
-        this.deployer = deployer;
-        this.keys = keys;
-    }
 
     /** @param faults why the file is refused, in lines; empty if it is good */
     record FaultsAndRemarks(List<String> faults, List<String> remarks) {

@@ -40,37 +40,17 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** Shows the entries of the audit log that match a search, and exports them. */
 @Controller
-final class AuditPage {
+record AuditPage(
+        AuditSearch search,
+        AuditLog log,
+        Seals seals,
+        StartableRunbooks startable,
+        Inventory inventory,
+        IdentityService identity,
+        Clock clock,
+        ZoneId zone) {
 
     private static final int MAX_SUGGESTED_PEOPLE = 200;
-
-    private final AuditSearch search;
-    private final AuditLog log;
-    private final Seals seals;
-    private final StartableRunbooks startable;
-    private final Inventory inventory;
-    private final IdentityService identity;
-    private final Clock clock;
-    private final ZoneId zone;
-
-    AuditPage(
-            AuditSearch search,
-            AuditLog log,
-            Seals seals,
-            StartableRunbooks startable,
-            Inventory inventory,
-            IdentityService identity,
-            Clock clock,
-            ZoneId zone) {
-        this.search = search;
-        this.log = log;
-        this.seals = seals;
-        this.startable = startable;
-        this.inventory = inventory;
-        this.identity = identity;
-        this.clock = clock;
-        this.zone = zone;
-    }
 
     /** For an invalid query, shows the error and keeps the input in the form. */
     @GetMapping("/audit")

@@ -14,15 +14,7 @@ import org.springframework.web.servlet.view.RedirectView;
 
 /** Receives <i>Check now</i> from the front page or a cluster's page, and leads back there. */
 @Controller
-final class CheckNowForm {
-
-    private final Inventory inventory;
-    private final ClusterStatus status;
-
-    CheckNowForm(Inventory inventory, ClusterStatus status) {
-        this.inventory = inventory;
-        this.status = status;
-    }
+record CheckNowForm(Inventory inventory, ClusterStatus status) {
 
     @PostMapping("/clusters/check")
     RedirectView check(

@@ -15,19 +15,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 
 /** The page of one cluster. It shows stored results, and contacts no host. */
 @Controller
-final class ClusterPage {
-
-    private final Inventory inventory;
-    private final Overview overview;
-    private final ClusterPrivileges privileges;
-    private final Holds holds;
-
-    ClusterPage(Inventory inventory, Overview overview, ClusterPrivileges privileges, Holds holds) {
-        this.inventory = inventory;
-        this.overview = overview;
-        this.privileges = privileges;
-        this.holds = holds;
-    }
+record ClusterPage(Inventory inventory, Overview overview, ClusterPrivileges privileges, Holds holds) {
 
     /** A run may name a site as its cluster. A site has no state of its own, so its link leads to the front page. */
     @GetMapping("/clusters/{name}")

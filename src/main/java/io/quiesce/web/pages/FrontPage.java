@@ -20,47 +20,19 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The page that people see first: clusters, open questions and stuck steps. */
 @Controller
-final class FrontPage {
-
-    private final Overview overview;
-    private final FolderRefusals folderRefusals;
-    private final RefusedAttempts refused;
-    private final MissingAddresses addresses;
-    private final Approvals approvals;
-    private final PowerFailures failures;
-    private final EditedRunbooks edited;
-    private final ClusterPrivileges privileges;
-    private final Holds holds;
-    private final Outlooks outlooks;
-    private final StoredRunbooks stored;
-    private final ReportObstacles obstacles;
-
-    FrontPage(
-            Overview overview,
-            FolderRefusals folderRefusals,
-            RefusedAttempts refused,
-            MissingAddresses addresses,
-            Approvals approvals,
-            PowerFailures failures,
-            EditedRunbooks edited,
-            ClusterPrivileges privileges,
-            Holds holds,
-            Outlooks outlooks,
-            StoredRunbooks stored,
-            ReportObstacles obstacles) {
-        this.stored = stored;
-        this.overview = overview;
-        this.folderRefusals = folderRefusals;
-        this.refused = refused;
-        this.addresses = addresses;
-        this.approvals = approvals;
-        this.failures = failures;
-        this.edited = edited;
-        this.privileges = privileges;
-        this.holds = holds;
-        this.outlooks = outlooks;
-        this.obstacles = obstacles;
-    }
+record FrontPage(
+        Overview overview,
+        FolderRefusals folderRefusals,
+        RefusedAttempts refused,
+        MissingAddresses addresses,
+        Approvals approvals,
+        PowerFailures failures,
+        EditedRunbooks edited,
+        ClusterPrivileges privileges,
+        Holds holds,
+        Outlooks outlooks,
+        StoredRunbooks stored,
+        ReportObstacles obstacles) {
 
     /**
      * Shows the front page. A user who may not view runs sees only what is not deployed or released.

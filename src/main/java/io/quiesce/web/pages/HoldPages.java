@@ -18,19 +18,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The page on which people put clusters on hold, and lift the holds. */
 @Controller
-final class HoldPages {
-
-    private final Holds holds;
-    private final HoldRequests requests;
-    private final ClusterPrivileges privileges;
-    private final Inventory inventory;
-
-    HoldPages(Holds holds, HoldRequests requests, ClusterPrivileges privileges, Inventory inventory) {
-        this.holds = holds;
-        this.requests = requests;
-        this.privileges = privileges;
-        this.inventory = inventory;
-    }
+record HoldPages(Holds holds, HoldRequests requests, ClusterPrivileges privileges, Inventory inventory) {
 
     @GetMapping("/holds")
     String show(@RequestParam(defaultValue = "") String cluster, Model model, Visitor visitor) {

@@ -29,32 +29,14 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The page on which two people approve a shutdown before the power fails. */
 @Controller
-final class InAdvancePages {
-
-    private final Approvals approvals;
-    private final ApprovalRequests requests;
-    private final PowerFailures failures;
-    private final ZoneId zone;
-    private final Clock clock;
-    private final SamePerson same;
-    private final ClusterPrivileges privileges;
-
-    InAdvancePages(
-            Approvals approvals,
-            ApprovalRequests requests,
-            PowerFailures failures,
-            ZoneId zone,
-            Clock clock,
-            SamePerson same,
-            ClusterPrivileges privileges) {
-        this.approvals = approvals;
-        this.requests = requests;
-        this.failures = failures;
-        this.zone = zone;
-        this.clock = clock;
-        this.same = same;
-        this.privileges = privileges;
-    }
+record InAdvancePages(
+        Approvals approvals,
+        ApprovalRequests requests,
+        PowerFailures failures,
+        ZoneId zone,
+        Clock clock,
+        SamePerson same,
+        ClusterPrivileges privileges) {
 
     @GetMapping("/in-advance")
     String show(Model model, Visitor visitor) {

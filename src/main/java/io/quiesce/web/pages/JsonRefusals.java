@@ -40,19 +40,10 @@ import org.springframework.web.servlet.resource.NoResourceFoundException;
 
 /** Tells programs why a request is refused: on each route of a {@link RestController}, and anywhere below the API. */
 @Component
-final class JsonRefusals implements HandlerExceptionResolver, Ordered {
+record JsonRefusals(RefusedAttempts attempts, RunList runs, IdentityService identity)
+        implements HandlerExceptionResolver, Ordered {
 
     private record Answer(HttpStatus status, String sentence) {}
-
-    private final RefusedAttempts attempts;
-    private final RunList runs;
-    private final IdentityService identity;
-
-    JsonRefusals(RefusedAttempts attempts, RunList runs, IdentityService identity) {
-        this.attempts = attempts;
-        this.runs = runs;
-        this.identity = identity;
-    }
 
     @Override
     public @Nullable ModelAndView resolveException(

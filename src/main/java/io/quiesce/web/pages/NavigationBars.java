@@ -14,17 +14,7 @@ import org.springframework.stereotype.Component;
  * too. Thread-safe.
  */
 @Component
-final class NavigationBars {
-
-    private final AuthorizationService authorizations;
-    private final TaskService tasks;
-    private final IdentityService identity;
-
-    NavigationBars(AuthorizationService authorizations, TaskService tasks, IdentityService identity) {
-        this.authorizations = authorizations;
-        this.tasks = tasks;
-        this.identity = identity;
-    }
+record NavigationBars(AuthorizationService authorizations, TaskService tasks, IdentityService identity) {
 
     /** @param shown the path of the page that is shown */
     public NavigationBar build(Visitor visitor, String shown) {

@@ -34,41 +34,19 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 /** Serves the buttons that start a remedy, the runbook that an end event names, or an earlier run again. GET asks for the reason, and POST starts the run. */
 @Controller
-final class NextRunPage {
+record NextRunPage(
+        RunList runs,
+        StartableRunbooks startable,
+        LastRuns lastRuns,
+        RepeatedRun again,
+        RemainingNodes remaining,
+        StartButtons buttons,
+        NextRunStarter starter,
+        ClusterPrivileges privileges,
+        StartFormReader forms) {
 
     private static final String REASON = "reason";
     private static final String NO_REASON = "(no reason given)";
-
-    private final RunList runs;
-    private final StartableRunbooks startable;
-    private final LastRuns lastRuns;
-    private final RepeatedRun again;
-    private final RemainingNodes remaining;
-    private final StartButtons buttons;
-    private final NextRunStarter starter;
-    private final ClusterPrivileges privileges;
-    private final StartFormReader forms;
-
-    NextRunPage(
-            RunList runs,
-            StartableRunbooks startable,
-            LastRuns lastRuns,
-            RepeatedRun again,
-            RemainingNodes remaining,
-            StartButtons buttons,
-            NextRunStarter starter,
-            ClusterPrivileges privileges,
-            StartFormReader forms) {
-        this.forms = forms;
-        this.runs = runs;
-        this.startable = startable;
-        this.lastRuns = lastRuns;
-        this.again = again;
-        this.remaining = remaining;
-        this.buttons = buttons;
-        this.starter = starter;
-        this.privileges = privileges;
-    }
 
     /** @param after the ended run whose reason is offered */
     @RequestMapping(

@@ -10,13 +10,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Lets an administrator see whether notifications arrive. */
 @RestController
-final class NotificationApi {
-
-    private final NotificationTester test;
-
-    NotificationApi(NotificationTester test) {
-        this.test = test;
-    }
+record NotificationApi(NotificationTester test) {
 
     /** Sends one test notification to every group and returns the result of each delivery. */
     @PostMapping("/notices/test")

@@ -31,34 +31,16 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The endpoints that the daemon of a power supply calls. */
 @RestController
-final class PowerFailureApi {
+record PowerFailureApi(
+        PowerFailures failures,
+        Approvals approvals,
+        IdentityService identity,
+        Clock clock,
+        ClusterPrivileges privileges,
+        Outlooks outlooks,
+        ReportObstacles obstacles) {
 
     private static final int MAX_NAME_LENGTH = 255;
-
-    private final PowerFailures failures;
-    private final Approvals approvals;
-    private final IdentityService identity;
-    private final Clock clock;
-    private final ClusterPrivileges privileges;
-    private final Outlooks outlooks;
-    private final ReportObstacles obstacles;
-
-    PowerFailureApi(
-            PowerFailures failures,
-            Approvals approvals,
-            IdentityService identity,
-            Clock clock,
-            ClusterPrivileges privileges,
-            Outlooks outlooks,
-            ReportObstacles obstacles) {
-        this.failures = failures;
-        this.approvals = approvals;
-        this.identity = identity;
-        this.clock = clock;
-        this.privileges = privileges;
-        this.outlooks = outlooks;
-        this.obstacles = obstacles;
-    }
 
     /**
      * Says whether a cluster's shutdown is approved, should its power fail now.

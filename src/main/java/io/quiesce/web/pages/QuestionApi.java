@@ -17,13 +17,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves a run's questions as our pages need them, and accepts answers. */
 @RestController
-final class QuestionApi {
-
-    private final RunQuestions questions;
-
-    QuestionApi(RunQuestions questions) {
-        this.questions = questions;
-    }
+record QuestionApi(RunQuestions questions) {
 
     @GetMapping("/runs/{runId}/questions")
     List<OpenQuestion> open(@PathVariable String runId, Visitor visitor) {

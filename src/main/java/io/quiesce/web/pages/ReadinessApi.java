@@ -12,15 +12,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Tells programs whether the scheduled runbooks could be approved today. */
 @RestController
-final class ReadinessApi {
-
-    private final Readinesses readinesses;
-    private final Inventory inventory;
-
-    ReadinessApi(Readinesses readinesses, Inventory inventory) {
-        this.readinesses = readinesses;
-        this.inventory = inventory;
-    }
+record ReadinessApi(Readinesses readinesses, Inventory inventory) {
 
     @GetMapping("/readiness")
     List<Readiness> list(@RequestParam Optional<String> cluster) {

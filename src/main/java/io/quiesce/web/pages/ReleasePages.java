@@ -12,13 +12,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The pages on which an approver reads an edited runbook, and releases it. */
 @Controller
-final class ReleasePages {
-
-    private final ReleaseRequests releases;
-
-    ReleasePages(ReleaseRequests releases) {
-        this.releases = releases;
-    }
+record ReleasePages(ReleaseRequests releases) {
 
     @GetMapping("/releases")
     String list(Model model, Visitor visitor) {

@@ -24,19 +24,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /** The JSON API for reading runs. Our own pages use it too. */
 @RestController
-final class RunApi {
-
-    private final RunReader reader;
-    private final RunList runs;
-    private final RunFeed feed;
-    private final Evidence evidence;
-
-    RunApi(RunReader reader, RunList runs, RunFeed feed, Evidence evidence) {
-        this.reader = reader;
-        this.runs = runs;
-        this.feed = feed;
-        this.evidence = evidence;
-    }
+record RunApi(RunReader reader, RunList runs, RunFeed feed, Evidence evidence) {
 
     /** A run, and a process instance in it. */
     record InstanceInRun(String run, String instance) {}

@@ -15,17 +15,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The JSON API for intervening in a run: abort it, retry a stuck step, or release its cluster lock. */
 @RestController
-final class RunControlApi {
-
-    private final RunAbort aborts;
-    private final RunRetry stuck;
-    private final RetainedLocks kept;
-
-    RunControlApi(RunAbort aborts, RunRetry stuck, RetainedLocks kept) {
-        this.aborts = aborts;
-        this.stuck = stuck;
-        this.kept = kept;
-    }
+record RunControlApi(RunAbort aborts, RunRetry stuck, RetainedLocks kept) {
 
     record ReasonBody(@Nullable String reason) {}
 

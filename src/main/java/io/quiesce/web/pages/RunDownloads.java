@@ -35,38 +35,20 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the downloads of a run: diagrams, outputs, bug reports and the whole record. */
 @RestController
-final class RunDownloads {
+record RunDownloads(
+        RunList runs,
+        Evidence evidence,
+        ReportFiles reports,
+        RunExportReader exports,
+        RunExportWriter writer,
+        WholePlans plans,
+        RunChanges changes) {
 
     private static final Duration A_VERSION_NEVER_CHANGES = Duration.ofDays(1);
 
     /** Stops browsers from guessing the content type or running scripts. The files contain output from hosts. */
     private static final Map<String, String> SANDBOX_HEADERS =
             Map.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox; default-src 'none'");
-
-    private final RunList runs;
-    private final Evidence evidence;
-    private final ReportFiles reports;
-    private final RunExportReader exports;
-    private final RunExportWriter writer;
-    private final WholePlans plans;
-    private final RunChanges changes;
-
-    RunDownloads(
-            RunList runs,
-            Evidence evidence,
-            ReportFiles reports,
-            RunExportReader exports,
-            RunExportWriter writer,
-            WholePlans plans,
-            RunChanges changes) {
-        this.runs = runs;
-        this.evidence = evidence;
-        this.reports = reports;
-        this.exports = exports;
-        this.writer = writer;
-        this.plans = plans;
-        this.changes = changes;
-    }
 
     /** The diagram of a process that this run used, in the version that it used. */
     @GetMapping("/runs/{runId}/diagram/{definitionId}")

@@ -22,34 +22,16 @@ import org.springframework.web.bind.annotation.PathVariable;
 
 /** The page of one run, and the page of the attempts that belong to none. */
 @Controller
-final class RunPages {
+record RunPages(
+        RunReader reader,
+        RunList runs,
+        RefusedAttempts attempts,
+        WholePlans plans,
+        Inventory inventory,
+        ClusterPrivileges privileges,
+        Holds holds) {
 
     private static final int LATEST_ATTEMPTS = 200;
-
-    private final RunReader reader;
-    private final RunList runs;
-    private final RefusedAttempts attempts;
-    private final WholePlans plans;
-    private final Inventory inventory;
-    private final ClusterPrivileges privileges;
-    private final Holds holds;
-
-    RunPages(
-            RunReader reader,
-            RunList runs,
-            RefusedAttempts attempts,
-            WholePlans plans,
-            Inventory inventory,
-            ClusterPrivileges privileges,
-            Holds holds) {
-        this.reader = reader;
-        this.runs = runs;
-        this.attempts = attempts;
-        this.plans = plans;
-        this.inventory = inventory;
-        this.privileges = privileges;
-        this.holds = holds;
-    }
 
     @GetMapping("/runs/{runId}")
     String run(@PathVariable String runId, Model model, Visitor visitor) {

@@ -32,38 +32,20 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** Lists the runs that match a search, as a page or as a table to download. */
 @Controller
-final class RunSearchPage {
+record RunSearchPage(
+        RunSearch search,
+        RunList runs,
+        RunTones tones,
+        StartableRunbooks startable,
+        Inventory inventory,
+        Plans plans,
+        ZoneId zone) {
 
     private static final int MAX_IN_A_FILE = 100_000;
     private static final int BATCH_SIZE = 500;
 
     /** Without this mark, a spreadsheet decodes the file with a legacy code page. */
     static final char BYTE_ORDER_MARK = '\uFEFF';
-
-    private final RunSearch search;
-    private final RunList runs;
-    private final RunTones tones;
-    private final StartableRunbooks startable;
-    private final Inventory inventory;
-    private final Plans plans;
-    private final ZoneId zone;
-
-    RunSearchPage(
-            RunSearch search,
-            RunList runs,
-            RunTones tones,
-            StartableRunbooks startable,
-            Inventory inventory,
-            Plans plans,
-            ZoneId zone) {
-        this.search = search;
-        this.runs = runs;
-        this.tones = tones;
-        this.startable = startable;
-        this.inventory = inventory;
-        this.plans = plans;
-        this.zone = zone;
-    }
 
     /** Shows the search results. For an invalid query, shows the error and keeps the input in the form. */
     @GetMapping("/runs")

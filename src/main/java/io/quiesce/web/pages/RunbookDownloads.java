@@ -22,17 +22,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the diagrams of a runbook, and its folder for Camunda Modeler. */
 @RestController
-final class RunbookDownloads {
-
-    private final RunbookViews views;
-    private final VersionHistory history;
-    private final ShippedFiles shipped;
-
-    RunbookDownloads(RunbookViews views, VersionHistory history, ShippedFiles shipped) {
-        this.views = views;
-        this.history = history;
-        this.shipped = shipped;
-    }
+record RunbookDownloads(RunbookViews views, VersionHistory history, ShippedFiles shipped) {
 
     /** Sends plain text, because a browser would render an editor's XML as a page of ours. */
     @GetMapping("/runbooks/{runbook}/diagram")

@@ -24,38 +24,18 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The list of runbooks, and the page of one. */
 @Controller
-final class RunbookPages {
+record RunbookPages(
+        RunbookViews views,
+        StartableRunbooks startable,
+        CustomStartFields diagrams,
+        Inventory inventory,
+        ClusterPrivileges privileges,
+        RunSearch search,
+        RunTones tones,
+        StoredRunbooks stored) {
 
     /** Each listed version is compared with the shipped files, so the table shows only those near the selected one. */
     private static final int NEARBY_VERSIONS = 10;
-
-    private final RunbookViews views;
-    private final StartableRunbooks startable;
-    private final CustomStartFields diagrams;
-    private final Inventory inventory;
-    private final ClusterPrivileges privileges;
-    private final RunSearch search;
-    private final RunTones tones;
-    private final StoredRunbooks stored;
-
-    RunbookPages(
-            RunbookViews views,
-            StartableRunbooks startable,
-            CustomStartFields diagrams,
-            Inventory inventory,
-            ClusterPrivileges privileges,
-            RunSearch search,
-            RunTones tones,
-            StoredRunbooks stored) {
-        this.stored = stored;
-        this.search = search;
-        this.tones = tones;
-        this.views = views;
-        this.startable = startable;
-        this.diagrams = diagrams;
-        this.inventory = inventory;
-        this.privileges = privileges;
-    }
 
     /** @param refusal why the visitor cannot start a plan-only run there; empty if they can */
     public record PlanTarget(String cluster, String refusal) {}

@@ -17,17 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Gathers what the pages show about runbooks. Thread-safe. */
 @Component
-final class RunbookViews {
-
-    private final VersionHistory history;
-    private final RunbookVersions versions;
-    private final EditedRunbooks edited;
-
-    RunbookViews(VersionHistory history, RunbookVersions versions, EditedRunbooks edited) {
-        this.history = history;
-        this.versions = versions;
-        this.edited = edited;
-    }
+record RunbookViews(VersionHistory history, RunbookVersions versions, EditedRunbooks edited) {
 
     /** Returns the current version of each runbook, sorted by name. */
     List<VersionView> findCurrent() {

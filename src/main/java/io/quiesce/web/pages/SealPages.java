@@ -21,15 +21,7 @@ import org.springframework.web.servlet.view.RedirectView;
 
 /** Serves the sealed export and the public keys, and receives <i>Verify again</i>. They need the right of /audit. */
 @RestController
-final class SealPages {
-
-    private final Seals seals;
-    private final AuditLog audit;
-
-    SealPages(Seals seals, AuditLog audit) {
-        this.seals = seals;
-        this.audit = audit;
-    }
+record SealPages(Seals seals, AuditLog audit) {
 
     @GetMapping("/audit/export.zip")
     void export(Visitor visitor, HttpServletResponse response) throws IOException {

@@ -19,19 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The JSON API for controlling an active series: pause, resume, skip and requeue. */
 @RestController
-final class SeriesApi {
+record SeriesApi(SeriesControl control, RunList runs, ClusterPrivileges privileges) {
 
     private static final int MAX_NAME = 255;
-
-    private final SeriesControl control;
-    private final RunList runs;
-    private final ClusterPrivileges privileges;
-
-    SeriesApi(SeriesControl control, RunList runs, ClusterPrivileges privileges) {
-        this.control = control;
-        this.runs = runs;
-        this.privileges = privileges;
-    }
 
     /** @param node the name of a node, or of a batch */
     record TurnBody(@Nullable String node, @Nullable String reason) {

@@ -33,47 +33,23 @@ import org.springframework.web.servlet.ModelAndView;
 
 /** Shows a runbook's start form for one cluster, and starts the run. */
 @Controller
-final class StartPage {
+record StartPage(
+        StartableRunbooks startable,
+        StartButtons buttons,
+        StartFormReader forms,
+        NextRunStarter starter,
+        ReleaseRequests releases,
+        ClusterPrivileges privileges,
+        Holds holds,
+        PlanOnlyStarter plans,
+        RepeatedRun again,
+        RunList runs) {
 
     /** The parameter that names an earlier run, whose values the form then shows. No form field can have this name. */
     static final String LIKE = "like-run";
 
     /** The fields that a link may fill in. Others keep the defaults of the form's author. */
     private static final Set<String> PREFILLED = Set.of("node", "reason");
-
-    private final StartableRunbooks startable;
-    private final StartButtons buttons;
-    private final StartFormReader forms;
-    private final NextRunStarter starter;
-    private final ReleaseRequests releases;
-    private final ClusterPrivileges privileges;
-    private final Holds holds;
-    private final PlanOnlyStarter plans;
-    private final RepeatedRun again;
-    private final RunList runs;
-
-    StartPage(
-            StartableRunbooks startable,
-            StartButtons buttons,
-            StartFormReader forms,
-            NextRunStarter starter,
-            ReleaseRequests releases,
-            ClusterPrivileges privileges,
-            Holds holds,
-            PlanOnlyStarter plans,
-            RepeatedRun again,
-            RunList runs) {
-        this.again = again;
-        this.runs = runs;
-        this.startable = startable;
-        this.buttons = buttons;
-        this.forms = forms;
-        this.starter = starter;
-        this.releases = releases;
-        this.privileges = privileges;
-        this.holds = holds;
-        this.plans = plans;
-    }
 
     @GetMapping("/start/{key}")
     ModelAndView show(@PathVariable String key, @RequestParam Map<String, String> query, Visitor visitor) {

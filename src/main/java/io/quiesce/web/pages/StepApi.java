@@ -19,19 +19,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves what a run's page shows of one step: its commands and its results. */
 @RestController
-final class StepApi {
-
-    private final RunList runs;
-    private final ActivityQueries activityQueries;
-    private final StepCommands commands;
-    private final StepResults results;
-
-    StepApi(RunList runs, ActivityQueries activityQueries, StepCommands commands, StepResults results) {
-        this.runs = runs;
-        this.activityQueries = activityQueries;
-        this.commands = commands;
-        this.results = results;
-    }
+record StepApi(RunList runs, ActivityQueries activityQueries, StepCommands commands, StepResults results) {
 
     /** @param activities ids in the runbook's diagram, separated by commas. One that has not run has no commands */
     @GetMapping("/runs/{runId}/steps/{activities}")

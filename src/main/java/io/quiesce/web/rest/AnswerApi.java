@@ -20,13 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Lists the questions of a run, and answers one. */
 @RestController
-final class AnswerApi {
-
-    private final RunQuestions questions;
-
-    AnswerApi(RunQuestions questions) {
-        this.questions = questions;
-    }
+record AnswerApi(RunQuestions questions) {
 
     @Operation(summary = "List the open questions of a run, and those of its current children.")
     @GetMapping(Routes.QUESTIONS)

@@ -40,21 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The state of clusters, and their holds. */
 @RestController
-final class ClusterApi {
-
-    private final Inventory inventory;
-    private final ClusterStatus status;
-    private final Holds holds;
-    private final HoldRequests holdRequests;
-    private final ClusterRows rows;
-
-    ClusterApi(Inventory inventory, ClusterStatus status, Holds holds, HoldRequests holdRequests, ClusterRows rows) {
-        this.inventory = inventory;
-        this.status = status;
-        this.holds = holds;
-        this.holdRequests = holdRequests;
-        this.rows = rows;
-    }
+record ClusterApi(Inventory inventory, ClusterStatus status, Holds holds, HoldRequests holdRequests, ClusterRows rows) {
 
     @Operation(summary = "List the clusters with their last known state. Contacts no host.")
     @GetMapping(Routes.CLUSTERS)

@@ -38,35 +38,15 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Lists runs, follows one, and aborts it. */
 @RestController
-final class FollowApi {
-
-    private final RunSearch search;
-    private final RunReader reader;
-    private final RunRows rows;
-    private final RunEntries entries;
-    private final WholePlans plans;
-    private final RunAbort aborts;
-    private final LastDurations durations;
-    private final ZoneId zone;
-
-    FollowApi(
-            RunRows rows,
-            RunSearch search,
-            RunReader reader,
-            RunEntries entries,
-            WholePlans plans,
-            RunAbort aborts,
-            LastDurations durations,
-            ZoneId zone) {
-        this.durations = durations;
-        this.rows = rows;
-        this.search = search;
-        this.reader = reader;
-        this.entries = entries;
-        this.plans = plans;
-        this.aborts = aborts;
-        this.zone = zone;
-    }
+record FollowApi(
+        RunRows rows,
+        RunSearch search,
+        RunReader reader,
+        RunEntries entries,
+        WholePlans plans,
+        RunAbort aborts,
+        LastDurations durations,
+        ZoneId zone) {
 
     @Operation(
             summary = "List runs, the newest first.",

@@ -14,15 +14,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the changes of a run with their output. */
 @RestController
-final class LogApi {
-
-    private final RunList runs;
-    private final RunChanges changes;
-
-    LogApi(RunList runs, RunChanges changes) {
-        this.runs = runs;
-        this.changes = changes;
-    }
+record LogApi(RunList runs, RunChanges changes) {
 
     @Operation(summary = "List the changes of a run and of its children with their output, the oldest first.")
     @GetMapping(Routes.CHANGES)

@@ -17,13 +17,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Lists edited runbooks, and releases one. */
 @RestController
-final class ReleaseApi {
-
-    private final ReleaseRequests releases;
-
-    ReleaseApi(ReleaseRequests releases) {
-        this.releases = releases;
-    }
+record ReleaseApi(ReleaseRequests releases) {
 
     @Operation(summary = "List the edited runbooks: the newest versions, and those of active runs.")
     @GetMapping(Routes.RELEASES)

@@ -11,15 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Adds the status to the facts of runs. Thread-safe. */
 @Component
-final class RunEntries {
-
-    private final RunList runs;
-    private final RunTones tones;
-
-    RunEntries(RunList runs, RunTones tones) {
-        this.runs = runs;
-        this.tones = tones;
-    }
+record RunEntries(RunList runs, RunTones tones) {
 
     RunEntry requireById(String runId) {
         return toEntry(runs.find(runId).orElseThrow(() -> runs.unknown(runId)));

@@ -38,37 +38,17 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Lists the runbooks of a cluster, and starts one. */
 @RestController
-final class StartApi {
+record StartApi(
+        Inventory inventory,
+        StartableRunbooks startable,
+        StartButtons buttons,
+        StartFormReader forms,
+        CustomStartFields diagrams,
+        RuntimeService runtime,
+        RunEntries entries,
+        PlanOnlyStarter plans) {
 
     private static final String PLAN_ONLY = "planOnly";
-
-    private final Inventory inventory;
-    private final StartableRunbooks startable;
-    private final StartButtons buttons;
-    private final StartFormReader forms;
-    private final CustomStartFields diagrams;
-    private final RuntimeService runtime;
-    private final RunEntries entries;
-    private final PlanOnlyStarter plans;
-
-    StartApi(
-            Inventory inventory,
-            StartableRunbooks startable,
-            StartButtons buttons,
-            StartFormReader forms,
-            CustomStartFields diagrams,
-            RuntimeService runtime,
-            RunEntries entries,
-            PlanOnlyStarter plans) {
-        this.inventory = inventory;
-        this.startable = startable;
-        this.buttons = buttons;
-        this.forms = forms;
-        this.diagrams = diagrams;
-        this.runtime = runtime;
-        this.entries = entries;
-        this.plans = plans;
-    }
 
     @Operation(summary = "List the runbooks of a cluster or a site, with their start variables.")
     @GetMapping(Routes.RUNBOOKS)

@@ -18,15 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the support bundle of a run, to the pages and to the API. */
 @RestController
-final class SupportBundleApi {
-
-    private final SupportBundles bundles;
-    private final AuditLog audit;
-
-    SupportBundleApi(SupportBundles bundles, AuditLog audit) {
-        this.bundles = bundles;
-        this.audit = audit;
-    }
+record SupportBundleApi(SupportBundles bundles, AuditLog audit) {
 
     @Operation(summary = "Download the support bundle of a run: versions, findings, commands and outputs, masked.")
     @GetMapping({Routes.SUPPORT_BUNDLE, "/runs/{runId}/support-bundle.json"})

@@ -22,22 +22,12 @@ import org.springframework.web.servlet.HandlerMapping;
  * below {@code /runs/{runId}} shows nothing but that run and its children.
  */
 @Component
-final class RunAccess implements HandlerInterceptor {
+record RunAccess(IdentityService identity, OwnPlanRuns ownPlans, RunRows rows) implements HandlerInterceptor {
 
     /** These routes check access themselves: lists filter by the visitor, and starts apply the cluster's rules. */
     private static final Set<String> OPEN_TO_EDITORS = Set.of("/runs", "/runs.csv", Routes.RUNS, "/start/{key}");
 
     private static final Pattern BELOW_RUN = Pattern.compile("(%s)?/runs/\\{runId}(/.*)?".formatted(Routes.ROOT));
-
-    private final IdentityService identity;
-    private final OwnPlanRuns ownPlans;
-    private final RunRows rows;
-
-    RunAccess(IdentityService identity, OwnPlanRuns ownPlans, RunRows rows) {
-        this.identity = identity;
-        this.ownPlans = ownPlans;
-        this.rows = rows;
-    }
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {

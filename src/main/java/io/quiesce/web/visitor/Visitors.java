@@ -18,15 +18,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Checks who may view our pages, and passes the logged-in {@link Visitor} to the methods of controllers. */
 @Component
-final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver {
-
-    private final IdentityService identity;
-    private final RunAccess runAccess;
-
-    Visitors(IdentityService identity, RunAccess runAccess) {
-        this.identity = identity;
-        this.runAccess = runAccess;
-    }
+record Visitors(IdentityService identity, RunAccess runAccess)
+        implements WebMvcConfigurer, HandlerMethodArgumentResolver {
 
     /** Editors may open the front page: it lists what is not deployed or released. */
     @Override

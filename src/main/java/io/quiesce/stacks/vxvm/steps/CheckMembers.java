@@ -35,24 +35,11 @@ import org.springframework.stereotype.Component;
                 + "or being resynchronised. It also reports faulted service groups and open GAB ports.",
         raisesStepFailed = false)
 @Component
-final class CheckMembers implements Step {
+record CheckMembers(
+        NodeChanges changes, UndoneChanges undone, Cautions cautions, ClusterLocks locks, LeaveRecords records)
+        implements Step {
 
     static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
-
-    private final NodeChanges changes;
-    private final UndoneChanges undone;
-    private final Cautions cautions;
-    private final ClusterLocks locks;
-    private final LeaveRecords records;
-
-    CheckMembers(
-            NodeChanges changes, UndoneChanges undone, Cautions cautions, ClusterLocks locks, LeaveRecords records) {
-        this.locks = locks;
-        this.records = records;
-        this.changes = changes;
-        this.undone = undone;
-        this.cautions = cautions;
-    }
 
     @Override
     public Outcome run(Run run) {

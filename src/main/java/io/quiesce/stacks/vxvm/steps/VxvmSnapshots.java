@@ -27,18 +27,10 @@ import org.springframework.stereotype.Component;
 
 /** Adds members, service groups, cluster mounts and the state of the shared storage to the final check. */
 @Component
-final class VxvmSnapshots implements StackSnapshots {
+record VxvmSnapshots(UndoneChanges undone, NodeChanges changes) implements StackSnapshots {
 
     private static final List<String> OUTAGES =
             List.of(VcsCode.NOBODY_TAKES_OVER.id(), VcsCode.OFFLINE_AS_ASKED.id(), VcsCode.STOPPED_FOR_CHILDREN.id());
-
-    private final UndoneChanges undone;
-    private final NodeChanges changes;
-
-    VxvmSnapshots(UndoneChanges undone, NodeChanges changes) {
-        this.undone = undone;
-        this.changes = changes;
-    }
 
     @Override
     public Stack stack() {

@@ -28,13 +28,7 @@ import org.springframework.stereotype.Component;
         owes = "deleteSnapshots",
         skipMeans = Absence.SKIPPED_AT_FLUSH)
 @Component
-final class BeginFlush implements Step {
-
-    private final FlushRequests requests;
-
-    BeginFlush(FlushRequests requests) {
-        this.requests = requests;
-    }
+record BeginFlush(FlushRequests requests) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -19,15 +19,7 @@ import org.springframework.stereotype.Component;
         plan = true,
         skipMeans = Absence.SKIPPED_AT_SNAPSHOT_DELETION)
 @Component
-final class DeleteSnapshots implements Step {
-
-    private final FlushRequests requests;
-    private final FlushConsents consents;
-
-    DeleteSnapshots(FlushRequests requests, FlushConsents consents) {
-        this.requests = requests;
-        this.consents = consents;
-    }
+record DeleteSnapshots(FlushRequests requests, FlushConsents consents) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -38,13 +38,7 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.CLUSTER,
         plan = true)
 @Component
-final class FlushEarly implements Step {
-
-    private final FlushRequests requests;
-
-    FlushEarly(FlushRequests requests) {
-        this.requests = requests;
-    }
+record FlushEarly(FlushRequests requests) implements Step {
 
     @Override
     public Outcome run(Run run) {

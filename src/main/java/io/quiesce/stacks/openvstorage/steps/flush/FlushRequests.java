@@ -34,19 +34,11 @@ import org.springframework.stereotype.Component;
 
 /** Sends one request of a flush to all nodes of the approved plan that serve a vPool, at the same time. */
 @Component
-final class FlushRequests {
+record FlushRequests(AbsentOwners absentOwners, FlushResults results) {
 
     /** The beans of the steps of a flush. */
     static final Set<String> STEPS =
             Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class), Step.beanOf(DeleteSnapshots.class));
-
-    private final AbsentOwners absentOwners;
-    private final FlushResults results;
-
-    FlushRequests(AbsentOwners absentOwners, FlushResults results) {
-        this.absentOwners = absentOwners;
-        this.results = results;
-    }
 
     /** The method of {@link Volumes} to call for each node. */
     interface FlushRequest {

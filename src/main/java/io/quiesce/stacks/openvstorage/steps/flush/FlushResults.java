@@ -11,13 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Keeps the result of each flush up to date. A poll that changes nothing writes nothing. */
 @Component
-final class FlushResults {
-
-    private final StepResults results;
-
-    FlushResults(StepResults results) {
-        this.results = results;
-    }
+record FlushResults(StepResults results) {
 
     void record(Run run, FlushKind kind, FlushPoll poll) {
         change(run, kind, table -> table.updatedWith(poll, run.now()));

@@ -27,16 +27,10 @@ import org.springframework.stereotype.Component;
 
 /** Composes an unmasked bug report from the answers of the nodes and from the transcript. */
 @Component
-final class BugReportAuthor {
+record BugReportAuthor(ReportedCommands commands) {
 
     private static final String RESOLVE = "Task_ResolveServices";
     private static final int MAX_DECISIONS = 50;
-
-    private final ReportedCommands commands;
-
-    BugReportAuthor(ReportedCommands commands) {
-        this.commands = commands;
-    }
 
     Map<Target, NodeDossier> askNodes(Cluster cluster, List<Problem> problems, Run run) {
         Set<String> nodes = new LinkedHashSet<>(cluster.nodeNames());

@@ -26,15 +26,7 @@ import org.springframework.stereotype.Component;
 
 /** Examines the services and vPools of all nodes in parallel, and keeps the run's {@link HealthRecord}. */
 @Component
-final class ClusterExaminer {
-
-    private final BmcVerifier bmcVerifier;
-    private final RestartScope scope;
-
-    ClusterExaminer(BmcVerifier bmcVerifier, RestartScope scope) {
-        this.bmcVerifier = bmcVerifier;
-        this.scope = scope;
-    }
+record ClusterExaminer(BmcVerifier bmcVerifier, RestartScope scope) {
 
     /**
      * Probes the nodes. Returns empty if it has only taken the first sample of the queues. The caller must then call

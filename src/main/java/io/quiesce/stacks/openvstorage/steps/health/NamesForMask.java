@@ -30,23 +30,13 @@ import org.springframework.stereotype.Component;
 
 /** Collects the names to mask in a report. They come from the nodes, from earlier runs and from the user accounts. */
 @Component
-final class NamesForMask implements StackNames {
+record NamesForMask(NodeMachines machines, ShutdownRecords shutdowns, Engine engine) implements StackNames {
 
     /**
      * Users beyond this number are not masked, except for the logins of the people in the run. More names would make
      * the masking pattern slow. No team is this large.
      */
     private static final int MAX_PEOPLE = 1_000;
-
-    private final NodeMachines machines;
-    private final ShutdownRecords shutdowns;
-    private final Engine engine;
-
-    NamesForMask(NodeMachines machines, ShutdownRecords shutdowns, Engine engine) {
-        this.machines = machines;
-        this.shutdowns = shutdowns;
-        this.engine = engine;
-    }
 
     @Override
     public Set<String> words() {

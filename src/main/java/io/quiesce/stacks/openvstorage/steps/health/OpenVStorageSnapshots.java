@@ -43,17 +43,8 @@ import org.springframework.stereotype.Component;
 
 /** Adds the virtual machines and the read-only part of the health check to the final check. */
 @Component
-final class OpenVStorageSnapshots implements StackSnapshots {
-
-    private final ChangesInEffect changes;
-    private final LastShutdown lastShutdown;
-    private final ShutdownRecords records;
-
-    OpenVStorageSnapshots(ChangesInEffect changes, LastShutdown lastShutdown, ShutdownRecords records) {
-        this.changes = changes;
-        this.lastShutdown = lastShutdown;
-        this.records = records;
-    }
+record OpenVStorageSnapshots(ChangesInEffect changes, LastShutdown lastShutdown, ShutdownRecords records)
+        implements StackSnapshots {
 
     @Override
     public Stack stack() {

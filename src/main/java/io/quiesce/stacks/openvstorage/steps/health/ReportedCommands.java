@@ -17,18 +17,12 @@ import org.springframework.stereotype.Component;
 
 /** Selects commands from the transcript for a bug report: the repairs, and the probes of the last health check. */
 @Component
-final class ReportedCommands {
+record ReportedCommands(SentCommands sent) {
 
     private static final String CHECK = "Task_LookAtServices";
     private static final String REPAIR = "Task_RepairServices";
     private static final int MAX_COMMANDS = 30;
     private static final int MAX_READ = 400;
-
-    private final SentCommands sent;
-
-    ReportedCommands(SentCommands sent) {
-        this.sent = sent;
-    }
 
     /**
      * Returns the repairs and probes that concern a problem other than a notice, the earliest first.

@@ -45,18 +45,12 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.CLUSTER,
         refusesOnly = true)
 @Component
-final class RestartVolumes implements Step {
+record RestartVolumes(RestartScope scope) implements Step {
 
     /** The choice at <i>Resolve services</i> that requests this step. */
     static final String CHOICE = "restart-volumes";
 
     private static final int NAMED = 5;
-
-    private final RestartScope scope;
-
-    RestartVolumes(RestartScope scope) {
-        this.scope = scope;
-    }
 
     @Override
     public Outcome run(Run run) {

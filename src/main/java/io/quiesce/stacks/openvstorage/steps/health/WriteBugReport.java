@@ -33,17 +33,7 @@ import org.springframework.stereotype.Component;
                 + " and logs of the nodes. Download it from the run's page.",
         raisesStepFailed = false)
 @Component
-final class WriteBugReport implements Step {
-
-    private final BugReportAuthor author;
-    private final NamesForMask names;
-    private final BugReports reports;
-
-    WriteBugReport(BugReportAuthor author, NamesForMask names, BugReports reports) {
-        this.author = author;
-        this.names = names;
-        this.reports = reports;
-    }
+record WriteBugReport(BugReportAuthor author, NamesForMask names, BugReports reports) implements Step {
 
     @Override
     public Outcome run(Run run) {

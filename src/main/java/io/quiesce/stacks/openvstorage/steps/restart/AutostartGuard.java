@@ -34,20 +34,10 @@ import org.springframework.stereotype.Component;
  * otherwise. It knows a node's guests from the plan of the run that shut it down.
  */
 @Component
-final class AutostartGuard implements DecisionRule {
+record AutostartGuard(ShutdownRecords records, NewPlans plans, PresenceProbe presence) implements DecisionRule {
     private static final String POWER_ON = "power-on";
     private static final Set<String> PHASE =
             Set.of(Step.beanOf(SwitchOnNodes.class), Step.beanOf(LookForNodes.class), Step.beanOf(ForceOffNodes.class));
-
-    private final ShutdownRecords records;
-    private final NewPlans plans;
-    private final PresenceProbe presence;
-
-    AutostartGuard(ShutdownRecords records, NewPlans plans, PresenceProbe presence) {
-        this.records = records;
-        this.plans = plans;
-        this.presence = presence;
-    }
 
     /** Returns the guests that libvirt starts at the boot of those of these nodes that a run has shut down. */
     List<MachineToStop> findGuests(String cluster, Collection<String> nodes) {

@@ -51,29 +51,14 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.CLUSTER,
         refusesOnly = true)
 @Component
-final class CompareWithBefore implements Step {
-
-    private final ShutdownRecords records;
-    private final OutstandingItems outstandingItems;
-    private final FlushAfterRestart flushAfterRestart;
-    private final LostLogs lostLogs;
-    private final FinalChecks finalChecks;
-    private final RestartScope scope;
-
-    CompareWithBefore(
-            ShutdownRecords records,
-            OutstandingItems outstandingItems,
-            FlushAfterRestart flushAfterRestart,
-            LostLogs lostLogs,
-            FinalChecks finalChecks,
-            RestartScope scope) {
-        this.records = records;
-        this.outstandingItems = outstandingItems;
-        this.flushAfterRestart = flushAfterRestart;
-        this.lostLogs = lostLogs;
-        this.finalChecks = finalChecks;
-        this.scope = scope;
-    }
+record CompareWithBefore(
+        ShutdownRecords records,
+        OutstandingItems outstandingItems,
+        FlushAfterRestart flushAfterRestart,
+        LostLogs lostLogs,
+        FinalChecks finalChecks,
+        RestartScope scope)
+        implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -11,15 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** After "retry" every broker may be started again. Refuses "force_boot" if a forced boot cannot help. */
 @Component
-final class DecideRabbitMqRule implements DecisionRule {
-
-    private final Memos memos;
-    private final Clock clock;
-
-    DecideRabbitMqRule(Memos memos, Clock clock) {
-        this.memos = memos;
-        this.clock = clock;
-    }
+record DecideRabbitMqRule(Memos memos, Clock clock) implements DecisionRule {
 
     @Override
     public String task() {

@@ -33,22 +33,8 @@ import org.springframework.stereotype.Component;
 
 /** Tells the plan of a restart what earlier runs know about volumes and guests. */
 @Component
-final class EarlierRuns {
-
-    private final ShutdownRecords records;
-    private final Plans plans;
-    private final FlushedVolumes flushed;
-    private final Battery battery;
-    private final AutostartGuard autostart;
-
-    EarlierRuns(
-            ShutdownRecords records, Plans plans, FlushedVolumes flushed, Battery battery, AutostartGuard autostart) {
-        this.records = records;
-        this.plans = plans;
-        this.flushed = flushed;
-        this.battery = battery;
-        this.autostart = autostart;
-    }
+record EarlierRuns(
+        ShutdownRecords records, Plans plans, FlushedVolumes flushed, Battery battery, AutostartGuard autostart) {
 
     /** Returns the volumes that had no owner at the shutdown, if a node comes back now that was missing then. */
     Set<String> findReturningVolumes(Cluster cluster, PastShutdown before, Set<String> staysOff) {

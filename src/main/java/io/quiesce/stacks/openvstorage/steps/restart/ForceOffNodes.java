@@ -38,18 +38,10 @@ import org.springframework.stereotype.Component;
         plan = true,
         force = "force-off")
 @Component
-final class ForceOffNodes implements Step {
+record ForceOffNodes(PowerCut powerCut, RestartTimeouts timeouts) implements Step {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final String SKIPPING = "These nodes stay as they are; the run continues with the rest.";
-
-    private final PowerCut powerCut;
-    private final RestartTimeouts timeouts;
-
-    ForceOffNodes(PowerCut powerCut, RestartTimeouts timeouts) {
-        this.powerCut = powerCut;
-        this.timeouts = timeouts;
-    }
 
     @Override
     public Outcome run(Run run) {

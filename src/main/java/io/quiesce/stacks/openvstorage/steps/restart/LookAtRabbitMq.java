@@ -44,13 +44,7 @@ import org.springframework.stereotype.Component;
         },
         doneWhen = "rabbitRuns")
 @Component
-final class LookAtRabbitMq implements Step {
-
-    private final RabbitSettings settings;
-
-    LookAtRabbitMq(RabbitSettings settings) {
-        this.settings = settings;
-    }
+record LookAtRabbitMq(RabbitSettings settings) implements Step {
 
     @Override
     public Outcome run(Run run) {

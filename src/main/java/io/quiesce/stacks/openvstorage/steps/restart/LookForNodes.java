@@ -59,15 +59,7 @@ import org.springframework.stereotype.Component;
         needs = "switchOnNodes",
         skipMeans = Absence.SKIPPED_AT_POWER_ON)
 @Component
-final class LookForNodes implements Step {
-
-    private final PowerWait power;
-    private final AutostartGuard autostart;
-
-    LookForNodes(PowerWait power, AutostartGuard autostart) {
-        this.power = power;
-        this.autostart = autostart;
-    }
+record LookForNodes(PowerWait power, AutostartGuard autostart) implements Step {
 
     @Override
     public Outcome run(Run run) {

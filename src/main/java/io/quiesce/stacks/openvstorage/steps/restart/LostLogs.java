@@ -26,15 +26,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds the volumes that had a transaction log before the run that a restart undoes, and have none now. */
 @Component
-final class LostLogs {
-
-    private final NewPlans plans;
-    private final ChangesInEffect changes;
-
-    LostLogs(NewPlans plans, ChangesInEffect changes) {
-        this.plans = plans;
-        this.changes = changes;
-    }
+record LostLogs(NewPlans plans, ChangesInEffect changes) {
 
     /** Returns a difference for each lost log, and records the loss as an open change. */
     List<Difference> find(Run run, RestartPlan plan) {

@@ -20,15 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Cuts the power of silent nodes. The caller must have checked that two people confirmed it. */
 @Component
-final class PowerCut {
-
-    private final PresenceProbe presenceProbe;
-    private final BmcVerifier bmcs;
-
-    PowerCut(PresenceProbe presenceProbe, BmcVerifier bmcs) {
-        this.presenceProbe = presenceProbe;
-        this.bmcs = bmcs;
-    }
+record PowerCut(PresenceProbe presenceProbe, BmcVerifier bmcs) {
 
     /** The nodes that may still have power, each with the reason. Waiting helps only those in {@code notYet}. */
     record StillPowered(Map<Target, String> byHand, Map<Target, String> notYet) {}

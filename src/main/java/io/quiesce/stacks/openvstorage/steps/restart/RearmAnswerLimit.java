@@ -19,15 +19,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class RearmAnswerLimit implements JavaDelegate {
-
-    private final RestartTimeouts timeouts;
-    private final Clock clock;
-
-    RearmAnswerLimit(RestartTimeouts timeouts, Clock clock) {
-        this.timeouts = timeouts;
-        this.clock = clock;
-    }
+record RearmAnswerLimit(RestartTimeouts timeouts, Clock clock) implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {

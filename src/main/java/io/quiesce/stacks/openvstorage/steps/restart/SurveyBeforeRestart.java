@@ -49,35 +49,16 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyBeforeRestart implements PreflightStep {
-
-    private final LastShutdown lastShutdown;
-    private final PresenceProbe presenceProbe;
-    private final BmcVerifier bmcs;
-    private final NewPlans plans;
-    private final HostCheck hosts;
-    private final OutstandingOfShutdown outstanding;
-    private final ChangesInEffect changes;
-    private final EarlierRuns earlier;
-
-    SurveyBeforeRestart(
-            LastShutdown lastShutdown,
-            PresenceProbe presenceProbe,
-            BmcVerifier bmcs,
-            NewPlans plans,
-            HostCheck hosts,
-            OutstandingOfShutdown outstanding,
-            ChangesInEffect changes,
-            EarlierRuns earlier) {
-        this.lastShutdown = lastShutdown;
-        this.presenceProbe = presenceProbe;
-        this.bmcs = bmcs;
-        this.plans = plans;
-        this.hosts = hosts;
-        this.outstanding = outstanding;
-        this.changes = changes;
-        this.earlier = earlier;
-    }
+record SurveyBeforeRestart(
+        LastShutdown lastShutdown,
+        PresenceProbe presenceProbe,
+        BmcVerifier bmcs,
+        NewPlans plans,
+        HostCheck hosts,
+        OutstandingOfShutdown outstanding,
+        ChangesInEffect changes,
+        EarlierRuns earlier)
+        implements PreflightStep {
 
     @Override
     public Class<RestartPreflightResult> planType() {

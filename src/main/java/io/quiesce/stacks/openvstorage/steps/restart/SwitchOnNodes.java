@@ -38,19 +38,9 @@ import org.springframework.stereotype.Component;
         plan = true,
         inOrder = "group")
 @Component
-final class SwitchOnNodes implements Step {
+record SwitchOnNodes(SwitchOnRequest request, RestartTimeouts timeouts, AutostartGuard autostart) implements Step {
 
     private static final int MAX_LENGTH = 3500;
-
-    private final SwitchOnRequest request;
-    private final RestartTimeouts timeouts;
-    private final AutostartGuard autostart;
-
-    SwitchOnNodes(SwitchOnRequest request, RestartTimeouts timeouts, AutostartGuard autostart) {
-        this.request = request;
-        this.timeouts = timeouts;
-        this.autostart = autostart;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -37,13 +37,7 @@ import org.springframework.stereotype.Component;
 
 /** Probes all nodes of a cluster in parallel, and changes nothing. */
 @Component
-final class EnvironmentProbe {
-
-    private final PresenceProbe presenceProbe;
-
-    EnvironmentProbe(PresenceProbe presenceProbe) {
-        this.presenceProbe = presenceProbe;
-    }
+record EnvironmentProbe(PresenceProbe presenceProbe) {
 
     /** All readings of one node. */
     private record ProbedNode(

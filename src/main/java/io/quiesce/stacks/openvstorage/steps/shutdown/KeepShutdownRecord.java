@@ -16,15 +16,7 @@ import org.springframework.stereotype.Component;
         raisesStepFailed = false,
         plan = true)
 @Component
-final class KeepShutdownRecord implements JavaDelegate {
-
-    private final PlanCheck plans;
-    private final ShutdownRecords records;
-
-    KeepShutdownRecord(PlanCheck plans, ShutdownRecords records) {
-        this.plans = plans;
-        this.records = records;
-    }
+record KeepShutdownRecord(PlanCheck plans, ShutdownRecords records) implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {

@@ -21,14 +21,8 @@ import org.springframework.stereotype.Component;
  * <i>Retry</i>, as they would have with the plan. {@link LiveObstacles} does the same for a single node.
  */
 @Component
-final class LateClients {
+record LateClients(EnvironmentProbe probe) {
     private static final int MAX_NAMED = 5;
-
-    private final EnvironmentProbe probe;
-
-    LateClients(EnvironmentProbe probe) {
-        this.probe = probe;
-    }
 
     /** Returns a failure if there are clients that nobody has accepted. */
     Optional<Failure> find(Run run, ShutdownPlan plan) {

@@ -14,13 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Detects that Quiesce runs in a guest that a plan would stop. */
 @Component
-final class OwnGuest {
-
-    private final EngineHost engineHost;
-
-    OwnGuest(EngineHost engineHost) {
-        this.engineHost = engineHost;
-    }
+record OwnGuest(EngineHost engineHost) {
 
     /**
      * Adds a finding if the plan would stop the guest in which Quiesce runs. The finding blocks the plan. On battery

@@ -50,34 +50,17 @@ import org.springframework.stereotype.Component;
         owes = "waitUntilDown",
         skipMeans = Absence.SKIPPED_AT_POWER_OFF)
 @Component
-final class PowerOffNodes implements Step {
+record PowerOffNodes(
+        PowerOffGate gate,
+        MayStop mayStop,
+        BmcVerifier bmcs,
+        HostShutdownRequest request,
+        DrainSettings settings,
+        SecondDrain secondDrain,
+        LiveObstacles obstacles)
+        implements Step {
 
     private static final int MAX_NAMED = 5;
-
-    private final PowerOffGate gate;
-    private final MayStop mayStop;
-    private final BmcVerifier bmcs;
-    private final HostShutdownRequest request;
-    private final DrainSettings settings;
-    private final SecondDrain secondDrain;
-    private final LiveObstacles obstacles;
-
-    PowerOffNodes(
-            PowerOffGate gate,
-            MayStop mayStop,
-            BmcVerifier bmcs,
-            HostShutdownRequest request,
-            DrainSettings settings,
-            SecondDrain secondDrain,
-            LiveObstacles obstacles) {
-        this.gate = gate;
-        this.mayStop = mayStop;
-        this.bmcs = bmcs;
-        this.request = request;
-        this.settings = settings;
-        this.secondDrain = secondDrain;
-        this.obstacles = obstacles;
-    }
 
     @Override
     public Outcome run(Run run) {

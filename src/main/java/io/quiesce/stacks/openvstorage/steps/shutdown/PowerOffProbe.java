@@ -26,18 +26,10 @@ import org.springframework.stereotype.Component;
 
 /** Gathers the facts that {@link PowerOffPreconditions} needs. */
 @Component
-final class PowerOffProbe {
+record PowerOffProbe(FlushConsents consents, PresenceProbe presenceProbe) {
 
     private static final Reading<VolumeReport> NOTHING =
             new Reading.Read<>(new VolumeReport(Set.of(), List.of(), List.of()));
-
-    private final FlushConsents consents;
-    private final PresenceProbe presenceProbe;
-
-    PowerOffProbe(FlushConsents consents, PresenceProbe presenceProbe) {
-        this.consents = consents;
-        this.presenceProbe = presenceProbe;
-    }
 
     BeforePowerOff read(Set<String> going, PowerOffPreconditions preconditions, Run run) {
         ShutdownPlan plan = preconditions.plan();

@@ -39,7 +39,8 @@ import org.springframework.stereotype.Component;
  * only after a <i>Retry</i>. {@link PowerOffGate} still checks the result.
  */
 @Component
-final class SecondDrain {
+record SecondDrain(
+        FlushConsents consents, NodeReboots reboots, GuestsOfPlan guests, SecondFlush flush, MayStop mayStop) {
 
     private static final Set<String> STEPS =
             Set.of(Step.beanOf(PowerOffNodes.class), SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
@@ -47,20 +48,6 @@ final class SecondDrain {
     private static final String WAIT = "late writes";
     private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
-
-    private final FlushConsents consents;
-    private final NodeReboots reboots;
-    private final GuestsOfPlan guests;
-    private final SecondFlush flush;
-    private final MayStop mayStop;
-
-    SecondDrain(FlushConsents consents, NodeReboots reboots, GuestsOfPlan guests, SecondFlush flush, MayStop mayStop) {
-        this.consents = consents;
-        this.reboots = reboots;
-        this.guests = guests;
-        this.flush = flush;
-        this.mayStop = mayStop;
-    }
 
     /**
      * Does one poll's work. Returns the outcome for the calling step, or empty if that step may go on to its checks.

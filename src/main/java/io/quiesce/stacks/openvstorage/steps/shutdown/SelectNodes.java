@@ -31,15 +31,7 @@ import org.springframework.stereotype.Component;
                         roles = VariableRole.REQUESTS_ROUND,
                         text = "true if a node is left to power off"))
 @Component
-final class SelectNodes implements JavaDelegate {
-
-    private final PlanCheck plans;
-    private final ShutdownRecords records;
-
-    SelectNodes(PlanCheck plans, ShutdownRecords records) {
-        this.plans = plans;
-        this.records = records;
-    }
+record SelectNodes(PlanCheck plans, ShutdownRecords records) implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {

@@ -44,35 +44,16 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyEnvironment implements PreflightStep {
-
-    private final EnvironmentProbe probe;
-    private final NewPlans plans;
-    private final HostCheck hosts;
-    private final ChangesInEffect changes;
-    private final BatteryPlans battery;
-    private final OwnGuest ownGuest;
-    private final AbsentOwners absentOwners;
-    private final SeenNodes seen;
-
-    SurveyEnvironment(
-            EnvironmentProbe probe,
-            NewPlans plans,
-            HostCheck hosts,
-            ChangesInEffect changes,
-            BatteryPlans battery,
-            OwnGuest ownGuest,
-            AbsentOwners absentOwners,
-            SeenNodes seen) {
-        this.probe = probe;
-        this.plans = plans;
-        this.hosts = hosts;
-        this.changes = changes;
-        this.battery = battery;
-        this.ownGuest = ownGuest;
-        this.absentOwners = absentOwners;
-        this.seen = seen;
-    }
+record SurveyEnvironment(
+        EnvironmentProbe probe,
+        NewPlans plans,
+        HostCheck hosts,
+        ChangesInEffect changes,
+        BatteryPlans battery,
+        OwnGuest ownGuest,
+        AbsentOwners absentOwners,
+        SeenNodes seen)
+        implements PreflightStep {
 
     @Override
     public Class<ShutdownPreflightResult> planType() {

@@ -44,29 +44,14 @@ import org.springframework.stereotype.Component;
         raisesStepFailed = false,
         doneWhen = "mayBeStopped")
 @Component
-final class SurveyServer implements PreflightStep {
-
-    private final EnvironmentProbe probe;
-    private final NewPlans plans;
-    private final HostCheck hosts;
-    private final ChangesInEffect changes;
-    private final OwnGuest ownGuest;
-    private final AbsentOwners absentOwners;
-
-    SurveyServer(
-            EnvironmentProbe probe,
-            NewPlans plans,
-            HostCheck hosts,
-            ChangesInEffect changes,
-            OwnGuest ownGuest,
-            AbsentOwners absentOwners) {
-        this.probe = probe;
-        this.plans = plans;
-        this.hosts = hosts;
-        this.changes = changes;
-        this.ownGuest = ownGuest;
-        this.absentOwners = absentOwners;
-    }
+record SurveyServer(
+        EnvironmentProbe probe,
+        NewPlans plans,
+        HostCheck hosts,
+        ChangesInEffect changes,
+        OwnGuest ownGuest,
+        AbsentOwners absentOwners)
+        implements PreflightStep {
 
     @Override
     public Class<ShutdownPreflightResult> planType() {

@@ -34,32 +34,15 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyServerReboot implements PreflightStep {
-
-    private final EnvironmentProbe probe;
-    private final NewPlans plans;
-    private final HostCheck hosts;
-    private final ChangesInEffect changes;
-    private final SeriesReadings shared;
-    private final OwnGuest ownGuest;
-    private final AbsentOwners absentOwners;
-
-    SurveyServerReboot(
-            EnvironmentProbe probe,
-            NewPlans plans,
-            HostCheck hosts,
-            ChangesInEffect changes,
-            SeriesReadings shared,
-            OwnGuest ownGuest,
-            AbsentOwners absentOwners) {
-        this.probe = probe;
-        this.plans = plans;
-        this.hosts = hosts;
-        this.changes = changes;
-        this.shared = shared;
-        this.ownGuest = ownGuest;
-        this.absentOwners = absentOwners;
-    }
+record SurveyServerReboot(
+        EnvironmentProbe probe,
+        NewPlans plans,
+        HostCheck hosts,
+        ChangesInEffect changes,
+        SeriesReadings shared,
+        OwnGuest ownGuest,
+        AbsentOwners absentOwners)
+        implements PreflightStep {
 
     @Override
     public Class<ShutdownPreflightResult> planType() {

@@ -45,21 +45,11 @@ import org.springframework.stereotype.Component;
         plan = true,
         needs = {"sampleVirtualMachines", "sampleFlush or force:proceed", "startVirtualMachines"})
 @Component
-final class WaitUntilAsBefore implements Step {
+record WaitUntilAsBefore(ChangesInEffect changes, ShutdownRecords records, NewPlans plans) implements Step {
 
     private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final int NAMED = 5;
-
-    private final ChangesInEffect changes;
-    private final ShutdownRecords records;
-    private final NewPlans plans;
-
-    WaitUntilAsBefore(ChangesInEffect changes, ShutdownRecords records, NewPlans plans) {
-        this.changes = changes;
-        this.records = records;
-        this.plans = plans;
-    }
 
     @Override
     public Outcome run(Run run) {

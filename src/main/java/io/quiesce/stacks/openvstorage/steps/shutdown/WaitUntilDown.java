@@ -23,15 +23,7 @@ import org.springframework.stereotype.Component;
         needs = "powerOffNodes",
         skipMeans = Absence.SKIPPED_AFTER_POWER_OFF)
 @Component
-final class WaitUntilDown implements Step {
-
-    private final PowerWait power;
-    private final FlushedVolumes flushed;
-
-    WaitUntilDown(PowerWait power, FlushedVolumes flushed) {
-        this.power = power;
-        this.flushed = flushed;
-    }
+record WaitUntilDown(PowerWait power, FlushedVolumes flushed) implements Step {
 
     @Override
     public Outcome run(Run run) {

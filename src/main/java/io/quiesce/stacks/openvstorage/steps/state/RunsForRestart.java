@@ -7,15 +7,7 @@ import org.springframework.stereotype.Component;
 
 /** Protects from deletion each cluster's last restart, and the runs whose records the next restart reads. */
 @Component
-final class RunsForRestart implements NeededRuns {
-
-    private final ShutdownRecords records;
-    private final LastShutdown lastShutdown;
-
-    RunsForRestart(ShutdownRecords records, LastShutdown lastShutdown) {
-        this.records = records;
-        this.lastShutdown = lastShutdown;
-    }
+record RunsForRestart(ShutdownRecords records, LastShutdown lastShutdown) implements NeededRuns {
 
     @Override
     public Set<String> neededRunIds() {

@@ -20,13 +20,7 @@ import org.springframework.stereotype.Component;
         undoes = "sampleFlush",
         skipMeans = Absence.SKIPPED_AT_GUEST_STOP)
 @Component
-final class AskVirtualMachinesToStop implements Step {
-
-    private final GuestsOfPlan guests;
-
-    AskVirtualMachinesToStop(GuestsOfPlan guests) {
-        this.guests = guests;
-    }
+record AskVirtualMachinesToStop(GuestsOfPlan guests) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -22,13 +22,7 @@ import org.springframework.stereotype.Component;
         force = "destroy",
         skipMeans = Absence.SKIPPED_AT_GUEST_STOP)
 @Component
-final class DestroyVirtualMachines implements Step {
-
-    private final GuestsOfPlan guests;
-
-    DestroyVirtualMachines(GuestsOfPlan guests) {
-        this.guests = guests;
-    }
+record DestroyVirtualMachines(GuestsOfPlan guests) implements Step {
 
     @Override
     public Outcome run(Run run) {

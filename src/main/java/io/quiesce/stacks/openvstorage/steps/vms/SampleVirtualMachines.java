@@ -27,18 +27,12 @@ import org.springframework.stereotype.Component;
         needs = "askVirtualMachinesToStop",
         skipMeans = Absence.SKIPPED_AT_GUEST_STOP)
 @Component
-final class SampleVirtualMachines implements Step {
+record SampleVirtualMachines(Drains drains) implements Step {
 
     private static final String UNIT = "virtual machines";
 
     /** Guests that stop within this time need no extra flush. */
     private static final Duration SLOW = Duration.ofSeconds(30);
-
-    private final Drains drains;
-
-    SampleVirtualMachines(Drains drains) {
-        this.drains = drains;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -26,26 +26,13 @@ import org.springframework.stereotype.Component;
         needs = "lookAtServices",
         owes = "waitForVirtualMachines")
 @Component
-final class StartVirtualMachines implements Step {
-
-    private final PresenceProbe presenceProbe;
-    private final ShutdownRecords records;
-    private final ChangesInEffect changes;
-    private final HeldJobs held;
-    private final RestartScope scope;
-
-    StartVirtualMachines(
-            PresenceProbe presenceProbe,
-            ShutdownRecords records,
-            ChangesInEffect changes,
-            HeldJobs held,
-            RestartScope scope) {
-        this.presenceProbe = presenceProbe;
-        this.records = records;
-        this.changes = changes;
-        this.held = held;
-        this.scope = scope;
-    }
+record StartVirtualMachines(
+        PresenceProbe presenceProbe,
+        ShutdownRecords records,
+        ChangesInEffect changes,
+        HeldJobs held,
+        RestartScope scope)
+        implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -25,17 +25,9 @@ import org.springframework.stereotype.Component;
         text = "Checks some seconds later whether each virtual machine of the approved plan still " + "runs.",
         needs = "startVirtualMachines")
 @Component
-final class WaitForVirtualMachines implements Step {
+record WaitForVirtualMachines(ShutdownRecords records, RestartScope scope) implements Step {
 
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(5);
-
-    private final ShutdownRecords records;
-    private final RestartScope scope;
-
-    WaitForVirtualMachines(ShutdownRecords records, RestartScope scope) {
-        this.records = records;
-        this.scope = scope;
-    }
 
     @Override
     public Outcome run(Run run) {

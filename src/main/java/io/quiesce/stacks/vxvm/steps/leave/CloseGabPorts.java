@@ -35,15 +35,7 @@ import org.springframework.stereotype.Component;
         undoes = "surveyMemberForReboot",
         owes = "mountFileSystems")
 @Component
-final class CloseGabPorts implements Step {
-
-    private final NodeRounds rounds;
-    private final Cautions cautions;
-
-    CloseGabPorts(NodeRounds rounds, Cautions cautions) {
-        this.rounds = rounds;
-        this.cautions = cautions;
-    }
+record CloseGabPorts(NodeRounds rounds, Cautions cautions) implements Step {
 
     @Override
     public Outcome run(Run run) {

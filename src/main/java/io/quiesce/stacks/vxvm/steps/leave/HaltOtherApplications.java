@@ -24,14 +24,7 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.LEAVING_NODE,
         plan = true)
 @Component
-final class HaltOtherApplications implements Step {
-
-    private final NodeRounds rounds;
-
-    HaltOtherApplications(NodeRounds rounds) {
-
-        this.rounds = rounds;
-    }
+record HaltOtherApplications(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -30,13 +30,7 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.CLUSTER,
         plan = true)
 @Component
-final class HaltServiceGroups implements Step {
-
-    private final NodeRounds rounds;
-
-    HaltServiceGroups(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
+record HaltServiceGroups(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {

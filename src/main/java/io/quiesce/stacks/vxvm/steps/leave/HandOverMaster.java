@@ -28,15 +28,9 @@ import org.springframework.stereotype.Component;
         changes = NodeScope.CLUSTER,
         plan = true)
 @Component
-final class HandOverMaster implements Step {
+record HandOverMaster(NodeRounds rounds) implements Step {
 
     private static final String SKIPPING = "The node leaves as master, and the remaining members elect a new one.";
-
-    private final NodeRounds rounds;
-
-    HandOverMaster(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
 
     @Override
     public Outcome run(Run run) {

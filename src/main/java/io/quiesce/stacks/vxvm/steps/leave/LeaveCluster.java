@@ -57,13 +57,7 @@ import org.springframework.stereotype.Component;
         needs = {"proveVolumesClosed", "handOverMaster", "waitUntilNodeMayLeave"},
         owes = "verifyLeave")
 @Component
-final class LeaveCluster implements Step {
-
-    private final NodeRounds rounds;
-
-    LeaveCluster(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
+record LeaveCluster(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -13,15 +13,7 @@ import org.springframework.stereotype.Component;
 
 /** A leave is done only if the node has said that it is out, or the remaining members have proved that. */
 @Component
-final class LeaveGoal implements StackGoal {
-
-    private final LeaveRecords records;
-    private final SentSteps steps;
-
-    LeaveGoal(LeaveRecords records, SentSteps steps) {
-        this.records = records;
-        this.steps = steps;
-    }
+record LeaveGoal(LeaveRecords records, SentSteps steps) implements StackGoal {
 
     @Override
     public Optional<String> findUnmet(ClusterLock lock) {

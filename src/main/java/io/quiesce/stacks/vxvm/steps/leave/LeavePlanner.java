@@ -49,19 +49,7 @@ import org.springframework.stereotype.Component;
 
 /** Plans a leave. Reads the membership twice, so that {@link LeaveFindings} can tell whether the cluster is quiet. */
 @Component
-final class LeavePlanner {
-
-    private final NewPlans plans;
-    private final HostCheck hosts;
-    private final NodeChanges changes;
-    private final UndoneChanges undone;
-
-    LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone) {
-        this.changes = changes;
-        this.undone = undone;
-        this.plans = plans;
-        this.hosts = hosts;
-    }
+record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone) {
 
     /** @param reboots whether the plan includes the reboot and the rejoin */
     public Outcome run(Run run, PreflightStep step, boolean reboots) {

@@ -38,19 +38,10 @@ import org.springframework.stereotype.Component;
                 "Reads every volume of every shared disk group on the node. What cannot be read is not closed. A file system of the CVM group may still be mounted, if nothing uses it.",
         needs = "unmountFileSystems")
 @Component
-final class ProveVolumesClosed implements Step {
+record ProveVolumesClosed(NodeRounds rounds, StepResults results) implements Step {
 
     /** An unmount that has just returned may still hold its volume for a moment. */
     private static final Duration LINGERING = Duration.ofSeconds(5);
-
-    private final NodeRounds rounds;
-    private final StepResults results;
-
-    ProveVolumesClosed(NodeRounds rounds, StepResults results) {
-
-        this.rounds = rounds;
-        this.results = results;
-    }
 
     @Override
     public Outcome run(Run run) {

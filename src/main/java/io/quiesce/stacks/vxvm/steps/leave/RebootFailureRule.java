@@ -17,17 +17,9 @@ import org.springframework.stereotype.Component;
  * to skip a reboot that was requested, because the node would rejoin and might then go down as a member.
  */
 @Component
-final class RebootFailureRule implements DecisionRule {
+record RebootFailureRule(LeaveFailureRule leave, NodeReboots reboots) implements DecisionRule {
 
     private static final Set<String> OF_LEAVE = Set.of("leaveCluster", "verifyLeave");
-
-    private final LeaveFailureRule leave;
-    private final NodeReboots reboots;
-
-    RebootFailureRule(LeaveFailureRule leave, NodeReboots reboots) {
-        this.leave = leave;
-        this.reboots = reboots;
-    }
 
     @Override
     public String task() {

@@ -29,18 +29,10 @@ import org.springframework.stereotype.Component;
         parts = Drains.class,
         doneWhen = "drained")
 @Component
-final class SampleOpenVolumes implements Step {
+record SampleOpenVolumes(NodeRounds rounds, Drains drains) implements Step {
 
     /** The name under which the transcript stores this drain's samples. */
     static final String DRAIN = "volumes";
-
-    private final NodeRounds rounds;
-    private final Drains drains;
-
-    SampleOpenVolumes(NodeRounds rounds, Drains drains) {
-        this.rounds = rounds;
-        this.drains = drains;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -19,13 +19,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyMember implements PreflightStep {
-
-    private final LeavePlanner planner;
-
-    SurveyMember(LeavePlanner planner) {
-        this.planner = planner;
-    }
+record SurveyMember(LeavePlanner planner) implements PreflightStep {
 
     @Override
     public Class<LeavePreflightResult> planType() {

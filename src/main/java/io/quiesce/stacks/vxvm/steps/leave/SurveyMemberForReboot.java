@@ -19,13 +19,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyMemberForReboot implements PreflightStep {
-
-    private final LeavePlanner planner;
-
-    SurveyMemberForReboot(LeavePlanner planner) {
-        this.planner = planner;
-    }
+record SurveyMemberForReboot(LeavePlanner planner) implements PreflightStep {
 
     @Override
     public Class<LeavePreflightResult> planType() {

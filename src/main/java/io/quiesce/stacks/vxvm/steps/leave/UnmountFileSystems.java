@@ -51,13 +51,7 @@ import org.springframework.stereotype.Component;
         plan = true,
         needs = {"haltServiceGroups", "haltOtherApplications", "sampleOpenVolumes or force:offline-anyway"})
 @Component
-final class UnmountFileSystems implements Step {
-
-    private final NodeRounds rounds;
-
-    UnmountFileSystems(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
+record UnmountFileSystems(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {

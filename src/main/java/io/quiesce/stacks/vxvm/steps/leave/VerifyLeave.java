@@ -57,22 +57,10 @@ import org.springframework.stereotype.Component;
         owes = "sampleRecovery",
         doneWhen = "leftCleanly")
 @Component
-final class VerifyLeave implements Step {
+record VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, StepResults results) implements Step {
 
     /** A node counts as crashed once it is silent after this many {@link VxvmSettings#settleFor} periods. */
     private static final int SILENCES = 3;
-
-    private final NodeRounds rounds;
-    private final VxvmSettings settings;
-    private final Cautions cautions;
-    private final StepResults results;
-
-    VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, StepResults results) {
-        this.rounds = rounds;
-        this.settings = settings;
-        this.cautions = cautions;
-        this.results = results;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -39,13 +39,7 @@ import org.springframework.stereotype.Component;
                         required = true,
                         defaultValue = "${drainLimit}"))
 @Component
-final class WaitUntilNodeMayLeave implements Step {
-
-    private final NodeRounds rounds;
-
-    WaitUntilNodeMayLeave(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
+record WaitUntilNodeMayLeave(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -32,16 +32,10 @@ import org.springframework.stereotype.Component;
         plan = true,
         needs = "mountFileSystems")
 @Component
-final class BringGroupsBack implements Step {
+record BringGroupsBack(NodeRounds rounds) implements Step {
 
     private static final String SKIPPING =
             "Services that are not restored yet stay where they are. A service group that is offline stays down.";
-
-    private final NodeRounds rounds;
-
-    BringGroupsBack(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
 
     @Override
     public Outcome run(Run run) {

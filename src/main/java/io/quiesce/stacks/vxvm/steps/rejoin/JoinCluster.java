@@ -60,17 +60,9 @@ import org.springframework.stereotype.Component;
         plan = true,
         needs = "waitForRecovery")
 @Component
-final class JoinCluster implements Step {
+record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
 
     private static final String DRAIN = "join";
-
-    private final NodeRounds rounds;
-    private final Cautions cautions;
-
-    JoinCluster(NodeRounds rounds, Cautions cautions) {
-        this.rounds = rounds;
-        this.cautions = cautions;
-    }
 
     @Override
     public Outcome run(Run run) {

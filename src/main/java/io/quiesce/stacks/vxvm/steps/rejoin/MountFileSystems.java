@@ -40,16 +40,10 @@ import org.springframework.util.function.SingletonSupplier;
         needs = "joinCluster or surveyMember or surveyMemberForReboot",
         owes = "bringGroupsBack")
 @Component
-final class MountFileSystems implements Step {
+record MountFileSystems(NodeRounds rounds) implements Step {
 
     private static final String SKIPPING =
             "The remaining file systems stay unmounted, and the groups that need them stay where they are, or offline.";
-
-    private final NodeRounds rounds;
-
-    MountFileSystems(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -28,15 +28,9 @@ import org.springframework.stereotype.Component;
         plan = true,
         needs = "mountFileSystems")
 @Component
-final class MovePrimariesBack implements Step {
+record MovePrimariesBack(NodeRounds rounds) implements Step {
 
     private static final String SKIPPING = "The primaries stay where they are; every node can use the file systems.";
-
-    private final NodeRounds rounds;
-
-    MovePrimariesBack(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
 
     @Override
     public Outcome run(Run run) {

@@ -38,15 +38,7 @@ import org.springframework.stereotype.Component;
         parts = Drains.class,
         doneWhen = "drained")
 @Component
-final class SampleMountHolders implements Step {
-
-    private final NodeRounds rounds;
-    private final Drains drains;
-
-    SampleMountHolders(NodeRounds rounds, Drains drains) {
-        this.rounds = rounds;
-        this.drains = drains;
-    }
+record SampleMountHolders(NodeRounds rounds, Drains drains) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -25,15 +25,7 @@ import org.springframework.stereotype.Component;
         parts = Drains.class,
         doneWhen = "drained")
 @Component
-final class SampleServiceGroups implements Step {
-
-    private final NodeRounds rounds;
-    private final Drains drains;
-
-    SampleServiceGroups(NodeRounds rounds, Drains drains) {
-        this.rounds = rounds;
-        this.drains = drains;
-    }
+record SampleServiceGroups(NodeRounds rounds, Drains drains) implements Step {
 
     @Override
     public Outcome run(Run run) {

@@ -50,19 +50,8 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyBeforeRejoin implements PreflightStep {
-
-    private final NodeChanges changes;
-    private final UndoneChanges undone;
-    private final NewPlans plans;
-    private final HostCheck hosts;
-
-    SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts) {
-        this.changes = changes;
-        this.undone = undone;
-        this.plans = plans;
-        this.hosts = hosts;
-    }
+record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts)
+        implements PreflightStep {
 
     @Override
     public Class<RejoinPreflightResult> planType() {

@@ -34,13 +34,7 @@ import org.springframework.stereotype.Component;
                         kind = InputKind.DURATION,
                         defaultValue = "${drainLimit}"))
 @Component
-final class WaitForRecovery implements Step {
-
-    private final NodeRounds rounds;
-
-    WaitForRecovery(NodeRounds rounds) {
-        this.rounds = rounds;
-    }
+record WaitForRecovery(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
