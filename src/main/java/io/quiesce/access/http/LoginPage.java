@@ -27,12 +27,7 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** Logs a person in to our own pages and, with the same session, to Tasklist, Cockpit and Admin. */
 @Controller
-record LoginPage(
-        ProcessEngine engine,
-        EngineLogin login,
-        Optional<OidcLogin> oidc,
-        LoginEvents events,
-        @Value("${quiesce.lab:false}") boolean lab) {
+final class LoginPage {
 
     private static final String WRONG = "This login was refused: the name or the password is wrong. After several"
             + " wrong passwords, each attempt is delayed by a few seconds.";
@@ -44,6 +39,25 @@ record LoginPage(
 
     /** Limits the length of the redirect target, because it is stored in an unauthenticated session. */
     private static final int MAX_TARGET = 1_000;
+
+    private final ProcessEngine engine;
+    private final EngineLogin login;
+    private final Optional<OidcLogin> oidc;
+    private final LoginEvents events;
+    private final boolean lab;
+
+    LoginPage(
+            ProcessEngine engine,
+            EngineLogin login,
+            Optional<OidcLogin> oidc,
+            LoginEvents events,
+            @Value("${quiesce.lab:false}") boolean lab) {
+        this.engine = engine;
+        this.login = login;
+        this.oidc = oidc;
+        this.events = events;
+        this.lab = lab;
+    }
 
     @GetMapping("/login")
     String show(@RequestParam(defaultValue = "/") String to, Model model) {
