@@ -812,6 +812,8 @@
       </activation>
       <properties>
         <excluded.tags>browser,postgresql,programs</excluded.tags>
+        <!-- these JVMs run long enough to gain from the optimising compiler -->
+        <argLine>-XX:ReservedCodeCacheSize=400m ${test.jvm}</argLine>
       </properties>
     </profile>
     <!-- mvn test -Dtest=NAME runs that class, whichever part it belongs to -->
