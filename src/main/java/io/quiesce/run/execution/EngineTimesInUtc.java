@@ -24,7 +24,13 @@ import org.springframework.stereotype.Component;
  * written in the configured zone.
  */
 @Component
-record EngineTimesInUtc(ZoneId zone) implements JavaMigration {
+final class EngineTimesInUtc implements JavaMigration {
+
+    private final ZoneId zone;
+
+    EngineTimesInUtc(ZoneId zone) {
+        this.zone = zone;
+    }
 
     @Override
     public MigrationVersion getVersion() {
