@@ -62,7 +62,7 @@ public final class Silences {
     }
 
     /**
-     * Wraps the context's runner so that it silences the run's nodes before its first change. Use the result for one
+     * Wraps the run's runner so that it silences the nodes before its first change. Use the result for one
      * round of a step.
      */
     public CommandRunner wrapRunner(Run run) {
