@@ -1,5 +1,6 @@
 package io.quiesce.automation.powerfailure;
 
+import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.TimeFormat;
@@ -27,7 +28,7 @@ record ApprovalInAdvance(
         Clock clock,
         FindingAcceptance acceptance,
         BatteryState battery,
-        PowerFailureRows failures)
+        PowerFailureRows failures, ShutdownRuns shutdowns)
         implements StandingApproval {
 
     sealed interface Verdict {}
@@ -73,6 +74,7 @@ record ApprovalInAdvance(
             refusal = delegatedDecisions
                     .findMissingRole(approval)
                     .or(() -> delegatedDecisions.findMissingClusterRight(outage.cluster(), approval))
+                    .or(() -> findUncovered(approval, outage.cluster(), lock))
                     .or(() -> approval.whyNotCovered(
                             backendToo, acceptance.obstacles(approval, lock.cluster(), plan.get())))
                     .or(() -> approvals.lockUnlessWithdrawn(approval.no())
@@ -85,6 +87,13 @@ record ApprovalInAdvance(
             }
         }
         return new NotCovered(refusal.orElseThrow());
+    }
+
+    private Optional<String> findUncovered(Approval approval, String reported, ClusterLock lock) {
+        return shutdowns.findUncovered(reported, List.of(approval)).stream()
+                .filter(cluster -> lock.cluster().equals(cluster) || (lock.cluster().equals(reported) && !LeaveOut.of(lock).has(cluster)))
+                .findFirst()
+                .map("%s had no shutdown when the approval in advance was requested."::formatted);
     }
 
     /**

@@ -28,18 +28,15 @@ public final class ApprovalRequests {
     private final TransactionTemplate transaction;
     private final AuditLog audit;
     private final Inventory inventory;
+    private final ShutdownRuns shutdowns;
 
-    ApprovalRequests(
-            Approvals approvals,
-            GroupNotifier groupNotifier,
-            TransactionTemplate transaction,
-            AuditLog audit,
-            Inventory inventory) {
+    ApprovalRequests(Approvals approvals, GroupNotifier groupNotifier, TransactionTemplate transaction, AuditLog audit, Inventory inventory, ShutdownRuns shutdowns) {
         this.approvals = approvals;
         this.groupNotifier = groupNotifier;
         this.transaction = transaction;
         this.audit = audit;
         this.inventory = inventory;
+        this.shutdowns = shutdowns;
     }
 
     /** Whether the approvers have an address for notifications. If not, the requester has to tell them. */
@@ -58,6 +55,7 @@ public final class ApprovalRequests {
         LocalDate lastDay = Approval.lastDay(until, TimeFormat.zone());
         transaction.executeWithoutResult(status -> {
             long no = approvals.saveRequest(clusters, backend, ifNotReady, reason, until, person);
+            inventory.clusters().stream().filter(cluster -> !shutdowns.hasShutdown(cluster)).forEach(cluster -> approvals.saveLeftOn(no, cluster));
             groupNotifier.ask(
                     subject(no),
                     Approval.APPROVER,

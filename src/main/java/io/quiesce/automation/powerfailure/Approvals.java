@@ -73,6 +73,18 @@ public final class Approvals {
         cluster.tolerance().added().forEach(name -> database.update(sql, no, cluster.name(), name));
     }
 
+    /** Stores that the cluster has no shutdown now, so that the approval does not cover one that it gains later. */
+    void saveLeftOn(long no, Cluster cluster) {
+        String sql = "insert into left_on_in_advance (approval, cluster, stack) values (?, ?, ?)";
+        database.update(sql, no, cluster.name(), cluster.stack().id());
+    }
+
+    /** Whether the cluster, or its stack, had no shutdown when the approval was requested. */
+    boolean leavesOn(long no, Cluster cluster) {
+        String sql = "select count(*) from left_on_in_advance where approval = ? and (cluster = ? or stack = ?)";
+        return database.sql(sql, no, cluster.name(), cluster.stack().id()).single(Long.class) > 0;
+    }
+
     Set<String> findTolerated(long no, String cluster) {
         String sql = "select name from tolerated_in_advance where approval = ? and cluster = ?";
         return Set.copyOf(database.sql(sql, no, cluster).list(String.class));

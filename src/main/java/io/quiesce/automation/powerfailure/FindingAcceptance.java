@@ -26,8 +26,9 @@ final class FindingAcceptance {
     private final Inventory inventory;
     private final RunbookVersions versions;
     private final Set<String> dataWarnings;
+    private final Approvals approvals;
 
-    FindingAcceptance(Inventory inventory, RunbookVersions versions, List<JavaStack> stacks) {
+    FindingAcceptance(Inventory inventory, RunbookVersions versions, List<JavaStack> stacks, Approvals approvals) {
         this.inventory = inventory;
         this.versions = versions;
         this.dataWarnings = Stream.concat(
@@ -35,6 +36,7 @@ final class FindingAcceptance {
                         stacks.stream().flatMap(stack -> stack.dataWarnings().stream()))
                 .map(FindingCode::id)
                 .collect(Collectors.toUnmodifiableSet());
+        this.approvals = approvals;
     }
 
     /**
@@ -51,7 +53,14 @@ final class FindingAcceptance {
         return plan.findings().stream()
                 .filter(Finding::countsOnBattery)
                 .filter(finding -> !SiteCode.STAYS_ON.id().equals(finding.code()) && !isAccepted.test(finding))
+                .filter(finding -> !isLeftOn(approval, finding))
                 .toList();
+    }
+
+    /** Whether the finding only says that the run leaves out a cluster which the approval does not cover. */
+    private boolean isLeftOn(Approval approval, Finding finding) {
+        return SiteCode.LEFT_OUT.id().equals(finding.code())
+                && inventory.cluster(finding.subject()).filter(cluster -> approvals.leavesOn(approval.no(), cluster)).isPresent();
     }
 
     /**

@@ -29,15 +29,9 @@ public final class PowerFailures {
     private final PowerAlarms alarms;
     private final TransactionTemplate transaction;
     private final Downtimes downtimes;
+    private final Approvals approvals;
 
-    PowerFailures(
-            ShutdownRuns shutdowns,
-            BatteryLoop loop,
-            PowerFailureRows failures,
-            DelegatedDecisions delegatedDecisions,
-            PowerAlarms alarms,
-            TransactionTemplate transaction,
-            Downtimes downtimes) {
+    PowerFailures(ShutdownRuns shutdowns, BatteryLoop loop, PowerFailureRows failures, DelegatedDecisions delegatedDecisions, PowerAlarms alarms, TransactionTemplate transaction, Downtimes downtimes, Approvals approvals) {
         this.shutdowns = shutdowns;
         this.loop = loop;
         this.failures = failures;
@@ -45,6 +39,7 @@ public final class PowerFailures {
         this.alarms = alarms;
         this.transaction = transaction;
         this.downtimes = downtimes;
+        this.approvals = approvals;
     }
 
     /** Returns the clusters and sites that Quiesce can shut down by itself. */
@@ -57,6 +52,13 @@ public final class PowerFailures {
         return approval.clusters().stream()
                 .flatMap(name -> shutdowns.findVersions(name).stream())
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the clusters of the approval's sites that have gained a shutdown which no approval covers. */
+    public List<String> findUncovered(Approval approval) {
+        return approval.clusters().stream()
+                .flatMap(site -> shutdowns.findUncovered(site, approvals.findCovering(site)).stream())
                 .toList();
     }
 

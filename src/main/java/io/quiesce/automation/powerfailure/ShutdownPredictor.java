@@ -1,5 +1,6 @@
 package io.quiesce.automation.powerfailure;
 
+import java.util.Map;
 import io.quiesce.automation.powerfailure.Outlook.ClusterPrediction;
 import io.quiesce.automation.powerfailure.Outlook.Course;
 import io.quiesce.core.facts.Finding;
@@ -24,6 +25,9 @@ import org.springframework.stereotype.Component;
 record ShutdownPredictor(Inventory inventory, Plans plans, FindingAcceptance acceptance, NewPlans stored) {
 
     private static final int NAMED = 3;
+    private static final Map<String, String> WHY_ON = Map.of(
+            SiteCode.STAYS_ON.id(), "Its stack has no shutdown runbook.",
+            SiteCode.LEFT_OUT.id(), "The approval in advance does not cover it.");
 
     List<ClusterPrediction> predict(ReadOnlyRun run, Approval approval) {
         String name = run.lock().cluster();
@@ -61,10 +65,12 @@ record ShutdownPredictor(Inventory inventory, Plans plans, FindingAcceptance acc
         if (code.equals(SiteCode.OFF_ALREADY.id())) {
             return new ClusterPrediction(cluster, Course.off, "");
         }
-        return code.equals(SiteCode.STAYS_ON.id())
-                ? new ClusterPrediction(cluster, Course.untouched, "Its stack has no shutdown runbook.")
-                : new ClusterPrediction(
-                        cluster, Course.waits, own.map(Finding::text).orElse("No plan could be made."));
+        String whyOn = code.equals(SiteCode.LAYOUT_STAYS_ON.id())
+                ? String.join(" ", own.orElseThrow().values().getOrDefault("reason", List.of()))
+                : WHY_ON.get(code);
+        return whyOn != null
+                ? new ClusterPrediction(cluster, Course.untouched, whyOn)
+                : new ClusterPrediction(cluster, Course.waits, own.map(Finding::text).orElse("No plan could be made."));
     }
 
     /** @param passing the warnings that will be gone once the earlier tiers of the site have shut down */

@@ -88,13 +88,30 @@ record ShutdownRuns(
         return inventory.site(name).isPresent();
     }
 
-    /** Returns the cluster of this name, or those clusters of this site that have a shutdown. */
+    /** Returns the cluster of this name, or those clusters of this site that a power failure shuts down. */
     List<Cluster> clustersOf(String name) {
+        List<String> uncovered = findUncovered(name, approvals.findCovering(name));
+        return withShutdown(name).filter(cluster -> !uncovered.contains(cluster.name())).toList();
+    }
+
+    private Stream<Cluster> withShutdown(String name) {
         return inventory.site(name).map(Site::clusters).orElse(List.of(name)).stream()
                 .flatMap(each -> inventory.cluster(each).stream())
-                .filter(cluster ->
-                        versions.forStart(cluster.name(), runbook(cluster)).isPresent())
-                .toList();
+                .filter(this::hasShutdown);
+    }
+
+    boolean hasShutdown(Cluster cluster) {
+        return versions.forStart(cluster.name(), runbook(cluster)).isPresent();
+    }
+
+    /** Returns the clusters of a site that have gained their shutdown since each of these approvals was requested. */
+    List<String> findUncovered(String site, List<Approval> given) {
+        return given.isEmpty() || !isSite(site)
+                ? List.of()
+                : withShutdown(site)
+                        .filter(cluster -> given.stream().allMatch(approval -> approvals.leavesOn(approval.no(), cluster)))
+                        .map(Cluster::name)
+                        .toList();
     }
 
     /** Returns the version that would shut this cluster or site down now, followed by those of a site's clusters. */
@@ -177,7 +194,7 @@ record ShutdownRuns(
 
     /** Returns the id of the new run. */
     String start(String cluster, String person, Instant failure) {
-        Map<String, Object> variables = variables(cluster, "Power failure reported by %s.".formatted(person));
+        Map<String, Object> variables = variables(cluster, "Power failure reported by %s.".formatted(person), failure);
         boolean isApproved = approval(cluster, failure).isPresent();
         return delegatedDecisions.runAsOperator(
                 person, isApproved, () -> versions.start(runbookOf(cluster), variables));
@@ -187,7 +204,7 @@ record ShutdownRuns(
         return runbook(inventory.require(cluster));
     }
 
-    Map<String, Object> variables(String cluster, String reason) {
+    Map<String, Object> variables(String cluster, String reason, Instant failure) {
         Map<String, Object> variables =
                 new HashMap<>(Map.of("cluster", cluster, "reason", reason, "drainLimit", ASK_AFTER));
         // one approval can name clusters of several stacks, and only some have backend nodes
@@ -196,6 +213,10 @@ record ShutdownRuns(
                         .filter(start -> start.takes("powerOffBackend"))
                         .isPresent()) {
             variables.put("powerOffBackend", true);
+        }
+        List<String> uncovered = findUncovered(cluster, approvals.findCovering(cluster, failure));
+        if (!uncovered.isEmpty()) {
+            variables.put(LeaveOut.SETTING, String.join(",", uncovered));
         }
         return variables;
     }

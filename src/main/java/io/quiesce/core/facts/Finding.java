@@ -58,6 +58,10 @@ public record Finding(
         return new Finding(severity, subject, text, word, code, values, noteOnBattery, notChecked);
     }
 
+    public Finding withSubject(String other) {
+        return new Finding(severity, other, text, kind, code, values, noteOnBattery, notChecked);
+    }
+
     Finding asNoteOnBattery() {
         return new Finding(severity, subject, text, kind, code, values, true, notChecked);
     }

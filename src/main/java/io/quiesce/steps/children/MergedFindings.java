@@ -82,12 +82,12 @@ final class MergedFindings {
                 Finding finding = onlyListsNodes(own)
                         ? withNodes(own, nodesByCode.getOrDefault(String.valueOf(own.code()), Set.of()))
                         : own;
-                same.computeIfAbsent(withSubject(ANY, finding), key -> new Places<>(finding))
+                same.computeIfAbsent(finding.withSubject(ANY), key -> new Places<>(finding))
                         .add(finding.subject(), child);
             }
         }
         return ApplicationFindings.joined(same.values().stream()
-                .map(places -> withSubject(places.subject(), places.first))
+                .map(places -> places.first.withSubject(places.subject()))
                 .toList());
     }
 
@@ -186,17 +186,7 @@ final class MergedFindings {
                         String.valueOf(result.remedy()));
     }
 
-    static Finding withSubject(String subject, Finding finding) {
-        return new Finding(
-                finding.severity(),
-                subject,
-                finding.text(),
-                finding.kind(),
-                finding.code(),
-                finding.values(),
-                finding.noteOnBattery(),
-                finding.notChecked());
-    }
+
 
     static CheckResult withSubject(String subject, CheckResult result) {
         return new CheckResult(

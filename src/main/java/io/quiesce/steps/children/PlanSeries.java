@@ -80,7 +80,7 @@ record PlanSeries(
         ChildRuns children,
         ParentApproval approval,
         SiteTurns siteTurns,
-        BatteryPlans battery)
+        BatteryPlans battery, RefusedLayouts layouts)
         implements CompositePreflight {
 
     @Override
@@ -122,7 +122,11 @@ record PlanSeries(
         if (planRuns.advance(run)) {
             return Outcome.again(RunSeries.POLL);
         }
-        ShownPlan shown = savePlan(run, order, store.find(run.id()).orElseThrow());
+        Series series = store.find(run.id()).orElseThrow();
+        if (layouts.dropPlanned(run, series)) {
+            return makePlan(run, order);
+        }
+        ShownPlan shown = savePlan(run, order, series);
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 

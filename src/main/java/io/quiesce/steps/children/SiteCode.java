@@ -7,7 +7,8 @@ import java.util.List;
 /** The findings about the clusters of a site. Those of their own plans keep their codes. */
 public enum SiteCode implements FindingCode {
     STAYS_ON("The cluster stays on, because there is no runbook {runbook}.", "runbook"),
-    STAYS_AS_IT_IS("The cluster stays as it is, because there is no runbook {runbook}.", "runbook"),
+    LAYOUT_STAYS_ON("The cluster stays on, because its shutdown refuses it. {reason}", "reason"),
+ STAYS_AS_IT_IS("The cluster stays as it is, because there is no runbook {runbook}.", "runbook"),
     OFF_ALREADY("The cluster is off already, and counts as done. If it is on at its turn, its own run asks."),
     PLANNED_LATE("The cluster is checked at its turn, and its own run needs an approval."),
     LEFT_OUT("The cluster is left out. It stays as it is, whatever happens to the others."),
@@ -32,5 +33,10 @@ public enum SiteCode implements FindingCode {
     @Override
     public FindingTemplate template() {
         return template;
+    }
+
+    @Override
+    public boolean isNoteOnBattery() {
+        return this == LAYOUT_STAYS_ON;
     }
 }

@@ -31,7 +31,7 @@ final class SitePlan {
     static ChildPlan qualified(ChildPlan part) {
         String cluster = part.turn().name();
         List<Finding> findings = part.findings().stream()
-                .map(finding -> MergedFindings.withSubject(place(cluster, finding.subject()), finding))
+                .map(finding -> finding.withSubject(place(cluster, finding.subject())))
                 .toList();
         List<RecordedCheck> checks = part.checks().stream()
                 .map(check -> new RecordedCheck(

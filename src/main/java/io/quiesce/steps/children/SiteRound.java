@@ -31,13 +31,14 @@ record SiteRound(
         RunTimes times,
         Transcript transcript,
         LeftOutHosts leftOut,
-        Inventory inventory) {
+        Inventory inventory, RefusedLayouts layouts) {
 
     private static final String SILENT = "No node answers, so the cluster is left out. It is not known to be off.";
 
     /** Locks the clusters that have become free. Under the {@code go-on} policy, also begins the turns that are due. */
     void prepare(Run run, Series whole) {
-        Series series = whole.without(this::hasLostAllHosts);
+        layouts.abortRuns(whole);
+ Series series = whole.without(this::hasLostAllHosts);
         series.turns().stream()
                 .filter(turn -> !turn.turn().hasOwnPlan() && locks.isFree(turn.name()))
                 .forEach(turn -> lock(run, turn.name()));
@@ -83,6 +84,18 @@ record SiteRound(
     boolean awaitsDeadline(Run run, Series series) {
         return series.first(TurnState.WAITING).isPresent()
                 && findDeadline(run, series).map(BatteryDeadline::batteryEnds).isPresent();
+    }
+
+    /** Skips a failed turn whose run has refused the layout of its cluster, and returns whether it did. */
+    boolean skipsRefusedLayout(Run run, Series series) {
+        for (TurnProgress turn : series.turns(TurnState.FAILED)) {
+            Optional<String> reason = layouts.findReason(turn);
+            if (reason.isPresent() && store.skip(run.id(), turn, Starter.QUIESCE)) {
+                record(run, turn, "leave-out", SiteCode.LAYOUT_STAYS_ON.text(reason.get()));
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns empty unless the site is shut down under the {@code go-on} policy. */

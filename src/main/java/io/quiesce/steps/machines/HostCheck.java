@@ -128,9 +128,14 @@ public final class HostCheck {
      * nothing down checks only {@link PlannedReboots#nodesToCheck}.
      */
     public List<Finding> checkAllNodes(Run run, boolean mayBeOff) {
+        return checkAllNodes(run, mayBeOff, Map.of());
+    }
+
+    /** @param linesOfStack the inventory's command lines that the stack's own steps send, by a name for them */
+    public List<Finding> checkAllNodes(Run run, boolean mayBeOff, Map<String, String> linesOfStack) {
         List<String> all =
                 PlannedReboots.nodesToCheck(diagrams.readForRun(run.id()).actions(), RunScope.of(run));
-        return check(run, all, List.of(), List.of(), mayBeOff, Map.of()).stream()
+        return check(run, all, List.of(), List.of(), mayBeOff, linesOfStack).stream()
                 .sorted()
                 .toList();
     }

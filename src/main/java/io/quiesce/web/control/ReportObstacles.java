@@ -1,5 +1,7 @@
 package io.quiesce.web.control;
 
+import io.quiesce.core.facts.Naming;
+import io.quiesce.automation.powerfailure.PowerFailures;
 import io.quiesce.access.tokens.Tokens;
 import io.quiesce.automation.powerfailure.Approval;
 import io.quiesce.automation.powerfailure.Approvals;
@@ -21,7 +23,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Finds what would keep the report of a power failure from arriving, for the forecast and for a notification. */
+/** Finds what would keep the report of a power failure from arriving, or from reaching a cluster, for the forecast and for a notification. */
 @Component
 public final class ReportObstacles {
 
@@ -39,15 +41,9 @@ public final class ReportObstacles {
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final boolean hasAddress;
+    private final PowerFailures failures;
 
-    ReportObstacles(
-            Approvals approvals,
-            Tokens tokens,
-            IdentityService identity,
-            Notifier notifier,
-            TransactionTemplate transaction,
-            Clock clock,
-            @Value("${server.address:}") String address) {
+    ReportObstacles(Approvals approvals, Tokens tokens, IdentityService identity, Notifier notifier, TransactionTemplate transaction, Clock clock, @Value("${server.address:}") String address, PowerFailures failures) {
         this.approvals = approvals;
         this.tokens = tokens;
         this.identity = identity;
@@ -55,6 +51,7 @@ public final class ReportObstacles {
         this.transaction = transaction;
         this.clock = clock;
         this.hasAddress = !address.isBlank();
+        this.failures = failures;
     }
 
     /** @param subject under which it is notified once */
@@ -69,6 +66,11 @@ public final class ReportObstacles {
         List<Obstacle> found = new ArrayList<>();
         if (!hasAddress) {
             found.add(new Obstacle("loopback-" + approval.no(), Instant.EPOCH, LOOPBACK));
+        }
+        List<String> uncovered = failures.findUncovered(approval);
+        if (!uncovered.isEmpty()) {
+            found.add(new Obstacle("uncovered-" + approval.no(), Instant.EPOCH,
+                    "This approval does not cover %s, which had no shutdown when it was requested. Request a new approval, or a power failure leaves that on.".formatted(Naming.all(uncovered))));
         }
         List<TokenEntry> all = Visitor.bypassingRights(identity, () -> tokens.findOfGroup("powersupply"));
         all.stream()
@@ -101,7 +103,7 @@ public final class ReportObstacles {
                     .forEach(obstacle -> transaction.executeWithoutResult(status -> notifier.notifyOnce(
                             obstacle.subject(),
                             List.of("administrator", "operator"),
-                            "The report of a power failure may not arrive",
+                            "The shutdown on power failure needs attention",
                             obstacle.sentence(),
                             "")));
         } catch (RuntimeException e) {

@@ -67,6 +67,6 @@ public final class OpenVStorageDeclaration {
 
     @Bean("openVStorageStack")
     public static JavaStack declared() {
-        return new JavaStack(OpenVStorage.STACK, RUNBOOKS, PACKAGES, DATA_WARNINGS);
+        return new JavaStack(OpenVStorage.STACK, RUNBOOKS, PACKAGES, DATA_WARNINGS, List.of());
     }
 }

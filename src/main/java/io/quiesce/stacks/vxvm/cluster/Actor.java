@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.cluster;
 
+import java.util.List;
 import java.util.Collection;
 
 /** The software that controls a node's CVM membership, as detected on that node. */
@@ -24,5 +25,14 @@ public enum Actor {
                 .flatMap(member -> member.cvmGroup().stream())
                 .anyMatch(cvm -> cvm.systems().contains(node.host()));
         return node.actor() == UNCLEAR && node.vcs().isEmpty() && vcsControlsIt ? VCS : node.actor();
+    }
+
+    /** Returns the actor of these nodes. VCS counts if it answers on one of them. */
+    public static Actor ofCluster(Collection<Member> nodes) {
+        List<Actor> actors = nodes.stream().map(Member::actor).distinct().toList();
+        if (actors.contains(VCS)) {
+            return VCS;
+        }
+        return actors.size() == 1 ? actors.getFirst() : UNCLEAR;
     }
 }

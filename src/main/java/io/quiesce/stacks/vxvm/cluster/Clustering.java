@@ -25,6 +25,8 @@ public final class Clustering {
     public static final String STOP_NODE = CommandLine.build("vxclustadm", "stopnode");
     public static final String START_NODE = CommandLine.build("vxclustadm", "-m", "vcs", "-t", "gab", "startnode");
 
+    public static final String START_VCS = "systemctl start vcs  # or hastart; only if VCS does not run";
+
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     /** Long enough to start a leave or a join, not to wait for its end. */
@@ -35,6 +37,15 @@ public final class Clustering {
 
     private static final String LEAVE = "leave-cluster";
     private static final String JOIN = "join-cluster";
+
+    /** Defines the shell function that starts VCS, through systemd if that has the unit. */
+    private static final String START_FUNCTION = """
+            start() {
+              timeout -s KILL 10 systemctl status vcs >/dev/null 2>&1
+              if [ $? = 3 ] && systemctl --no-block start vcs; then return; fi
+              %s
+            }
+            """.formatted(CommandLine.leavingDaemon("hastart"));
 
     /**
      * A starting engine may bring CVM online by itself (AutoStartList), and would then refuse the request. The engine
@@ -47,11 +58,7 @@ public final class Clustering {
 
             log=/var/VRTSvcs/log/engine_A.log
             runs() { [ "$(%s 2>/dev/null | awk 'END { print $NF }')" = RUNNING ]; }
-            start() {
-              timeout -s KILL 10 systemctl status vcs >/dev/null 2>&1
-              if [ $? = 3 ] && systemctl --no-block start vcs; then return; fi
-              %s
-            }
+            %s\
             reason() {
               awk -v seen="$seen" 'NR > seen && / (ERROR|CRITICAL) / { last = $0 } END { if (last) print "; VCS: " last }' "$log"
               awk '/ ERROR / { last = $0 } END { if (last) print "; I/O fencing: " last }' /var/VRTSvcs/log/vxfen/vxfen.log
@@ -134,6 +141,12 @@ public final class Clustering {
         };
     }
 
+    /** Starts VCS, without waiting for it. */
+    public Reading<ChangeReceipt> startVcs(Target on) {
+        Command start = Command.change("start-vcs", VeritasPath.prependTo(START_FUNCTION + "start"), DEADLINE);
+        return ChangeReceipt.send(runner, on, start.wrapping("hastart").describedAs("Start VCS"));
+    }
+
     /** Removes the request's job directory, so that a further {@link #join} would send a new request. */
     public void forgetJoin(Target on) {
         runner.forget(on, JOIN);
@@ -149,7 +162,7 @@ public final class Clustering {
         String online = CommandLine.build("hagrp", "-online", group, "-sys", system);
         String awk = CommandLine.build("awk", "-v", "g=" + group, "-v", "s=" + system);
         return JOIN_UNDER_VCS.formatted(
-                state, CommandLine.leavingDaemon("hastart"), TRIES, awk, TRIES, groupState, online);
+                state, START_FUNCTION, TRIES, awk, TRIES, groupState, online);
     }
 
     private Reading<ChangeReceipt> sendChange(Target on, String id, String script, String purpose) {

@@ -30,9 +30,8 @@ public final class GabPortCheck {
         return open.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "Do not reboot or power off %s yet. First close its GAB ports (open: %s), or another node may panic."
-                                        .formatted(node.node(), String.join(", ", open))
-                                + " 'hastop -local -noautodisable' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
+                        "Do not reboot or power off %s by hand: its GAB ports are open (%s), so another node may panic. Use vxvm-stop-node or vxvm-reboot-node."
+.formatted(node.node(), String.join(", ", open)));
     }
 
     /** Returns the ports that a member will still have open when it has left; none if it has no fencing. */

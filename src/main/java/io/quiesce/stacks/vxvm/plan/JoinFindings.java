@@ -57,6 +57,32 @@ public final class JoinFindings {
         return rules.findings.stream().sorted().distinct().toList();
     }
 
+    /**
+     * Like {@link #find}, for a node that does not answer and that the run switches on. That is blocked while a member
+     * still counts it.
+     *
+     * @param host its host name; empty if that is not known
+     */
+    public static List<Finding> findWhileOff(Cluster cluster, String node, String host, Map<String, Reading<Member>> readings) {
+        Collection<Member> members = Member.joinedAmong(readings).values();
+        JoinFindings rules = new JoinFindings(node, members);
+        rules.findings.addAll(find(cluster, node, readings, true));
+        if (members.stream().flatMap(member -> member.ids().joined().stream())
+                .noneMatch(entry -> ClusterFindings.isHostOf(cluster, entry.host(), node))) {
+            rules.findings.replaceAll(finding -> CvmCode.NODE_IS_SILENT.id().equals(finding.code()) ? informs(node, JoinCode.IS_OFF) : finding);
+        }
+        switch (Actor.ofCluster(members)) {
+            case SERVICEGUARD -> rules.findings.add(blocks(node, JoinCode.SERVICEGUARD));
+            case UNCLEAR -> rules.findings.add(blocks(node, JoinCode.ACTOR_UNCLEAR));
+            case VCS, NONE -> {}
+        }
+        if (!host.isEmpty()) {
+            rules.checkNotFrozen(host);
+            members.stream().flatMap(other -> other.vcs().stream()).forEach(vcs -> rules.checkVcs(vcs, host));
+        }
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
     /** Asks for consent to the restart of each group that belongs to another node. */
     public static List<Finding> findGroupRestarts(List<GroupMove> moves) {
         return Stream.of(true, false)
@@ -71,12 +97,8 @@ public final class JoinFindings {
 
     private void checkNode(Member member, boolean somethingIsToBePutBack) {
         Membership membership = member.membership();
-        if (members.stream()
-                .flatMap(other -> other.vcs().stream())
-                .anyMatch(vcs -> vcs.frozenSystems().contains(member.host()))) {
-            findings.add(blocks(node, VcsCode.SYSTEM_FROZEN));
-        }
-        if (membership.isMember()) {
+ checkNotFrozen(member.host());
+ if (membership.isMember()) {
             // VCS joins a node automatically at boot, but does not undo the other changes of the leave
             findings.add(
                     somethingIsToBePutBack
@@ -89,6 +111,12 @@ public final class JoinFindings {
         }
         findings.add(actorFinding(member));
         members.stream().flatMap(other -> other.vcs().stream()).forEach(vcs -> checkVcs(vcs, member.host()));
+    }
+
+    private void checkNotFrozen(String host) {
+        if (members.stream().flatMap(other -> other.vcs().stream()).anyMatch(vcs -> vcs.frozenSystems().contains(host))) {
+            findings.add(blocks(node, VcsCode.SYSTEM_FROZEN));
+        }
     }
 
     private Finding actorFinding(Member member) {

@@ -64,6 +64,11 @@ public final class JoinProof {
      */
     public static JoinVerdict judge(
             String host, Reading<Member> node, Map<String, Reading<Member>> others, String reasonBefore) {
+        return judge(host, node, others, reasonBefore, false);
+    }
+
+    /** @param mayBeFirst whether the whole cluster starts, so that the node may be its only member */
+    public static JoinVerdict judge(String host, Reading<Member> node, Map<String, Reading<Member>> others, String reasonBefore, boolean mayBeFirst) {
         if (node instanceof NotRead<Member> failed) {
             return new JoinUnproven("The node could not be read: " + failed.why());
         }
@@ -71,7 +76,7 @@ public final class JoinProof {
         String state = "the node is " + view.membership().stateText();
         Optional<String> activity = view.mode().activity().map(" (%s)"::formatted);
         return switch (view.membership().state()) {
-            case MEMBER -> judgeMember(host, view, Witnesses.of(others));
+            case MEMBER -> judgeMember(host, view, Witnesses.of(others), mayBeFirst);
             case JOINING -> new JoinPending(state + activity.orElse(""));
             case ABORTING -> new JoinPending(state);
             case OUT -> judgeNodeThatIsOut(host, view, reasonBefore);
@@ -101,9 +106,9 @@ public final class JoinProof {
         return new NotAdmitted(reason);
     }
 
-    private static JoinVerdict judgeMember(String host, Member view, Witnesses others) {
+    private static JoinVerdict judgeMember(String host, Member view, Witnesses others, boolean mayBeFirst) {
         int members = view.membership().members().size() - 1;
-        if (!others.suffice(members)) {
+        if (!others.suffice(members) && !(mayBeFirst && members == 0)) {
             return new JoinUnproven(JoinSentences.SAYS_MEMBER + ", and " + others.shortfall(members));
         }
         Optional<String> seeJoining =

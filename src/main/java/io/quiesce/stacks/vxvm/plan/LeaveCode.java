@@ -18,7 +18,7 @@ public enum LeaveCode implements FindingCode {
     WITHOUT_MONITOR("No cluster monitor controls CVM here: vxclustadm stopnode is called directly."),
     MASTER_UNCLEAR("nodestate and vxdctl contradict each other about whether the node is the master."),
     NO_SUCCESSOR("The node is the master, and no other member with an enabled vxconfigd can take the role."),
-    HAS_LEFT("An earlier run has taken the node out of the cluster. This run continues from there."),
+    HAS_LEFT("The node has left the cluster already. This run continues from there."),
     NOT_A_MEMBER("The node is {state}, so it cannot leave.", "state"),
     SECOND_PROBE_FAILED("The node did not answer a second time: {reason}.", "reason"),
     RECONFIGURED(
@@ -37,8 +37,7 @@ public enum LeaveCode implements FindingCode {
             "protocol",
             "needed"),
     GAB_PORTS_STAY_OPEN(
-            "Some GAB ports stay open after the leave: {ports}. Close them before you reboot or"
-                    + " switch off the node, or I/O fencing may panic another node. The run says how.",
+            "Some GAB ports stay open after the leave: {ports}. To switch the node off, use vxvm-stop-node, which closes them. Otherwise I/O fencing may panic another node.",
             "ports"),
     APPLICATION_IS_HALTED("The application {name} runs here and will be stopped.", "name"),
     APPLICATION_UNKNOWN("Cannot check whether the application {name} is running here: {reason}.", "name", "reason");

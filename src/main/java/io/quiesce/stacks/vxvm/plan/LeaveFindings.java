@@ -50,13 +50,11 @@ public final class LeaveFindings {
         return rules.findings.stream().sorted().distinct().toList();
     }
 
-    /** The findings for a node that has left already: the others must be able to spare it, and it must be able to join. */
+    /** The findings for a node that has left already. The others must still be able to spare it. */
     static List<Finding> afterLeave(Cluster cluster, LeaveReadings preflight, LeavePlan plan) {
         LeaveFindings rules = new LeaveFindings(preflight, plan);
         rules.findings.addAll(RemainingFindings.obstacles(cluster, List.of(preflight.node()), preflight.readings()));
-        JoinFindings.find(cluster, preflight.node(), preflight.readings(), true).stream()
-                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
-                .forEach(rules.findings::add);
+        
         rules.findings.add(informs(preflight.node(), LeaveCode.HAS_LEFT));
         rules.checkApplications();
         return rules.findings.stream().sorted().distinct().toList();

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param mounts the mounts that the run itself unmounts, checkpoints first; VCS unmounts the others with their groups
  * @param primaries file systems whose CFS primary is the node, each with its new primary
  * @param newMaster the inventory name of the next master; empty if the node is not master or cannot hand the role on
- * @param survivors members that stay, by their names in the inventory
+ * @param survivors members that stay or leave later, by their names in the inventory
  * @param reasonBefore the reason that {@code nodestate} printed for the previous leave; may be stale
  * @param recovering volumes that already needed resynchronisation before the leave
  * @param mirrors the plexes of mirrored volumes that were current; not in the hash, and empty in older plans
@@ -153,12 +153,13 @@ public record LeavePlan(
     private static List<GroupMove> moves(
             Vcs vcs, String host, LeaveReadings preflight, List<Member> survivors, boolean switchGroups) {
         List<String> members = survivors.stream().map(Member::host).toList();
-        Set<String> usingOthers = preflight
-                .volumeUsage()
-                .asOptional()
+        return GroupPlanner.plan(vcs, host, members, switchGroups, groupsUsingOthers(vcs, host, preflight));
+    }
+
+    static Set<String> groupsUsingOthers(Vcs vcs, String host, LeaveReadings preflight) {
+        return preflight.volumeUsage().asOptional()
                 .map(usage -> new GroupOverlaps(vcs, host, usage, preflight.claims()).groupsUsingOthers())
                 .orElse(Set.of());
-        return GroupPlanner.plan(vcs, host, members, switchGroups, usingOthers);
     }
 
     /** Returns the mounts that no running group manages: checkpoints first, then the deepest mount points first. */
@@ -224,6 +225,11 @@ public record LeavePlan(
                 mirrors);
     }
 
+    /** Returns this leave as one of several, in which the master keeps its role until it leaves last. */
+    public LeavePlan followedBy(List<String> later, List<PrimaryMove> toLater) {
+        return new LeavePlan(cluster, node, host, actor, cvmGroup, moves, applications, mounts, toLater, "", later, reasonBefore, recovering, mirrors);
+    }
+
     public GroupSequence groupSequence() {
         return new GroupSequence(moves, host);
     }
@@ -244,7 +250,7 @@ public record LeavePlan(
     /** Returns the plan as rows, in the order in which they run. */
     @Override
     public List<PlannedAction> actions() {
-        return LeaveActions.list(this, List.of());
+        return LeaveActions.list(List.of(this), List.of(), List.of());
     }
 
     public Target target() {
@@ -292,6 +298,9 @@ public record LeavePlan(
         }
         if (move.stays()) {
             text.add("stays");
+        }
+        if (move.turn() > 0) {
+            text.add("turn").add(String.valueOf(move.turn()));
         }
         if (move.isVisitor()) {
             text.add("home").add(move.home());

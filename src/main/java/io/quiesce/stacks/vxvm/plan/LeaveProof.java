@@ -122,7 +122,8 @@ public final class LeaveProof {
         if (counting.isPresent()) {
             return new LeaveUnproven(LeaveProofSentences.SAYS_OUT + "; " + counting.get());
         }
-        return hasEnoughWitnesses() ? judgeConfirmedLeave(view) : tooFewWitnesses(LeaveProofSentences.SAYS_OUT);
+        // the last member has no witness
+        return hasEnoughWitnesses() || plan.survivors().isEmpty() ? judgeConfirmedLeave(view) : tooFewWitnesses(LeaveProofSentences.SAYS_OUT);
     }
 
     /** Node and survivors both report "out". Checks their other answers for an unfinished reconfiguration. */

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.plan;
 
+import io.quiesce.stacks.vxvm.Vxvm;
 import static io.quiesce.core.facts.CheckStatus.CRITICAL;
 import static io.quiesce.core.facts.CheckStatus.OK;
 import static io.quiesce.core.facts.CheckStatus.UNKNOWN;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
  * @param isAnySilent whether another node is silent without being known to be off; it may still be a member
  * @param notPutBack the nodes from which a leave took something that no rejoin has put back
  * @param draining those of them whose leave is at work and has not yet asked them to leave
- * @param rejoin the id of the runbook that brings a node back
+ * @param awaitsRestart whether a shutdown of the cluster has left something to put back
  */
 public record MembershipResults(
         String cluster,
@@ -34,9 +35,10 @@ public record MembershipResults(
         boolean isAnySilent,
         Set<String> notPutBack,
         Set<String> draining,
-        String rejoin) {
+        boolean awaitsRestart) {
 
     private static final String MEMBERSHIP = "CVM membership";
+ private static final Remedy RESTART = new Remedy(Vxvm.RESTART, null);
 
     public List<CheckResult> all() {
         Map<String, Member> members = Member.joinedAmong(readings);
@@ -57,12 +59,16 @@ public record MembershipResults(
             } else if (notPutBack.contains(node)) {
                 results.add(new CheckReport(MEMBERSHIP + " of " + node, node)
                         .node(node, "not restored")
-                        .remedy(new Remedy(rejoin, node))
+                        .remedy(remedy(node))
                         .advice("Restore the groups, mounts and applications that were stopped or moved for its leave.")
                         .build(WARNING, "%s is a member, but its services have not been restored.".formatted(node)));
             }
         });
         return results;
+    }
+
+    private Remedy remedy(String node) {
+        return awaitsRestart ? RESTART : new Remedy(Vxvm.REJOIN, node);
     }
 
     private CheckResult checkCluster(List<String> members) {
@@ -74,7 +80,7 @@ public record MembershipResults(
         }
         boolean isSure = !isAnySilent && Member.answeredAmong(readings).size() == readings.size();
         return isSure
-                ? report.advice("Start CVM on one node by hand. A rejoin needs a member.")
+                ? report.remedy(RESTART).advice("Restart the cluster.")
                         .build(CRITICAL, "No node is a CVM member.")
                 : report.build(UNKNOWN, "No node that could be read is a CVM member.");
     }
@@ -87,14 +93,14 @@ public record MembershipResults(
             return List.of(report.node(node, state).build(WARNING, "%s is %s.".formatted(node, state)));
         }
         if (canRejoin) {
-            report.remedy(new Remedy(rejoin, node)).advice("Bring it back into the cluster.");
+            report.remedy(remedy(node)).advice("Bring it back into the cluster.");
         }
         List<CheckResult> results = new ArrayList<>();
         results.add(report.node(node, "left the cluster").build(WARNING, node + " has left the cluster."));
         GabPortCheck.warning(outsider)
                 .map(warning -> new CheckReport("GAB ports of " + node, node)
                         .node(node, "GAB ports open")
-                        .advice(warning)
+                        .remedy(new Remedy(Vxvm.STOP_NODE, node)).advice(warning)
                         .build(WARNING, node + " still has GAB ports open."))
                 .ifPresent(results::add);
         return results;

@@ -3,10 +3,25 @@ package io.quiesce.stacks.vxvm.plan;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 
-/** One step in unmounting or mounting a node's file systems: a request to VCS, or a mount that VCS does not manage. */
+/** One step in unmounting or mounting the file systems of a node. */
 public sealed interface MountStep {
 
-    record ByVcs(GroupRequest request) implements MountStep {}
+    /** Orders the steps of several nodes; see {@link Turns}. */
+    int turn();
 
-    record Direct(ClusterMount mount) implements MountStep {}
+    /** A request to VCS for a group with mounts, or for one that waits for such a group. */
+    record ByVcs(GroupRequest request) implements MountStep {
+        @Override
+        public int turn() {
+            return request.turn();
+        }
+    }
+
+    /** A mount that the run itself removes or restores. */
+    record Direct(ClusterMount mount) implements MountStep {
+        @Override
+        public int turn() {
+            return Integer.MAX_VALUE;
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.plan;
 
+import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.stacks.vxvm.cluster.Member;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Turns the findings of a leave into those of a reboot, which stops VCS and closes the GAB ports itself. Pure. */
+/** Turns the findings of a leave into those of a stop or a reboot, which closes the GAB ports itself. Pure. */
 public final class RebootFindings {
 
     private static final Set<String> ONLY_OF_A_LEAVE = Set.of(
@@ -20,11 +21,21 @@ public final class RebootFindings {
     private RebootFindings() {}
 
     /**
-     * All findings, the most severe first.
+     * Returns those of a reboot, the most severe first.
      *
      * @param hasLeft whether an earlier run has taken the node out of the cluster, and this one finishes its reboot
      */
     public static List<Finding> find(Cluster cluster, LeaveReadings preflight, LeavePlan plan, boolean hasLeft) {
+        Stream<Finding> ofJoin = JoinFindings.find(cluster, preflight.node(), preflight.readings(), true).stream()
+                .filter(finding -> hasLeft && finding.severity() == FindingSeverity.BLOCKS);
+        return Stream.concat(ofStop(cluster, preflight, plan, hasLeft).stream().map(RebootFindings::forReboot), ofJoin)
+                .sorted()
+                .distinct()
+                .toList();
+    }
+
+    /** Returns those of a stop, the most severe first. */
+    public static List<Finding> ofStop(Cluster cluster, LeaveReadings preflight, LeavePlan plan, boolean hasLeft) {
         Optional<Finding> engine = preflight
                 .leaving()
                 .asOptional()
@@ -35,7 +46,7 @@ public final class RebootFindings {
                         ? LeaveFindings.afterLeave(cluster, preflight, plan)
                         : LeaveFindings.find(cluster, preflight, plan))
                 .stream().filter(finding -> !ONLY_OF_A_LEAVE.contains(finding.code()));
-        return Stream.concat(engine.stream(), ofLeave.map(RebootFindings::forReboot))
+        return Stream.concat(engine.stream(), ofLeave)
                 .sorted()
                 .toList();
     }

@@ -148,7 +148,7 @@ final class MemberAnswers {
         return groups.orElse(List.of());
     }
 
-    private static String hostName(List<String> lines) {
+    static String hostName(List<String> lines) {
         return VeritasOutput.ascii("uname -n", lines).onlyLine(VeritasNames.OF_HOST, "a name");
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps;
 
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.record.transcript.Cautions;
@@ -55,8 +56,7 @@ record CheckMembers(
                         isAnySilent,
                         notPutBack,
                         draining(cluster, notPutBack),
-                        RejoinPreflightResult.REJOIN)
-                .all());
+                        LeaveChanges.awaitsRestart(run)).all());
         found.addAll(new StorageResults(cluster, readings, ASSESS_RECOVERY).all());
         run.memory().checks().save(found, run.now());
         clearGabCautions(run, readings);
@@ -76,7 +76,7 @@ record CheckMembers(
                 .filter(node -> changes.findPending(cluster, node)
                         .map(DatedLeaveRecord::run)
                         .filter(earlier -> locks.runExists(earlier)
-                                && records.findByRun(earlier).leave() == LeaveProgress.NOT_ASKED)
+                                && records.find(earlier, node).leave() == LeaveProgress.NOT_ASKED)
                         .isPresent())
                 .collect(Collectors.toSet());
     }

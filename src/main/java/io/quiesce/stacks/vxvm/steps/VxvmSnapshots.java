@@ -60,11 +60,11 @@ record VxvmSnapshots(UndoneChanges undone, NodeChanges changes) implements Stack
                     .filter(finding -> OUTAGES.stream().anyMatch(code -> code.equals(finding.code())))
                     .forEach(finding -> groups.add(finding.subject()));
         } else if (purpose == RunPurpose.BRING_BACK) {
-            // the leave of another node has taken these offline, and its rejoin puts them back
+            // the leave of a node that this run does not bring back has taken these offline
             Cluster cluster = run.cluster();
             String own = run.lock().settings().get(NodeSelector.NODE);
             cluster.nodeNames().stream()
-                    .filter(node -> !node.equals(own))
+                    .filter(node -> own == null ? run.participants().leftOut().contains(node) : !node.equals(own))
                     .flatMap(node -> changes.findPending(cluster.name(), node).stream())
                     .flatMap(leave -> leave.record().groups().stream())
                     .filter(move -> move.to().isEmpty())

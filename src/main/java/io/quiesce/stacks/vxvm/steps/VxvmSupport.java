@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.steps;
 
+import io.quiesce.stacks.vxvm.steps.state.ClusterShutdown;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
+import java.util.Set;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
 
 import io.quiesce.core.command.CommandResult.Exited;
@@ -45,39 +48,42 @@ public final class VxvmSupport implements StackSupport {
         return Vxvm.STACK;
     }
 
-    /** Refuses to power off a node that this run has not taken out. The others would have to resynchronise volumes. */
+    /**
+     * Refuses a node that this run has not taken out, because the others would have to resynchronise volumes. Also
+     * refuses one whose GAB ports are open now.
+     */
     @Override
     public Optional<Failure> checkPowerOffPreconditions(Run run, Collection<Target> going) {
-
         if (!run.cluster().stack().equals(Vxvm.STACK)) {
             return Optional.empty();
         }
-        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
+        List<String> outBefore = run.approvedPlan() instanceof ClusterShutdown shutdown ? shutdown.out() : List.of();
         Map<Target, String> members = new TreeMap<>();
         going.stream()
-                .filter(target ->
-                        record.leave() != LeaveProgress.OUT || !record.node().equals(target.node()))
+                .filter(target -> !outBefore.contains(target.node()) && !hasTakenOut(run, target.node()))
                 .forEach(target -> members.put(
                         target, "this run has not taken it out of its cluster, so it may hold shared volumes open"));
-        return members.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Failures.onNodes(STILL_MEMBER, "Shut down hosts", members, "The nodes stay on."));
-    }
-
-    @Override
-    public Optional<Failure> checkRebootPreconditions(Run run, Collection<Target> going) {
-        if (!run.cluster().stack().equals(Vxvm.STACK)) {
-            return Optional.empty();
+        if (!members.isEmpty()) {
+            return Optional.of(Failures.onNodes(STILL_MEMBER, "Shut down hosts", members, "The nodes stay on."));
         }
-        return checkPowerOffPreconditions(run, going)
-                .or(() -> going.stream()
-                        .flatMap(target -> veto(run, target).stream())
-                        .findFirst());
+        Set<String> told = run.transcript().powerOffRequests().keySet();
+        
+        return new ClusterMembers(run).probeEach(run.clusterName(), Target.names(going)).entrySet().stream()
+                .filter(node -> !told.contains(node.getKey()) || node.getValue() instanceof Reading.Read<Member>)
+                .flatMap(node -> veto(run, new Target(run.clusterName(), node.getKey()), node.getValue()).stream())
+                .findFirst();
     }
 
-    private Optional<Failure> veto(Run run, Target node) {
-        Reading<Member> member = new ClusterMembers(run).probe(node);
-        member.asOptional().ifPresent(now -> LeaveChanges.closeIfJoined(run, now.membership()));
+    /** A shutdown goes on after a leave that was not seen to end, and then relies on the veto. */
+    private static boolean hasTakenOut(Run run, String node) {
+        LeaveRecord record = LeaveRecords.own(run, node);
+        return record.leave() == LeaveProgress.OUT || (record.isPastReturn() && Leaves.isWholeCluster(run));
+    }
+
+
+
+    private static Optional<Failure> veto(Run run, Target node, Reading<Member> member) {
+        member.asOptional().ifPresent(now -> LeaveChanges.closeIfJoined(run, node.node(), now.membership()));
         return RebootVeto.check(node, member);
     }
 
@@ -118,9 +124,9 @@ public final class VxvmSupport implements StackSupport {
 
     @Override
     public Optional<String> pointOfNoReturnOf(String runId) {
-        LeaveRecord record = records.findByRun(runId);
-        return record.isPastReturn()
-                ? Optional.of(record.node() + " had been asked to leave the cluster, and may still be leaving")
-                : Optional.empty();
+        return records.findByRun(runId).stream()
+                .filter(LeaveRecord::isPastReturn)
+                .reduce((_, later) -> later)
+                .map(record -> record.node() + " had been asked to leave the cluster, and may still be leaving");
     }
 }

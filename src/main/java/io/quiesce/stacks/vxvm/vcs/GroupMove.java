@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.vcs;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param points the mount points of the group on the leaving node
  * @param stays whether the way back leaves the group where it runs
  * @param home the node from which an earlier leave has moved the group here, and to which it returns; usually empty
+ * @param turn the group's place in the order of all nodes' groups, from 1, if the whole cluster stops; otherwise 0
  */
 public record GroupMove(
         String group,
@@ -25,8 +27,7 @@ public record GroupMove(
         List<String> waitsFor,
         List<String> points,
         GroupContents contents,
-        boolean stays,
-        String home) {
+        boolean stays, String home, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int turn) {
 
     public GroupMove {
         from = from == null ? "" : from;
@@ -38,7 +39,7 @@ public record GroupMove(
 
     /** A move whose contents are not known. */
     public GroupMove(String group, String to, boolean mounts, String from, List<String> waitsFor, List<String> points) {
-        this(group, to, mounts, from, waitsFor, points, GroupContents.UNKNOWN, false, "");
+        this(group, to, mounts, from, waitsFor, points, GroupContents.UNKNOWN, false, "", 0);
     }
 
     /** A move from the leaving node that waits for no other. */
@@ -47,24 +48,28 @@ public record GroupMove(
     }
 
     public GroupMove withContents(GroupContents other) {
-        return new GroupMove(group, to, mounts, from, waitsFor, points, other, stays, home);
+        return new GroupMove(group, to, mounts, from, waitsFor, points, other, stays, home, turn);
     }
 
     public GroupMove staying(boolean isStaying) {
-        return new GroupMove(group, to, mounts, from, waitsFor, points, contents, isStaying, home);
+        return new GroupMove(group, to, mounts, from, waitsFor, points, contents, isStaying, home, turn);
     }
 
     GroupMove runningOn(String system) {
-        return new GroupMove(group, system, mounts, from, waitsFor, points, contents, stays, home);
+        return new GroupMove(group, system, mounts, from, waitsFor, points, contents, stays, home, turn);
+    }
+
+    GroupMove atTurn(int place) {
+        return new GroupMove(group, to, mounts, from, waitsFor, points, contents, stays, home, place);
     }
 
     public GroupMove belongingTo(String node) {
-        return new GroupMove(group, to, mounts, from, waitsFor, points, contents, stays, node);
+        return new GroupMove(group, to, mounts, from, waitsFor, points, contents, stays, node, turn);
     }
 
     /** Returns the move of a parent that only stops for its children, and starts again on this system. */
     GroupMove restartingOn(String system) {
-        return new GroupMove(group, system, mounts, system, waitsFor, List.of(), contents, stays, "");
+        return new GroupMove(group, system, mounts, system, waitsFor, List.of(), contents, stays, "", turn);
     }
 
     /** Whether the group was on the leaving node only because its own node is out. */
@@ -73,10 +78,9 @@ public record GroupMove(
         return !home.isEmpty();
     }
 
-    /** Whether nothing is left to put back. A failover group of another node needs only to run somewhere. */
+    /** Whether nothing is left to put back. A failover group of another node, or of a shutdown, needs only to run somewhere. */
     public boolean isUndone(ServiceGroup now, String host) {
-        return isOfOtherNode(now)
-                ? now.systems().stream().anyMatch(system -> runsOn(now, system))
+        return isOfOtherNode(now) || (turn > 0 && !now.parallel()) ? now.systems().stream().anyMatch(system -> runsOn(now, system))
                 : runsOn(now, origin(host));
     }
 

@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.vcs;
 
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import io.quiesce.stacks.vxvm.vcs.GroupStops.Instance;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -27,11 +30,11 @@ public final class GroupPlanner {
     private final Placement activeThroughout;
 
     private GroupPlanner(
-            Vcs vcs, String host, Collection<String> members, boolean switchGroups, Set<String> usingOthers) {
-        this.vcs = vcs;
+            Vcs vcs, List<String> hosts, Collection<String> members, boolean switchGroups, Set<String> usingOthers) {
+ this.vcs = vcs;
         this.members = members;
         this.switchGroups = switchGroups;
-        this.stops = new GroupStops(vcs, host, usingOthers);
+        this.stops = new GroupStops(vcs, hosts, usingOthers);
         this.onlineBefore = Placement.of(vcs, ServiceGroup::isOnline);
         this.onlineThroughout = stops.remaining(ServiceGroup::isOnline);
         this.activeThroughout = stops.remaining(ServiceGroup::isActive);
@@ -47,12 +50,30 @@ public final class GroupPlanner {
      */
     public static List<GroupMove> plan(
             Vcs vcs, String host, Collection<String> members, boolean switchGroups, Set<String> usingOthers) {
-        Stream<GroupMove> ofCvm = vcs.cvm().stream()
+        GroupPlanner planner = new GroupPlanner(vcs, List.of(host), members, switchGroups, usingOthers);
+        return Stream.concat(planner.moves().stream(), ofCvm(vcs, host)).toList();
+    }
+
+    /** Returns the moves of each of these hosts, which all leave. Their turns put parents before children across the hosts. */
+    public static Map<String, List<GroupMove>> planForAll(Vcs vcs, List<String> hosts, Set<String> usingOthers) {
+        GroupPlanner planner = new GroupPlanner(vcs, hosts, List.of(), false, usingOthers);
+        List<Instance> stops = planner.stops.inOrder();
+        List<String> turns = Stream.concat(stops.stream().map(Instance::group), vcs.cvm().stream())
+                .map(ServiceGroup::name).distinct().toList();
+        return hosts.stream().collect(Collectors.toMap(host -> host, host -> Stream.concat(
+                        stops.stream().filter(stop -> stop.system().equals(host))
+                                .map(stop -> planner.move(stop, Optional.empty(), List.of())),
+                        ofCvm(vcs, host))
+                .map(move -> move.atTurn(turns.indexOf(move.group()) + 1))
+                .sorted(Comparator.comparing(GroupMove::turn))
+                .toList()));
+    }
+
+    private static Stream<GroupMove> ofCvm(Vcs vcs, String host) {
+        return vcs.cvm().stream()
                 .filter(cvm -> cvm.isActive(host) && (cvm.mounts() || cvm.runsPrograms(host)))
                 .map(cvm -> new GroupMove(cvm.name(), "", true, "", List.of(), pointsOf(cvm))
                         .withContents(GroupContents.of(cvm, host, GroupContents.ProgramOrder.LAST, List.of())));
-        return Stream.concat(new GroupPlanner(vcs, host, members, switchGroups, usingOthers).moves().stream(), ofCvm)
-                .toList();
     }
 
     private static List<String> pointsOf(ServiceGroup group) {
@@ -163,8 +184,7 @@ public final class GroupPlanner {
                 waits ? awaited(instance.group(), target.orElse(instance.system()), ofChildren) : List.of(),
                 isOnHost ? pointsOf(instance.group()) : List.of(),
                 GroupContents.of(instance.group(), instance.system(), stops.programOrder(instance), List.of()),
-                false,
-                "");
+                false, "", 0);
     }
 
     /** Returns the groups of the leaving node whose moves take a child away from the parent, directly or not. */

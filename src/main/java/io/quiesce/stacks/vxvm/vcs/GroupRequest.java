@@ -46,6 +46,11 @@ public record GroupRequest(Kind kind, GroupMove move, String program, List<Group
         return kind == Kind.STOP_PROGRAM || kind == Kind.STOP || kind == Kind.SWITCH;
     }
 
+    /** Orders the requests of several nodes. The way back takes the groups in reverse. */
+    public int turn() {
+        return kind.isOfReturn() ? -move.turn() : move.turn();
+    }
+
     public boolean stopsForReturn() {
         return kind == Kind.STOP_PROGRAM_FOR_RETURN || kind == Kind.STOP_FOR_RETURN;
     }

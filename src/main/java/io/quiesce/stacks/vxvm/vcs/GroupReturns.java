@@ -34,6 +34,33 @@ public final class GroupReturns {
     }
 
     /**
+     * Plans the return after a shutdown of the cluster, in which VCS may have started failover groups on systems of its
+     * choice. Such a group stays there, and a parent that needs it on the same system starts beside it.
+     *
+     * @param isNeededHere whether the node needs the group's file systems, so that the group must return all the same
+     */
+    public static List<GroupMove> inPlace(List<GroupMove> moves, Vcs vcs, String host, Predicate<GroupMove> isNeededHere) {
+        return refresh(moves, vcs, host).stream()
+                .map(move -> vcs.group(move.group())
+                        .filter(group -> !group.parallel() && !isNeededHere.test(move))
+                        .flatMap(group -> placeOf(group, vcs))
+                        .filter(system -> !system.equals(host))
+                        .map(system -> move.runningOn(system).staying(true))
+                        .orElse(move))
+                .toList();
+    }
+
+    private static Optional<String> placeOf(ServiceGroup group, Vcs vcs) {
+        Stream<ServiceGroup> children = group.links().stream()
+                .filter(GroupLink::needsSameSystem)
+                .flatMap(link -> vcs.group(link.child()).stream())
+                .filter(child -> !child.parallel());
+        return Stream.concat(Stream.of(group), children)
+                .flatMap(one -> one.activeSystems().stream())
+                .findFirst();
+    }
+
+    /**
      * A group of another node is not brought here if it runs. It only restarts where it is, if a child must return. A
      * parent cannot start on a node that has left since, and returns with that node.
      */

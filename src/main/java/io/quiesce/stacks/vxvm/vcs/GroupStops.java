@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.vcs;
 
+import java.util.Collection;
 import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,7 +10,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Finds the service groups that must stop for a node to leave, and their order: those active on it, and those elsewhere
+ * Finds the service groups that must stop for nodes to leave, and their order: those active there, and those elsewhere
  * that would lose a firm child. The CVM group is excluded. A part of {@link GroupPlanner}.
  */
 final class GroupStops {
@@ -26,14 +27,14 @@ final class GroupStops {
             Comparator.comparing(Instance::name).thenComparing(Instance::system);
 
     private final Vcs vcs;
-    private final String host;
+    private final Collection<String> hosts;
     private final Set<String> usingOthers;
     private final Set<Instance> stopped = new TreeSet<>(BY_NAME);
     private final Set<Instance> late = new TreeSet<>(BY_NAME);
 
-    GroupStops(Vcs vcs, String host, Set<String> usingOthers) {
+    GroupStops(Vcs vcs, Collection<String> hosts, Set<String> usingOthers) {
         this.vcs = vcs;
-        this.host = host;
+        this.hosts = hosts;
         this.usingOthers = usingOthers;
         List<Instance> active = vcs.groups().stream()
                 .filter(group -> !group.isCvm())
@@ -74,7 +75,7 @@ final class GroupStops {
     }
 
     boolean isOnHost(Instance instance) {
-        return instance.system().equals(host);
+        return hosts.contains(instance.system());
     }
 
     /** Whether it stops after the drain: it mounts file systems on the leaving node, or a late group needs it. */
@@ -96,7 +97,7 @@ final class GroupStops {
         return Placement.of(
                 vcs,
                 (group, system) -> state.test(group, system)
-                        && !system.equals(host)
+                        && !hosts.contains(system)
                         && !stopped.contains(new Instance(group, system)));
     }
 

@@ -110,7 +110,7 @@ public enum VcsCode implements FindingCode {
             "system",
             "flag"),
     ENGINE_MAY_NOT_STOP(
-            "EngineShutdown is {value?unknown}, so VCS cannot be stopped on the node before its reboot. Set it to Enable,"
+            "EngineShutdown is {value?unknown}, so VCS cannot be stopped before a node goes down. Set it to Enable,"
                     + " DisableClusStop or PromptClusStop.",
             "value"),
     ENGINE_SHUTDOWN_PROMPTS(
@@ -138,6 +138,6 @@ public enum VcsCode implements FindingCode {
 
     @Override
     public boolean isNoteOnBattery() {
-        return this == SYSTEM_FROZEN;
+        return this == SYSTEM_FROZEN || this == ENGINE_MAY_NOT_STOP;
     }
 }

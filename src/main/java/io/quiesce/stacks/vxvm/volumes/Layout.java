@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.volumes;
 
+import java.util.stream.Stream;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -63,5 +64,12 @@ public record Layout(Map<String, List<Plex>> plexes, Set<String> localDisks) {
                 .filter(plex -> !plex.isCurrent())
                 .sorted(Comparator.comparing(Plex::key))
                 .toList();
+    }
+
+    /** Returns the volumes with a current plex that the node reaches only with another node's help. */
+    public Stream<String> volumesThroughOthers() {
+        return plexes.entrySet().stream()
+                .filter(volume -> volume.getValue().stream().anyMatch(plex -> plex.isCurrent() && !holds(plex)))
+                .map(Map.Entry::getKey);
     }
 }

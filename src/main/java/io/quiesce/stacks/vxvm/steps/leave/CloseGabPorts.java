@@ -1,5 +1,11 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import java.util.Objects;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.GROUPS_NOT_OFFLINE;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
@@ -26,71 +32,65 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Close GAB ports",
         keywords = {"hastop", "cfsdeinit", "fencing", "reboot"},
-        text = "Stops VCS and then CFS on a node that has left cleanly. It waits until the GAB ports f, h, u, v "
-                + "and w are closed, because I/O fencing may panic another node if one is open at the reboot.",
+        text = "Stops VCS and then CFS on each node that has left. It waits until the GAB ports f, h, u, v "
+                + "and w are closed, because I/O fencing may panic another node if one is open when the node goes down.",
         changes = NodeScope.LEAVING_NODE,
         plan = true,
-        needs = {"surveyMemberForReboot", "verifyLeave"},
+        needs = {"surveyMemberForReboot or surveyMemberForStop or surveyMembersForShutdown", "verifyLeave or countLeaves"},
         // the pre-flight checks no longer prove membership, so a diagram must join the node before it mounts
-        undoes = "surveyMemberForReboot",
-        owes = "mountFileSystems")
+        undoes = {"surveyMemberForReboot", "surveyMemberForStop", "surveyMembersForShutdown"},
+        owes = {"mountFileSystems", "shutDownHosts"})
 @Component
 record CloseGabPorts(NodeRounds rounds, Cautions cautions) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, run, plan.target());
-        Reading<Member> reading = round.readMember();
+        List<Leave> leaves = rounds.leaves(this, run);
+        List<String> nodes = leaves.stream().map(leave -> leave.plan().node()).toList();
+        Map<String, Reading<Member>> readings = new ClusterMembers(run).probeEach(run.clusterName(), nodes);
+        List<Outcome> unfinished = leaves.stream()
+                .flatMap(leave -> close(leave.round(), Objects.requireNonNull(readings.get(leave.plan().node()))).stream())
+                .toList();
+        return NodeRounds.together(unfinished).orElseGet(() -> {
+            nodes.forEach(node -> run.note(node + ": GAB ports f, h, u, v and w are closed"));
+            return NodeRound.done(run);
+        });
+    }
+
+    private Optional<Outcome> close(NodeRound round, Reading<Member> reading) {
         if (reading instanceof Reading.NotRead<Member> silent) {
-            return round.unanswered(silent);
+            return Optional.of(round.unanswered(silent));
         }
         Member node = reading.orElseThrow();
-        LeaveChanges.closeIfJoined(run, node.membership());
-        Outcome outcome = closeNextPort(round, node);
-        if (outcome instanceof Outcome.Failed) {
+        Run run = round.run();
+        LeaveChanges.closeIfJoined(run, node.node(), node.membership());
+        Optional<Outcome> outcome = closeNextPort(round, node);
+        if (outcome.filter(Outcome.Failed.class::isInstance).isPresent()) {
             // people may abandon the run here and reboot the node by hand
             GabPortCheck.warning(node)
-                    .map(text -> Caution.warning(plan.cluster(), plan.node(), GabPortCheck.TOPIC, text))
+                    .map(text -> Caution.warning(run.clusterName(), node.node(), GabPortCheck.TOPIC, text))
                     .ifPresent(warning -> cautions.save(run.id(), warning));
         } else if (GabPortCheck.openPorts(node).isEmpty()) {
-            cautions.clear(plan.cluster(), plan.node(), GabPortCheck.TOPIC, run.now());
+            cautions.clear(run.clusterName(), node.node(), GabPortCheck.TOPIC, run.now());
         }
         return outcome;
     }
 
-    private static Outcome closeNextPort(NodeRound round, Member node) {
-        GabClosing next = GabClosing.next(node);
+    private static Optional<Outcome> closeNextPort(NodeRound round, Member node) {
         GabClients clients = new GabClients(round.requests());
         String stillOpen = "GAB ports are still open: %s.".formatted(String.join(", ", GabPortCheck.openPorts(node)));
-        if (next instanceof GabClosing.Closed) {
-            round.note(node.node() + ": GAB ports f, h, u, v and w are closed");
-            return round.done();
-        }
-        if (next instanceof GabClosing.StopVcs) {
-            return round.checkMayStop()
-                    .orElseGet(
-                            () -> round.afterRequest(clients.stopVcs(round.node()), "VCS refused to stop", stillOpen));
-        }
-        if (next instanceof GabClosing.StopCfs) {
-            return round.checkMayStop()
-                    .orElseGet(
-                            () -> round.afterRequest(clients.stopCfs(round.node()), "CFS refused to stop", stillOpen));
-        }
-        if (next instanceof GabClosing.GroupsNotOffline online) {
-            return round.failed(
+        return Optional.ofNullable(switch (GabClosing.next(node)) {
+            case GabClosing.Closed _ -> null;
+            case GabClosing.StopVcs _ -> round.checkMayStop()
+                    .orElseGet(() -> round.afterRequest(clients.stopVcs(round.node()), "VCS refused to stop", stillOpen));
+            case GabClosing.StopCfs _ -> round.checkMayStop()
+                    .orElseGet(() -> round.afterRequest(clients.stopCfs(round.node()), "CFS refused to stop", stillOpen));
+            case GabClosing.GroupsNotOffline online -> round.failed(
                     GROUPS_NOT_OFFLINE,
-                    "VCS was not stopped, because these service groups are not offline on the node: %s."
-                            .formatted(String.join(", ", online.groups())));
-        }
-        if (next instanceof GabClosing.StopNotAllowed refusal) {
-            return round.failed(REQUEST_REFUSED, VcsCode.ENGINE_MAY_NOT_STOP.text(refusal.engineShutdown()));
-        }
-        return next instanceof GabClosing.NotOut
-                ? round.failed(
-                        MEMBER_AGAIN,
-                        "The node had left, and is now %s."
-                                .formatted(node.membership().stateText()))
-                : round.againOrFailed(stillOpen);
+                    "VCS was not stopped, because these service groups are not offline on the node: %s.".formatted(String.join(", ", online.groups())));
+            case GabClosing.StopNotAllowed refusal -> round.failed(REQUEST_REFUSED, VcsCode.ENGINE_MAY_NOT_STOP.text(refusal.engineShutdown()));
+            case GabClosing.NotOut _ -> round.failed(MEMBER_AGAIN, "The node had left, and is now %s.".formatted(node.membership().stateText()));
+            case GabClosing.Wait _ -> round.againOrFailed(stillOpen);
+        });
     }
 }

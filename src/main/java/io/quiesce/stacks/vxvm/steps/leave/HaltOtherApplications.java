@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.stacks.vxvm.plan.Turns;
+import io.quiesce.inventory.Application;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -28,11 +31,14 @@ record HaltOtherApplications(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
-        // mark the node as drained first: even if this step is skipped halfway, the applications that it has stopped
+        List<Leave> leaves = rounds.leaves(this, run);
+        // mark the nodes as drained first: even if this step is skipped halfway, the applications that it has stopped
         // must be stopped again after a patch
-        run.memory().add(NodeMemos.DRAINED, List.of(plan.node()));
-        return round.haltApplications(plan.applications()).orElseGet(round::done);
+        run.memory().add(NodeMemos.DRAINED, leaves.stream().map(leave -> leave.plan().node()).toList());
+        List<Application> applications = run.cluster().applications();
+        return Turns.merge(leaves, leave -> leave.plan().applications(), name -> Turns.ofApplication(name, applications))
+                .flatMap(turn -> turn.node().round().skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED).haltApplications(List.of(turn.work())).stream())
+                .findFirst()
+                .orElseGet(() -> NodeRound.done(run));
     }
 }

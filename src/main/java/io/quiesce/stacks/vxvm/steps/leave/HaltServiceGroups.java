@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import java.util.Optional;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -34,13 +36,14 @@ record HaltServiceGroups(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
-        run.memory().change(LeaveRecord.MEMO, record -> record.withNode(plan.node()));
-        GroupWork work = GroupWork.leaving(plan, run.memory().get(LeaveRecord.MEMO));
+        return Leave.inTurn(rounds.leaves(this, run), false, HaltServiceGroups::halt).orElseGet(() -> GroupRound.done(run));
+    }
+
+    private static Optional<Outcome> halt(Leave leave) {
+        NodeRound round = leave.round().skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+        GroupWork work = leave.groupWork();
         List<GroupRequest> requests = work.requests(false);
         return GroupRound.advance(round, work, requests)
-                .or(() -> new PeerApplications(round).start(GroupRequest.restartedApplications(requests)))
-                .orElseGet(() -> GroupRound.done(round));
+                .or(() -> new PeerApplications(round).start(GroupRequest.restartedApplications(requests)));
     }
 }

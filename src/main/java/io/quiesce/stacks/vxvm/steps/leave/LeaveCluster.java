@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
 import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
@@ -37,7 +38,7 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * Asks the node to leave the cluster, and waits until it is out. The request runs as a job, which the node starts once
+ * Asks the node at hand to leave the cluster, and waits until it is out. The request runs as a job, which the node starts once
  * per attempt, even if the connection or the engine fails. If the answer is lost, the step sends the same command again
  * to learn the job's result.
  *
@@ -54,14 +55,18 @@ import org.springframework.stereotype.Component;
         sets = @Described.Sets(name = "leftCleanly", text = "false: that it left cleanly has to be proved afterwards"),
         changes = NodeScope.LEAVING_NODE,
         plan = true,
-        needs = {"proveVolumesClosed", "handOverMaster", "waitUntilNodeMayLeave"},
+        needs = {"proveVolumesClosed", "handOverMaster or surveyMembersForShutdown", "waitUntilNodeMayLeave"},
         owes = "verifyLeave")
 @Component
 record LeaveCluster(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        return Leaves.remaining(run).stream().findFirst().map(plan -> leave(run, plan))
+                .orElseGet(() -> Outcome.done(Map.of("leftCleanly", false)));
+    }
+
+    private Outcome leave(Run run, LeavePlan plan) {
         NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         LeaveRecord record = round.record();
         Reading<Membership> membership = round.readMembership();
@@ -74,7 +79,7 @@ record LeaveCluster(NodeRounds rounds) implements Step {
         if (record.leave() == LeaveProgress.BACK
                 || (record.leave() == LeaveProgress.OUT
                         && membership.asOptional().isPresent())) {
-            membership.asOptional().ifPresent(now -> LeaveChanges.closeIfJoined(run, now));
+            membership.asOptional().ifPresent(now -> LeaveChanges.closeIfJoined(run, plan.node(), now));
             return round.failed(
                     MEMBER_AGAIN,
                     plan.node() + " was out of the cluster and is a member again."
@@ -154,7 +159,7 @@ record LeaveCluster(NodeRounds rounds) implements Step {
         // each survivor counts the recovered blocks of the whole cluster; the second is a spare
         List<String> counting = plan.survivors().stream().limit(2).toList();
         Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
-        if (round.run().approvedPlan(LeavePreflightResult.class).detachesMirrors()) {
+        if (Leaves.isOfOneNode(round.run(), LeavePreflightResult::detachesMirrors)) {
             LeaveChanges.openMirrors(round.run(), plan.node());
         }
         round.recordAndOpenChange(before ->
@@ -197,15 +202,23 @@ record LeaveCluster(NodeRounds rounds) implements Step {
         round.changeRecord(before -> before.withLeave(LeaveProgress.NOT_ASKED));
         round.closeChange(ChangeKind.MEMBERSHIP, "");
         round.closeChange(ChangeKind.MIRRORS, "");
-        round.run().transcript().clearPointOfNoReturn();
+        round.run().memory().get(LeaveRecord.MEMO).stream()
+                .filter(LeaveRecord::isPastReturn)
+                .findFirst()
+                .ifPresentOrElse(
+                        earlier -> round.run().transcript().recordPointOfNoReturn(earlier.node()),
+                        round.run().transcript()::clearPointOfNoReturn);
         round.note("%s did not accept the request to leave".formatted(plan.node()));
     }
 
     private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<VolumeUsage> volumeUsage) {
         Reading<Member> member = round.readMember();
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
-        if (NodeRounds.isOffTheNetwork(member)
-                && LeaveProof.judge(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
+        if (member instanceof NotRead<Member> silent && NodeRounds.isOffTheNetwork(silent) && survivors.isEmpty()) {
+            // nobody else can say what has become of the last member
+            return round.unanswered(silent);
+        }
+        if (NodeRounds.isOffTheNetwork(member) && LeaveProof.judge(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
             round.note("%s cannot be reached, and the remaining members say that it is gone".formatted(plan.node()));
             return Outcome.done(Map.of("leftCleanly", false));
         }

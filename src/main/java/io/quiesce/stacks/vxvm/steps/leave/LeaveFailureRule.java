@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import java.util.Optional;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.run.plan.SharedSteps;
@@ -41,22 +42,20 @@ public final class LeaveFailureRule implements DecisionRule {
 
     @Override
     public void check(String runId, String choice, DecisionScope scope) {
-        LeaveRecord record = records.findByRun(runId);
-
+        Optional<LeaveRecord> leaving = records.findLeaving(runId);
         boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
-        if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {
-            throw RequestRefused.wrong(
-                    record.node() + " may be leaving, or has left: the run can no longer be abandoned."
-                            + " Retry, or skip the verification.");
+        if (choice.equals("abandon") && leaving.isPresent() && !watchFailed) {
+            throw RequestRefused.wrong(leaving.get().node() + " may be leaving, or has left: the run can no longer be abandoned."
+                    + " Retry, or skip the verification.");
         }
-        if (choice.equals("retry") && NEED_NODE_OUT.contains(scope.step()) && record.leave() == LeaveProgress.BACK) {
-            throw RequestRefused.wrong(
-                    record.node() + " has joined the cluster again, and a run takes a node out only once."
-                            + " Put the node back into service, and start a new run.");
+        Optional<LeaveRecord> back = records.findByRun(runId).stream().filter(record -> record.leave() == LeaveProgress.BACK).findFirst();
+        if (choice.equals("retry") && NEED_NODE_OUT.contains(scope.step()) && back.isPresent()) {
+            throw RequestRefused.wrong(back.get().node() + " has joined the cluster again, and a run takes a node out only once."
+                    + " Put the node back into service, and start a new run.");
         }
         boolean leaveFailed = scope.step().equals(Step.beanOf(LeaveCluster.class));
-        if (choice.equals("skip") && leaveFailed && !record.isPastReturn()) {
-            throw RequestRefused.wrong(record.node() + " is not leaving, so there is nothing to skip.");
+        if (choice.equals("skip") && leaveFailed && leaving.isEmpty()) {
+            throw RequestRefused.wrong("The node is not leaving, so there is nothing to skip.");
         }
     }
 }

@@ -20,7 +20,7 @@ record LeaveGoal(LeaveRecords records, SentSteps steps) implements StackGoal {
         if (!Originals.isOriginalOrCopy(lock.runbook(), "vxvm-clean-leave")) {
             return Optional.empty();
         }
-        LeaveRecord record = records.findByRun(lock.runId());
+        LeaveRecord record = records.find(lock.runId(), lock.setting("node"));
         if (!record.isPastReturn()) {
             return Optional.of(lock.setting("node") + " has not left the cluster");
         }

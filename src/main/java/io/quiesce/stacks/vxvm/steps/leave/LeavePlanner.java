@@ -47,22 +47,33 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Plans a leave. Reads the membership twice, so that {@link LeaveFindings} can tell whether the cluster is quiet. */
+/** Plans the leave of one node. */
 @Component
 record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone) {
 
-    /** @param reboots whether the plan includes the reboot and the rejoin */
-    public Outcome run(Run run, PreflightStep step, boolean reboots) {
+    /** What follows the leave. */
+    enum Sequel {
+        NOTHING,
+        POWER_OFF,
+        REBOOT
+    }
+
+    Outcome run(Run run, PreflightStep step, Sequel sequel) {
+        boolean reboots = sequel == Sequel.REBOOT;
         ClusterLock lock = run.lock();
         Cluster cluster = run.cluster();
         String node = lock.setting("node");
-        LeaveReadings preflight = probeCluster(run, cluster, node);
+        LeaveReadings preflight = LeaveSurvey.read(run, List.of(node)).getFirst();
         undone.close(run, preflight.readings());
         boolean mayStay = reboots && MovedGroups.stay(lock);
         LeavePlan found =
                 LeavePlan.of(cluster, preflight, lock.setting("serviceGroups").equals("switch"));
         PeerPreflight peers = new PeerPreflight(run, preflight.readings(), found.host());
-        LeaveRecord earlier = reboots ? peers.returning(takenEarlier(cluster, preflight), mayStay) : LeaveRecord.EMPTY;
+        LeaveRecord earlier = switch (sequel) {
+            case NOTHING -> LeaveRecord.EMPTY;
+            case POWER_OFF -> LeaveRecord.EMPTY.withLeave(isOut(preflight) ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
+            case REBOOT -> peers.returning(takenEarlier(cluster, preflight), mayStay);
+        };
         List<GroupMove> moves = peers.leaving(found, changes.homesElsewhere(cluster.name(), node, ChangeKind.GROUP));
         if (reboots) {
             moves = peers.keep(moves, found.mounts(), found.applications(), move -> mayStay || move.isVisitor());
@@ -75,10 +86,12 @@ record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, Undone
                 .flatMap(reading -> reading.asOptional().stream())
                 .map(Member::node)
                 .toList();
-        List<Finding> ofStack = new ArrayList<>(
-                reboots
-                        ? RebootFindings.find(cluster, preflight, plan, earlier.leave() == LeaveProgress.OUT)
-                        : LeaveFindings.find(cluster, preflight, plan));
+        boolean hasLeft = earlier.leave() == LeaveProgress.OUT;
+        List<Finding> ofStack = new ArrayList<>(switch (sequel) {
+            case NOTHING -> LeaveFindings.find(cluster, preflight, plan);
+            case POWER_OFF -> RebootFindings.ofStop(cluster, preflight, plan, hasLeft);
+            case REBOOT -> RebootFindings.find(cluster, preflight, plan, hasLeft);
+        });
         ofStack.addAll(peers.findings());
         if (mayStay && plan.actor() == Actor.VCS) {
             ofStack.add(Finding.informs(node, VcsCode.GROUPS_STAY));
@@ -91,7 +104,7 @@ record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, Undone
         lines.putAll(peers.commandLines());
         List<Finding> findings =
                 hosts.addTo(ofStack, run, answering, List.of(plan.target().node()), lines);
-        LeavePreflightResult preflightResult = new LeavePreflightResult(plan, findings, reboots, earlier);
+        LeavePreflightResult preflightResult = new LeavePreflightResult(plan, findings, reboots, earlier, sequel == Sequel.POWER_OFF);
         ShownPlan shown = plans.save(
                 run.id(),
                 preflightResult,
@@ -108,32 +121,12 @@ record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, Undone
         LeaveRecord taken = changes.findPending(cluster.name(), preflight.node())
                 .map(DatedLeaveRecord::record)
                 .orElse(LeaveRecord.EMPTY);
-        boolean isOut = taken.isPastReturn()
-                && LeaveProof.isOut(preflight.leaving().map(Member::membership)).orElse(false);
-        return taken.withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
+        return taken.withLeave(taken.isPastReturn() && isOut(preflight) ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
     }
 
-    private LeaveReadings probeCluster(Run run, Cluster cluster, String node) {
-        Target target = new Target(cluster.name(), node);
-        Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(run).probeAll());
-        Reading<VolumeUsage> volumeUsage = new ClusterMembers(run).readVolumeUsage(target);
-        Set<String> running = new TreeSet<>();
-        Map<String, String> unknown = new TreeMap<>();
-        Applications applications = new Applications(run.runner());
-        for (Application application : cluster.applications()) {
-            Reading<Boolean> runs = applications.isRunning(target, application);
-            if (runs instanceof Reading.NotRead<Boolean> failed) {
-                unknown.put(application.name(), failed.why());
-            } else if (runs.orElseThrow()) {
-                running.add(application.name());
-            }
-        }
-        Reading<Member> leaving = Objects.requireNonNull(readings.remove(node));
-        List<String> nodes = cluster.nodeNames();
-        Map<String, Reading<Membership>> later = new ClusterMembers(run).memberships(cluster.name(), nodes);
-        ResourceClaims claims = leaving.asOptional().flatMap(Member::vcs).isPresent()
-                ? GroupPrograms.read(run.runner(), target)
-                : ResourceClaims.NONE;
-        return new LeaveReadings(node, leaving, volumeUsage, readings, later, running, unknown, claims);
+    private static boolean isOut(LeaveReadings preflight) {
+        return LeaveProof.isOut(preflight.leaving().map(Member::membership)).orElse(false);
     }
+
+
 }

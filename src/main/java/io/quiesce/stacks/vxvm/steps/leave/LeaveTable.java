@@ -80,7 +80,7 @@ final class LeaveTable {
 
     /** Adds the recovered blocks before and after the leave, both by member and disk group. */
     void addCounters(Map<String, Map<String, Long>> before, Map<String, Map<String, Long>> after) {
-        if (after.isEmpty()) {
+        if (after.isEmpty() && !plan.survivors().isEmpty()) {
             rows.add(row("", "Recovered blocks", false, UNREAD));
         }
         new TreeMap<>(after).forEach((member, counts) -> {

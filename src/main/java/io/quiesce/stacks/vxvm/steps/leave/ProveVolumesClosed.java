@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import java.util.Optional;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.core.command.Reading;
@@ -43,45 +45,61 @@ record ProveVolumesClosed(NodeRounds rounds, StepResults results) implements Ste
     /** An unmount that has just returned may still hold its volume for a moment. */
     private static final Duration LINGERING = Duration.ofSeconds(5);
 
-    @Override
-    public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, run, plan.target());
-        Reading<VolumeUsage> reading = round.readVolumeUsage();
-        if (reading instanceof Reading.NotRead<VolumeUsage> silent) {
-            return round.unanswered(silent);
+    /** @param usage without the mounts of the CVM group, whose volumes {@code ofCvmGroup} has */
+    private record Seen(NodeRound round, VolumeUsage usage, Set<String> ofCvmGroup) {
+        String node() {
+            return round.node().node();
         }
-        VolumeUsage volumeUsage = reading.orElseThrow().withoutMounts(plan.pointsOfCvmGroup());
-        Set<String> ofCvmGroup = reading.orElseThrow().volumesAt(plan.pointsOfCvmGroup());
-        Outcome outcome = Outcome.done();
-        if (volumeUsage.allClosed()) {
-            round.note(VxvmStepSentences.allClosed(plan.node(), volumeUsage, ofCvmGroup));
-        } else {
-            outcome = requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), volumeUsage));
+
+        List<DrainRow> holders() {
+            return HeldVolumes.all(node(), usage);
         }
-        boolean mayLeave = outcome instanceof Outcome.Done;
-        results.save(run.origin(), ClosedVolumesTable.from(plan.node(), volumeUsage, ofCvmGroup, mayLeave, run.now()));
-        if (mayLeave) {
-            results.close(run.origin(), ClosedVolumesTable.KIND);
-        }
-        return outcome;
     }
 
-    private Outcome requireConsent(NodeRound round, String node, List<DrainRow> open) {
-        ForcedLeaveConsent agreed = round.forcedLeaveConsent();
-        List<DrainRow> unagreed = agreed.uncovered(open);
-        if (agreed.isForced() && unagreed.isEmpty()) {
-            round.note(VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
-            return Outcome.done();
+    @Override
+    public Outcome run(Run run) {
+        List<Seen> nodes = new ArrayList<>();
+        return Leave.withVolumeUsage(run, rounds.leaves(this, run), (leave, usage) -> {
+                    List<String> points = leave.plan().pointsOfCvmGroup();
+                    nodes.add(new Seen(leave.round(), usage.withoutMounts(points), usage.volumesAt(points)));
+                    return Optional.empty();
+                })
+                .orElseGet(() -> judge(run, nodes));
+    }
+
+    private Outcome judge(Run run, List<Seen> nodes) {
+        Optional<Outcome> open = nodes.stream().flatMap(seen -> requireConsent(seen).stream()).findFirst();
+        results.save(run.origin(), ClosedVolumesTable.from(nodes, open.isEmpty(), run.now()));
+        if (open.isPresent()) {
+            return open.get();
         }
-        return round.againUntilTimeout(
-                LINGERING, VOLUMES_OPEN, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed)));
+        for (Seen seen : nodes) {
+            run.note(seen.usage().allClosed()
+                    ? VxvmStepSentences.allClosed(seen.node(), seen.usage(), seen.ofCvmGroup())
+                    : VxvmStepSentences.leavesAnyway(seen.node(), seen.round().forcedLeaveConsent().confirmedBy().orElseThrow(), seen.holders()));
+        }
+        results.close(run.origin(), ClosedVolumesTable.KIND);
+        return Outcome.done();
+    }
+
+    private static Optional<Outcome> requireConsent(Seen seen) {
+        if (seen.usage().allClosed()) {
+            return Optional.empty();
+        }
+        ForcedLeaveConsent agreed = seen.round().forcedLeaveConsent();
+        List<DrainRow> unagreed = agreed.uncovered(seen.holders());
+        return agreed.isForced() && unagreed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(seen.round().againUntilTimeout(
+                        LINGERING, VOLUMES_OPEN, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed))));
     }
 
     /** Builds the result that says of each shared volume whether it was closed on the leaving node. Pure. */
     private static final class ClosedVolumesTable {
 
         static final String KIND = "closed-volumes";
+
+ private static final int MAX_NAMED = 5;
 
         private static final List<ResultColumn> COLUMNS = List.of(
                 ResultColumn.text("diskGroup", "Disk group"),
@@ -90,33 +108,29 @@ record ProveVolumesClosed(NodeRounds rounds, StepResults results) implements Ste
                 ResultColumn.time("seenAt", "Checked"),
                 ResultColumn.text("status", "Status"));
 
-        /**
-         * @param ofCvmGroup the volumes that count as closed although the CVM group has them mounted
-         * @param isForced whether two people agreed that the node leaves with its open volumes
-         */
-        static ResultTable from(
-                String node, VolumeUsage volumeUsage, Set<String> ofCvmGroup, boolean isForced, Instant now) {
-            List<ResultRow> rows = new ArrayList<>();
-            for (SharedVolume volume : volumeUsage.volumes()) {
-                boolean isClosed = !volume.open();
-                String unused =
-                        ofCvmGroup.contains(volume.key()) ? "Unused; VCS unmounts it as the node leaves" : "Closed";
-                String status = isClosed ? unused : "Open" + (isForced ? " (forced)" : "");
-                Map<String, String> cells = Map.of(
-                        "diskGroup", volume.group(),
-                        "volume", volume.name(),
-                        "node", node,
-                        "seenAt", now.truncatedTo(ChronoUnit.MILLIS).toString(),
-                        "status", status);
-                rows.add(new ResultRow(volume.key(), node, isClosed, volume.key() + ": " + status, cells));
-            }
-            String summary = "%d of %s closed%s on %s"
-                    .formatted(
-                            rows.stream().filter(ResultRow::ok).count(),
-                            Naming.counted(rows.size(), "volume"),
-                            ofCvmGroup.isEmpty() ? "" : " or unused",
-                            node);
+        /** @param isForced whether two people agreed that the nodes leave with their open volumes */
+        static ResultTable from(List<Seen> nodes, boolean isForced, Instant now) {
+            List<ResultRow> rows = nodes.stream()
+                    .flatMap(seen -> seen.usage().volumes().stream().map(volume -> row(seen, volume, isForced, now)))
+                    .toList();
+            String summary = "%d of %s closed%s on %s".formatted(
+                    rows.stream().filter(ResultRow::ok).count(),
+                    Naming.counted(rows.size(), "volume"),
+                    nodes.stream().allMatch(seen -> seen.ofCvmGroup().isEmpty()) ? "" : " or unused",
+                    Naming.firstFew(nodes.stream().map(Seen::node).toList(), MAX_NAMED));
             return new ResultTable(KIND, "Shared volumes", summary, COLUMNS, rows);
+        }
+
+        private static ResultRow row(Seen seen, SharedVolume volume, boolean isForced, Instant now) {
+            String unused = seen.ofCvmGroup().contains(volume.key()) ? "Unused; VCS unmounts it as the node leaves" : "Closed";
+            String status = volume.open() ? "Open" + (isForced ? " (forced)" : "") : unused;
+            Map<String, String> cells = Map.of(
+                    "diskGroup", volume.group(),
+                    "volume", volume.name(),
+                    "node", seen.node(),
+                    "seenAt", now.truncatedTo(ChronoUnit.MILLIS).toString(),
+                    "status", status);
+            return new ResultRow(volume.key(), seen.node(), !volume.open(), volume.key() + ": " + status, cells);
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.stacks.vxvm.Vxvm;
+import java.util.stream.Stream;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.DecisionScope;
@@ -13,7 +16,7 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
- * Applies {@link LeaveFailureRule} to the leave of a reboot; once the node is out, people may abandon the run. Refuses
+ * Applies {@link LeaveFailureRule} to the leaves of a reboot, a stop or a shutdown; once the node is out, people may abandon the run. Refuses
  * to skip a reboot that was requested, because the node would rejoin and might then go down as a member.
  */
 @Component
@@ -27,8 +30,9 @@ record RebootFailureRule(LeaveFailureRule leave, NodeReboots reboots) implements
     }
 
     @Override
-    public String runbooks() {
-        return LeavePreflightResult.REBOOT;
+    public boolean isFor(Question question, String runbook) {
+        return DecisionRule.super.isFor(question, runbook)
+                && Stream.of(LeavePreflightResult.REBOOT, Vxvm.STOP_NODE, Vxvm.STACK.shutdownRunbook()).anyMatch(runbook::startsWith);
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides from a fresh probe whether a node may be patched or rebooted. The record of the leave is not enough: a
+ * Decides from a fresh probe whether a node may be patched, rebooted or powered off. The record of the leave is not enough: a
  * diagram may lack {@link CloseGabPorts}, and a patch may start VCS again. Pure.
  */
 public final class RebootVeto {
@@ -43,11 +43,11 @@ public final class RebootVeto {
                 : veto(
                         GAB_PORTS_OPEN,
                         target,
-                        "its GAB ports are not all closed (open: %s), so another node may panic. If it has booted meanwhile, skip this: the run then brings it back"
+                        "its GAB ports are not all closed (open: %s), so another node may panic. If it has booted meanwhile, skip this: a reboot then brings it back"
                                 .formatted(String.join(", ", open)));
     }
 
     private static Optional<Failure> veto(FailureReason reason, Target target, String why) {
-        return Optional.of(Failures.onNodes(reason, "Reboot hosts", Map.of(target, why), "The node is not rebooted."));
+        return Optional.of(Failures.onNodes(reason, "Reboot hosts", Map.of(target, why), "The node stays up."));
     }
 }

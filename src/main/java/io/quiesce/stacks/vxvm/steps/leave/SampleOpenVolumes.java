@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import java.util.ArrayList;
+import java.util.Optional;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -36,22 +39,21 @@ record SampleOpenVolumes(NodeRounds rounds, Drains drains) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, run, plan.target());
-        Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
-        if (volumeUsage instanceof Reading.NotRead<VolumeUsage> silent) {
-            return round.unanswered(silent);
+        List<Leave> leaves = rounds.leaves(this, run);
+        List<DrainRow> holders = new ArrayList<>();
+        return Leave.withVolumeUsage(run, leaves, (leave, open) -> addHolders(leave, open, holders))
+                .orElseGet(() -> drains.recordSample(run, DRAIN, "holders", HeldVolumes.shown(run, holders)));
+    }
+
+    private static Optional<Outcome> addHolders(Leave leave, VolumeUsage open, List<DrainRow> holders) {
+        List<DrainRow> users = HeldVolumes.users(leave.plan().node(), open);
+        if (!leave.plan().drainsInStages() || users.isEmpty()) {
+            holders.addAll(users);
+            return Optional.empty();
         }
-        VolumeUsage open = volumeUsage.orElseThrow();
-        List<DrainRow> holders = HeldVolumes.users(plan.node(), open);
-        if (plan.drainsInStages() && !holders.isEmpty()) {
-            Reading<Vcs> vcs = round.readServiceGroups();
-            if (vcs instanceof Reading.NotRead<Vcs> silent) {
-                return round.unanswered(silent);
-            }
-            GroupWork work = GroupWork.leaving(plan, run.memory().get(LeaveRecord.MEMO));
-            holders = MountDrain.ofNode(plan).holders(round, work, vcs.orElseThrow(), open);
-        }
-        return drains.recordSample(run, DRAIN, "holders", holders);
+        return leave.round().withServiceGroups(vcs -> {
+            holders.addAll(MountDrain.ofNode(leave.plan()).holders(leave.round(), leave.groupWork(), vcs, open));
+            return Optional.empty();
+        });
     }
 }

@@ -33,6 +33,6 @@ record SurveyMember(LeavePlanner planner) implements PreflightStep {
 
     @Override
     public Outcome run(Run run) {
-        return planner.run(run, this, false);
+        return planner.run(run, this, LeavePlanner.Sequel.NOTHING);
     }
 }

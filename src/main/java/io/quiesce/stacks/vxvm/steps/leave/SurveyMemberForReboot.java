@@ -33,6 +33,6 @@ record SurveyMemberForReboot(LeavePlanner planner) implements PreflightStep {
 
     @Override
     public Outcome run(Run run) {
-        return planner.run(run, this, true);
+        return planner.run(run, this, LeavePlanner.Sequel.REBOOT);
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.core.command.Reading;
@@ -55,37 +57,38 @@ record UnmountFileSystems(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
-        NodeRound round = rounds.round(this, run, plan.target());
+        List<Leave> leaves = rounds.leaves(this, run);
         // a file system leaves the mount table before umount has written its data
-        return run.memory().get(LeaveRecord.MEMO).mounts().stream()
-                .map(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()))
-                .flatMap(Optional::stream)
+        return leaves.stream()
+                .map(Leave::round)
+                .flatMap(round -> round.record().mounts().stream()
+                        .flatMap(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()).stream()))
                 .findFirst()
-                .orElseGet(() -> unmountNext(round, plan));
+                .or(() -> Leave.inTurn(leaves, true, leave -> unmountNext(leave.round(), leave.plan())))
+                .orElseGet(() -> GroupRound.done(run));
     }
 
-    private Outcome unmountNext(NodeRound round, LeavePlan plan) {
+    private Optional<Outcome> unmountNext(NodeRound round, LeavePlan plan) {
         Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
         if (volumeUsage instanceof NotRead<VolumeUsage> silent) {
-            return round.unanswered(silent);
+            return Optional.of(round.unanswered(silent));
         }
         Optional<Reading<Vcs>> groups = plan.moves().stream().anyMatch(GroupMove::mounts)
                 ? Optional.of(round.readServiceGroups())
                 : Optional.empty();
         if (groups.isPresent() && groups.get() instanceof NotRead<Vcs> silent) {
-            return round.unanswered(silent);
+            return Optional.of(round.unanswered(silent));
         }
         VolumeUsage open = volumeUsage.orElseThrow();
         GroupWork work = GroupWork.leaving(plan, round.record());
         Optional<GroupRound> byVcs = groups.map(vcs -> new GroupRound(round, vcs.orElseThrow(), work).knowing(open));
         return byVcs.flatMap(vcs -> vcs.failIfDisturbed()
                         .or(() -> vcs.failIfFaulted(plan).filter(any -> !NodeRounds.wasRetried(round.run(), this))))
-                .orElseGet(() -> unmountNext(round, plan, open, byVcs));
+                .or(() -> unmountNext(round, plan, open, byVcs));
     }
 
     /** While groups still run their programs, each unmount has a drain of its own instead of one check for all. */
-    private Outcome unmountNext(NodeRound round, LeavePlan plan, VolumeUsage open, Optional<GroupRound> byVcs) {
+    private Optional<Outcome> unmountNext(NodeRound round, LeavePlan plan, VolumeUsage open, Optional<GroupRound> byVcs) {
         List<DrainRow> notAgreed = plan.drainsInStages()
                 ? List.of()
                 : round.forcedLeaveConsent().uncovered(HeldVolumes.users(plan.node(), open));
@@ -96,11 +99,11 @@ record UnmountFileSystems(NodeRounds rounds) implements Step {
                 notAgreed,
                 request -> byVcs.orElseThrow().closeIfDone(request));
         if (next instanceof Unmounting.AskVcs ask) {
-            return byVcs.orElseThrow().workOn(ask.request());
+            return Optional.of(byVcs.orElseThrow().workOn(ask.request()));
         }
         return byVcs.filter(any -> plan.drainsInStages() && !(next instanceof Unmounting.MovePrimary))
                 .flatMap(GroupRound::awaitHoldersOfNode)
-                .orElseGet(() -> carryOut(round, plan, next));
+                .or(() -> carryOut(round, plan, next));
     }
 
     /** Returns the mount points whose primary is the node and that no survivor has mounted. */
@@ -114,26 +117,25 @@ record UnmountFileSystems(NodeRounds rounds) implements Step {
                 .collect(Collectors.toSet());
     }
 
-    private Outcome carryOut(NodeRound round, LeavePlan plan, Unmounting next) {
+    private Optional<Outcome> carryOut(NodeRound round, LeavePlan plan, Unmounting next) {
         if (next instanceof Unmounting.MovePrimary move) {
-            return movePrimary(round.forNode(move.primary().toNode()), plan, move.primary());
+            return Optional.of(movePrimary(round.forNode(move.primary().toNode()), plan, move.primary()));
         }
         if (next instanceof Unmounting.InUse use) {
             return round.haltApplications(plan.applications())
-                    .orElseGet(() -> round.failed(VOLUMES_OPEN, VxvmStepSentences.notAgreed(use.users())));
+                    .or(() -> Optional.of(round.failed(VOLUMES_OPEN, VxvmStepSentences.notAgreed(use.users()))));
         }
 
         return next instanceof Unmounting.Unmount unmount
-                ? round.checkMayStop().orElseGet(() -> unmount(round, unmount.mount()))
+                ? round.checkMayStop().or(() -> Optional.of(unmount(round, unmount.mount())))
                 : new PeerApplications(round)
                         .start(GroupRequest.restartedApplications(
-                                plan.groupSequence().leaving(true)))
-                        .orElseGet(() -> GroupRound.done(round));
+                                plan.groupSequence().leaving(true)));
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
         // a role taken over from a node that is out returns to that node, but the plan of a reboot promises it back
-        if (round.run().approvedPlan(LeavePreflightResult.class).reboots()
+        if (Leaves.isOfOneNode(round.run(), LeavePreflightResult::reboots)
                 || !rounds.nodeChanges()
                         .homesElsewhere(plan.cluster(), plan.node(), ChangeKind.PRIMARY)
                         .containsKey(primary.point())) {

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
@@ -64,13 +66,21 @@ record VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, 
 
     @Override
     public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        // a shutdown has nothing to verify if its nodes were out already, or if it has lost the one that was leaving
+        return Leaves.remaining(run).stream()
+                .findFirst()
+                .filter(plan -> !Leaves.isWholeCluster(run) || LeaveRecords.own(run, plan.node()).isPastReturn())
+                .map(plan -> verify(run, plan))
+                .orElseGet(() -> Outcome.done(Map.of("leftCleanly", true)));
+    }
+
+    private Outcome verify(Run run, LeavePlan plan) {
         NodeRound round = rounds.round(this, run, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         Reading<Member> member = round.readMember();
-        if (run.approvedPlan(LeavePreflightResult.class).resumes()
+        if (Leaves.isOfOneNode(run, LeavePreflightResult::resumes)
                 && LeaveProof.isOut(member.map(Member::membership)).orElse(false)) {
             // there is no leave to prove, and the next step asks whether the cluster has settled
-            round.note(plan.node() + " is still out of the cluster, as an earlier run left it");
+            round.note(plan.node() + " is still out of the cluster");
             return Outcome.done(Map.of("leftCleanly", true));
         }
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
@@ -104,10 +114,10 @@ record VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, 
         return new MemberProbe(round.runner()).hasBeenUpFor(round.node(), ofRun);
     }
 
-    /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
+    /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples of this attempt. */
     private List<Sample> recordVerdict(Run run, LeavePlan plan, LeaveVerdict verdict) {
         Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
-        return Drains.saveSample(run, "proof", "doubts", row.stream().toList());
+        return Drains.saveSample(run, "proof", "doubts", row.stream().toList()).stream().filter(sample -> !sample.at().isBefore(run.since())).toList();
     }
 
     private static Optional<String> doubt(LeaveVerdict verdict) {
@@ -152,8 +162,10 @@ record VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, 
         results.close(round.run().origin(), LeaveTable.KIND);
         String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
         round.note(round.node().node() + verdict + evidence);
-        boolean closesPorts =
-                cleanly && round.run().approvedPlan(LeavePreflightResult.class).reboots();
+        if (cleanly) {
+            round.run().memory().add(Leaves.CLEAN, List.of(round.node().node()));
+        }
+        boolean closesPorts = Leaves.isWholeCluster(round.run()) || (cleanly && Leaves.isOfOneNode(round.run(), LeavePreflightResult::closesPorts));
         member.filter(any -> !closesPorts).flatMap(GabPortCheck::warning).ifPresent(warning -> {
             round.note(warning);
             Target node = round.node();

@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.stacks.vxvm.plan.ShutdownFindings;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
 
 import io.quiesce.core.command.Reading;
@@ -43,16 +46,22 @@ record WaitUntilNodeMayLeave(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        LeavePlan plan = run.approvedPlan(LeavePreflightResult.class).plan();
+        return Leaves.remaining(run).stream().findFirst().map(plan -> await(run, plan)).orElseGet(Outcome::done);
+    }
+
+    private Outcome await(Run run, LeavePlan plan) {
         NodeRound round = rounds.round(this, run, plan.target());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             return Outcome.done();
         }
         BeforeLeave before = LeaveProbe.read(round, plan, membership);
-        Map<String, Reading<Member>> readings = round.members().probeAll();
+        Map<String, Reading<Member>> readings = round.members().probeRemaining();
         List<String> obstacles = new ArrayList<>(LeaveObstacles.find(plan, before));
-        RemainingFindings.obstacles(run.cluster(), List.of(plan.node()), readings).stream()
+        List<Finding> ofOthers = Leaves.isWholeCluster(run)
+                ? new ShutdownFindings(run.cluster(), run.participants().leftOut()).obstacles(plan.node(), readings)
+                : RemainingFindings.obstacles(run.cluster(), List.of(plan.node()), readings);
+        ofOthers.stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .forEach(finding ->
                         obstacles.add(finding.subject() + ": " + finding.text().replaceFirst("\\.$", "")));

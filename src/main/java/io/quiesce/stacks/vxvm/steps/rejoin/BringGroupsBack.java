@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import io.quiesce.stacks.vxvm.steps.state.ReturnActions;
+import java.util.function.Function;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 
 import io.quiesce.core.facts.NodeScope;
@@ -39,20 +42,23 @@ record BringGroupsBack(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        NodeToRestore taken = RestoreLookup.find(run);
-        NodeRound round = rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
-        GroupWork work = GroupWork.returning(taken.record(), taken.host());
-        return GroupRound.advance(round, work, work.requests(false))
-                .or(() -> startNextApplication(
-                        round, rounds.nodeChanges().withLateHalts(taken.node().cluster(), run.id(), taken.record())))
-                .or(() -> new PeerApplications(round).start(work.peerApplications()))
-                .orElseGet(() -> GroupRound.done(round));
+        List<NodeToRestore> nodes = RestoreLookup.find(run);
+        Function<NodeToRestore, NodeRound> roundOf = taken -> rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
+        return RestoreLookup.inTurn(nodes, roundOf, false, taken -> GroupRound.advance(roundOf.apply(taken), taken.groupWork(), taken.groupWork().requests(false)))
+                .or(() -> ReturnActions.applicationStarts(withLateHalts(run, nodes), run.findCluster().map(Cluster::applications).orElse(List.of()))
+                        .filter(turn -> !run.participants().leftOut().contains(turn.work()))
+                        .flatMap(turn -> start(roundOf.apply(turn.node()), turn.work()).stream())
+                        .findFirst())
+                .or(() -> nodes.stream()
+                        .flatMap(taken -> new PeerApplications(roundOf.apply(taken)).start(taken.groupWork().peerApplications()).stream())
+                        .findFirst())
+                .orElseGet(() -> GroupRound.done(run));
     }
 
-    private static Optional<Outcome> startNextApplication(NodeRound round, LeaveRecord record) {
-        return LeaveRecord.lastFirst(record.applications()).stream()
-                .flatMap(name -> start(round, name).stream())
-                .findFirst();
+    private List<NodeToRestore> withLateHalts(Run run, List<NodeToRestore> nodes) {
+        return nodes.stream()
+                .map(taken -> new NodeToRestore(taken.node(), taken.host(), rounds.nodeChanges().withLateHalts(run.clusterName(), run.id(), taken.record())))
+                .toList();
     }
 
     private static Optional<Outcome> start(NodeRound round, String name) {

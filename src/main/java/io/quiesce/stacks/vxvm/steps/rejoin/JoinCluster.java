@@ -1,5 +1,15 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import java.util.stream.Stream;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
+import java.util.TreeMap;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
+import java.util.Set;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.run.step.Absence;
+import io.quiesce.stacks.vxvm.plan.JoinCode;
+import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STALE_RECOVERY_MARK;
 
 import io.quiesce.core.command.Reading;
@@ -64,43 +74,73 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
 
     private static final String DRAIN = "join";
 
+    /** A node, and what it and the others report. */
+    private record Joining(RejoinPlan plan, Reading<Member> own, Map<String, Reading<Member>> others) {}
+
     @Override
     public Outcome run(Run run) {
-        RejoinPlan plan = RejoinPlan.approved(run);
-        NodeRound round = rounds.round(this, run, plan.target());
-        Reading<Member> own = round.readMember();
-        Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
-        JoinVerdict verdict = JoinProof.judge(plan.host(), own, others, plan.reasonBefore());
-        if (!(verdict instanceof NotJoined notJoined)) {
-            // the join's job may outlive the step, so its directory is not removed automatically
-            new Clustering(round.runner()).forgetJoin(round.node());
-            round.closeChange(ChangeKind.MEMBERSHIP, "");
-            cautions.clear(plan.cluster(), plan.node(), GabPortCheck.TOPIC, run.now());
-            return finish(run, plan.node(), others);
-        }
-        if (own instanceof Reading.NotRead<Member> silent) {
-            return round.unanswered(silent);
-        }
-        Optional<Outcome> unreadable = round.ifAnyUnreadable(others);
-        if (unreadable.isPresent()
-                && !Witnesses.of(others).suffice(plan.members().size())) {
-            return unreadable.get();
-        }
-        Membership membership = own.orElseThrow().membership();
-        if (run.round() > 0 && JoinProof.wasTurnedAway(membership)) {
-            new Clustering(round.runner()).forgetJoin(round.node());
-            return joinAfterRecovery(round, plan, notJoined, Recovery.of(others));
-        }
-        return membership.state() == MembershipState.OUT ? join(round, plan, notJoined) : awaitJoin(round, notJoined);
+        List<Joining> nodes = probe(run, RejoinPlan.approved(run));
+        // every node is asked before the step waits for any
+        return NodeRounds.together(nodes.stream().flatMap(node -> advance(run, node).stream()).toList())
+                .orElseGet(() -> finish(run, nodes));
     }
 
-    private Outcome finish(Run run, String node, Map<String, Reading<Member>> others) {
+    /** A restart goes on without a silent node that a person has skipped, and takes the other nodes as its witnesses. */
+    private static List<Joining> probe(Run run, List<RejoinPlan> plans) {
+        boolean isWhole = Leaves.isWholeCluster(run);
+        Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(run).probeEach(
+                run.clusterName(),
+                plans.stream().flatMap(plan -> Stream.concat(Stream.of(plan.node()), plan.members().stream())).toList()));
+        if (isWhole && !Member.answeredAmong(readings).isEmpty()) {
+            Set<String> skipped = run.participants().absentFor(Absence.SKIPPED_AT_POWER_ON);
+            readings.entrySet().removeIf(node -> skipped.contains(node.getKey()) && NodeRounds.isOffTheNetwork(node.getValue()));
+        }
+        return plans.stream()
+                .flatMap(plan -> Stream.ofNullable(readings.get(plan.node())).map(own -> {
+                    Map<String, Reading<Member>> others = new TreeMap<>(readings);
+                    others.remove(plan.node());
+                    return new Joining(own.asOptional().map(plan::completedBy).orElse(plan), own, others);
+                }))
+                .toList();
+    }
+
+    /** Empty once the node has joined. */
+    private Optional<Outcome> advance(Run run, Joining node) {
+        RejoinPlan plan = node.plan();
+        JoinVerdict verdict = JoinProof.judge(plan.host(), node.own(), node.others(), plan.reasonBefore(), Leaves.isWholeCluster(run));
+        return verdict instanceof NotJoined notJoined
+                ? Optional.of(advance(rounds.round(this, run, plan.target()), node, notJoined))
+                : Optional.empty();
+    }
+
+    private Outcome advance(NodeRound round, Joining node, NotJoined verdict) {
+        if (node.own() instanceof Reading.NotRead<Member> silent) {
+            return round.unanswered(silent);
+        }
+        Optional<Outcome> unreadable = round.ifAnyUnreadable(node.others());
+        if (unreadable.isPresent() && !Witnesses.of(node.others()).suffice(node.others().size())) {
+            return unreadable.get();
+        }
+        Membership membership = node.own().orElseThrow().membership();
+        if (round.run().round() > 0 && JoinProof.wasTurnedAway(membership)) {
+            new Clustering(round.runner()).forgetJoin(round.node());
+            return joinAfterRecovery(round, node.plan(), verdict, Recovery.of(node.others()));
+        }
+        return membership.state() == MembershipState.OUT ? join(round, node.plan(), verdict) : awaitJoin(round, verdict);
+    }
+
+    private Outcome finish(Run run, List<Joining> nodes) {
         Drains.saveSample(run, DRAIN, "reasons", List.of());
-        run.note(node + " is a member: " + VxvmStepSentences.agreementClause(others));
-        // the record of a reboot stays open until all is back, so that a rejoin can finish the work
-        if (!run.memory().get(LeaveRecord.MEMO).isPastReturn()) {
-            run.memory()
-                    .change(LeaveRecord.MEMO, record -> record.withNode(node).withLeave(LeaveProgress.BACK));
+        for (Joining each : nodes) {
+            String node = each.plan().node();
+            // the join's job may outlive the step, so its directory is not removed automatically
+            new Clustering(run.runner()).forgetJoin(each.plan().target());
+            LeaveChanges.close(run, node, ChangeKind.MEMBERSHIP, "");
+            cautions.clear(run.clusterName(), node, GabPortCheck.TOPIC, run.now());
+            run.memory().put(RestoreLookup.JOINED, node, each.plan().host());
+            run.note(node + " is a member: " + VxvmStepSentences.agreementClause(each.others()));
+            // the record of a reboot stays open until all is back, so that a rejoin can finish the work
+            LeaveRecords.change(run, node, record -> record.isPastReturn() ? record : record.withLeave(LeaveProgress.BACK));
         }
         return Outcome.done();
     }
@@ -118,6 +158,12 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
     }
 
     private Outcome join(NodeRound round, RejoinPlan plan, NotJoined verdict) {
+        if (plan.actor() == Actor.SERVICEGUARD) {
+            return round.failed(REQUEST_REFUSED, JoinCode.SERVICEGUARD.text());
+        }
+        if (plan.actor() == Actor.UNCLEAR || (plan.actor() == Actor.VCS && plan.cvmGroup().isEmpty())) {
+            return round.disturbed(REQUEST_REFUSED, JoinCode.ACTOR_UNCLEAR.text());
+        }
         Optional<String> refusal = NodeRounds.refusal(
                 new Clustering(round.runner()).join(round.node(), plan.actor(), plan.cvmGroup(), plan.host()));
         if (refusal.isEmpty()) {

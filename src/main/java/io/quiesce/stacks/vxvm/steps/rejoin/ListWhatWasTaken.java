@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.inventory.NodeSelector;
+import java.util.Comparator;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.transcript.Transcript;
@@ -49,19 +52,21 @@ public final class ListWhatWasTaken implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        LeaveRecord record = records.findByRun(runId);
-        List<TakenThing> rows =
-                rows(record, changes.effectsOfGroups(locks.requireByRun(runId).cluster(), record.node()));
-        transcript.note(runId, sentence(record.node(), rows));
+        ClusterLock lock = locks.requireByRun(runId);
+        String node = lock.settings().get(NodeSelector.NODE);
+        List<TakenThing> rows = records.findByRun(runId).stream()
+                .sorted(Comparator.comparing(LeaveRecord::node))
+                .flatMap(record -> rows(record, changes.effectsOfGroups(lock.cluster(), record.node())).stream()
+                        .map(row -> node == null ? new TakenThing(row.what() + " on " + record.node(), row.state()) : row))
+                .toList();
+        transcript.note(runId, sentence(node == null ? "No node has left" : node + " has not left", rows));
         String taken = Json.write(Map.of("rows", rows));
         execution.setVariable("taken", SpinValues.jsonValue(taken).create());
     }
 
-    /** This step runs only after an abandoned leave, so the node has not left. */
-    private static String sentence(String node, List<TakenThing> rows) {
-        return rows.isEmpty()
-                ? "%s has not left, and nothing was stopped or moved".formatted(node)
-                : "%s has not left; stopped or moved so far: %s".formatted(node, summary(rows));
+    /** This step runs only after an abandoned leave, so no node has left. */
+    private static String sentence(String state, List<TakenThing> rows) {
+        return state + (rows.isEmpty() ? ", and nothing was stopped or moved" : "; stopped or moved so far: " + summary(rows));
     }
 
     /** @param effects what is true of some groups now, by the label of their move */

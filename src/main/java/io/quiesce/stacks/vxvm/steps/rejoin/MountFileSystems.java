@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import java.util.function.Function;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.facts.NodeScope;
@@ -37,7 +39,7 @@ import org.springframework.util.function.SingletonSupplier;
         pausesWith = "groupMoving",
         changes = NodeScope.CLUSTER,
         plan = true,
-        needs = "joinCluster or surveyMember or surveyMemberForReboot",
+        needs = "joinCluster or surveyMember or surveyMemberForReboot or surveyMemberForStop or surveyMembersForShutdown",
         owes = "bringGroupsBack")
 @Component
 record MountFileSystems(NodeRounds rounds) implements Step {
@@ -47,28 +49,30 @@ record MountFileSystems(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        NodeToRestore taken = RestoreLookup.find(run);
-        NodeRound round = rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
-        return taken.record().mounts().stream()
-                .flatMap(mount -> round.awaitEnd(Mounts.mount(mount), "The mount of " + mount.point()).stream())
+        List<NodeToRestore> nodes = RestoreLookup.find(run);
+        Function<NodeToRestore, NodeRound> roundOf = taken -> rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
+        return nodes.stream()
+                .flatMap(taken -> taken.record().mounts().stream()
+                        .flatMap(mount -> roundOf.apply(taken).awaitEnd(Mounts.mount(mount), "The mount of " + mount.point()).stream()))
                 .findFirst()
-                .orElseGet(() -> mountNext(round, taken));
+                .or(() -> RestoreLookup.inTurn(nodes, roundOf, true, taken -> mountNext(roundOf.apply(taken), taken)))
+                .orElseGet(() -> GroupRound.done(run));
     }
 
-    private static Outcome mountNext(NodeRound round, NodeToRestore taken) {
+    private static Optional<Outcome> mountNext(NodeRound round, NodeToRestore taken) {
         LeaveRecord record = taken.record();
         Supplier<Reading<Vcs>> vcs = SingletonSupplier.of(round::readServiceGroups);
         Supplier<Reading<VolumeUsage>> volumeUsage = SingletonSupplier.of(round::readVolumeUsage);
         for (MountStep step : MountOrder.returning(record.groups(), record.mounts(), taken.host())) {
             Optional<Outcome> unfinished = step instanceof MountStep.ByVcs group
                     ? GroupRound.advance(
-                            round, vcs.get(), GroupWork.returning(record, taken.host()), List.of(group.request()))
+                            round, vcs.get(), taken.groupWork(), List.of(group.request()))
                     : mountIfMissing(round, volumeUsage.get(), ((MountStep.Direct) step).mount());
             if (unfinished.isPresent()) {
-                return unfinished.get();
+                return unfinished;
             }
         }
-        return GroupRound.done(round);
+        return Optional.empty();
     }
 
     private static Optional<Outcome> mountIfMissing(

@@ -1,5 +1,10 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
+import io.quiesce.stacks.vxvm.steps.state.ClusterRestart;
+import java.util.Optional;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.facts.NodeScope;
@@ -34,14 +39,18 @@ record MovePrimariesBack(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        NodeToRestore taken = RestoreLookup.find(run);
-        NodeRound round = rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
-        if (taken.record().primaries().isEmpty()) {
-            return closeRecord(round, taken);
-        }
+        List<NodeToRestore> nodes = RestoreLookup.find(run);
+        return nodes.stream()
+                .filter(taken -> !taken.record().primaries().isEmpty())
+                .flatMap(taken -> moveNext(rounds.round(this, run, taken.node()).skippedBy(SKIPPING), taken).stream())
+                .findFirst()
+                .orElseGet(() -> closeRecords(run, nodes));
+    }
+
+    private static Optional<Outcome> moveNext(NodeRound round, NodeToRestore taken) {
         Reading<VolumeUsage> volumeUsage = round.readVolumeUsage();
         if (volumeUsage instanceof NotRead<VolumeUsage> silent) {
-            return round.unanswered(silent);
+            return Optional.of(round.unanswered(silent));
         }
         for (String mountPoint : taken.record().primaries()) {
             if (volumeUsage
@@ -49,31 +58,35 @@ record MovePrimariesBack(NodeRounds rounds) implements Step {
                     .mountAt(mountPoint)
                     .filter(mount -> mount.primary().isEmpty())
                     .isPresent()) {
-                return round.disturbed(
-                        StepFailureReason.UNREADABLE_ANSWER,
-                        "fsclustadm -v showprimary names no primary of %s.".formatted(mountPoint));
+                return Optional.of(round.disturbed(StepFailureReason.UNREADABLE_ANSWER, "fsclustadm -v showprimary names no primary of %s.".formatted(mountPoint)));
             }
             if (!primary(volumeUsage.orElseThrow(), mountPoint).equals(taken.host())) {
-                return round.afterRequest(
-                        new Mounts(round.requests()).makePrimary(round.node(), mountPoint),
+                return Optional.of(round.afterRequest(new Mounts(round.requests()).makePrimary(round.node(), mountPoint),
                         "The node could not become CFS primary of " + mountPoint,
-                        "The node is not the CFS primary of %s.".formatted(mountPoint));
+                        "The node is not the CFS primary of %s.".formatted(mountPoint)));
             }
             round.closeChange(ChangeKind.PRIMARY, mountPoint);
         }
-        return closeRecord(round, taken);
+        return Optional.empty();
     }
 
-    private Outcome closeRecord(NodeRound round, NodeToRestore taken) {
-        round.changeRecord(record -> record.withLeave(LeaveProgress.BACK));
-        String node = taken.node().node();
-        List<String> things = ListWhatWasTaken.names(taken.record());
-        round.note(
-                things.isEmpty()
-                        ? "Nothing was restored on %s: no stopped or moved service is on record%s"
-                                .formatted(node, offlineGroupsClause(round, taken))
-                        : "%s has its services back: %s".formatted(node, String.join(", ", things)));
-        return round.done();
+    private Outcome closeRecords(Run run, List<NodeToRestore> nodes) {
+        boolean isWhole = Leaves.isWholeCluster(run);
+        for (NodeToRestore taken : nodes) {
+            NodeRound round = rounds.round(this, run, taken.node());
+            round.changeRecord(record -> record.withLeave(LeaveProgress.BACK));
+            List<String> things = ListWhatWasTaken.names(taken.record());
+            if (!things.isEmpty()) {
+                run.note("%s has its services back: %s".formatted(taken.node().node(), String.join(", ", things)));
+            } else if (!isWhole) {
+                run.note("Nothing was restored on %s: no stopped or moved service is on record%s".formatted(taken.node().node(), offlineGroupsClause(round, taken)));
+            }
+        }
+        if (run.approvedPlan() instanceof ClusterRestart restart && !nodes.isEmpty()) {
+            rounds.round(this, run, nodes.getFirst().node()).readMember().asOptional().flatMap(Member::vcs)
+                    .ifPresent(vcs -> restart.describeOtherGroups(vcs).forEach(run::note));
+        }
+        return NodeRound.done(run);
     }
 
     /** Names the groups that could run on the node but are offline, since no record lists them after a crash. */

@@ -1,5 +1,10 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import java.util.Comparator;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
+import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import java.util.Optional;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.Described;
@@ -48,7 +53,13 @@ record SampleMountHolders(NodeRounds rounds, Drains drains) implements Step {
     }
 
     private Outcome sample(Run run, MountDrain drain) {
-        NodeToRestore taken = RestoreLookup.find(run);
+        Optional<NodeToRestore> owner = RestoreLookup.find(run).stream()
+                .filter(taken -> drain.isReturn() || !Leaves.isWholeCluster(run) || taken.node().node().equals(drain.node()))
+                .min(Comparator.comparing(taken -> taken.record().groups().stream().noneMatch(move -> move.group().equals(drain.group()))));
+        return owner.map(taken -> sample(run, drain, taken)).orElseGet(() -> record(run, List.of(), ""));
+    }
+
+    private Outcome sample(Run run, MountDrain drain, NodeToRestore taken) {
         NodeRound round = rounds.round(this, run, taken.node());
         Reading<Vcs> vcs = round.readServiceGroups();
         if (vcs instanceof Reading.NotRead<Vcs> silent) {
@@ -63,15 +74,13 @@ record SampleMountHolders(NodeRounds rounds, Drains drains) implements Step {
             return there.unanswered(silent);
         }
         GroupWork work = drain.isReturn()
-                ? GroupWork.returning(taken.record(), taken.host())
-                : GroupWork.leaving(
-                        run.approvedPlan(LeavePreflightResult.class).plan(),
-                        run.memory().get(LeaveRecord.MEMO));
+                ? (Leaves.isWholeCluster(run) ? taken.withGroupsInPlace(vcs.orElseThrow()) : taken).groupWork()
+                : rounds.leaves(this, run).stream().filter(leave -> leave.plan().target().equals(taken.node())).findFirst().orElseThrow().groupWork();
         List<DrainRow> holders = drain.holders(round, work, vcs.orElseThrow(), usage.orElseThrow());
         return record(run, holders, holders.isEmpty() ? "" : VxvmStepSentences.awaited(drain));
     }
 
     private Outcome record(Run run, List<DrainRow> holders, String sentence) {
-        return drains.recordSample(run, CallActivityInputs.phaseOf(run), "holders", holders, sentence);
+        return drains.recordSample(run, CallActivityInputs.phaseOf(run), "holders", HeldVolumes.shown(run, holders), sentence);
     }
 }

@@ -1,5 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.stacks.vxvm.steps.state.ClusterShutdown;
+import io.quiesce.inventory.NodeSelector;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 
@@ -67,29 +70,34 @@ public final class SampleRecovery implements Step {
     }
 
     private Outcome sample(Run run, Cluster cluster) {
-        List<String> nodes = cluster.nodeNames();
+        List<String> nodes = RunScope.of(run).remainingNodes(NodeSelector.ALL);
         Map<String, Reading<Member>> readings = new ClusterMembers(run).probeStorage(cluster.name(), nodes);
         Recovery recovery = Recovery.of(readings);
+        Map<String, Member> members = Member.joinedAmong(readings);
+        List<LeaveRecord> taken = run.memory().get(LeaveRecord.MEMO);
+        if (members.isEmpty() && !taken.isEmpty() && run.approvedPlan() instanceof ClusterShutdown) {
+            // the last member has left, so any recovery begins at the restart
+            return drains.recordSampleWithProgress(run, "recovery", "volumes", List.of());
+        }
         if (recovery.volumes().isEmpty() && !recovery.isKnownInSync(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
             return rounds.round(this, run, new Target(cluster.name(), silent))
                     .disturbed(NO_ANSWER, VxvmStepSentences.noRecoveryReport(cluster.name(), recovery));
         }
-        Map<String, Member> members = Member.joinedAmong(readings);
-        LeaveRecord own = run.memory().get(LeaveRecord.MEMO);
-        if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
-            return rounds.round(this, run, new Target(cluster.name(), own.node()))
-                    .disturbed(NO_ANSWER, "The node had rejoined, but is not responding or out of the cluster now.");
-        }
-        List<DrainRow> rows = new ArrayList<>(RecoveryRows.volumeRows(recovery));
-        // while the node is out, the mirrors on its disks cannot return
-        if (members.containsKey(own.node())) {
-            rows.addAll(RecoveryRows.mirrorRows(members.values(), awaitedMirrors(run, members.keySet())));
-            if (rows.isEmpty()) {
-                LeaveChanges.close(run, own.node(), ChangeKind.MIRRORS, "");
+        for (LeaveRecord own : taken) {
+            if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
+                return rounds.round(this, run, new Target(cluster.name(), own.node()))
+                        .disturbed(NO_ANSWER, "The node had rejoined, but is not responding or out of the cluster now.");
             }
         }
+        List<DrainRow> rows = new ArrayList<>(RecoveryRows.volumeRows(recovery));
+        // while a node is out, the mirrors on its disks cannot return
+        List<String> back = taken.stream().map(LeaveRecord::node).filter(members::containsKey).toList();
+        if (!back.isEmpty()) {
+            rows.addAll(RecoveryRows.mirrorRows(members.values(), awaitedMirrors(run, members.keySet())));
+        }
         if (rows.isEmpty()) {
+            back.forEach(node -> LeaveChanges.close(run, node, ChangeKind.MIRRORS, ""));
             run.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
         }
         return drains.recordSampleWithProgress(run, "recovery", "volumes", rows);
@@ -100,7 +108,7 @@ public final class SampleRecovery implements Step {
      * mirrors current than this node's, and its own rejoin waits for all of those.
      */
     private List<String> awaitedMirrors(Run run, Set<String> members) {
-        List<String> own = LeaveRecords.findToUndo(run).mirrors();
+        List<String> own = RestoreLookup.find(run).stream().flatMap(taken -> taken.record().mirrors().stream()).toList();
         List<String> awaited = new ArrayList<>(own);
         run.cluster().nodeNames().stream()
                 .filter(node -> !members.contains(node))

@@ -1,5 +1,10 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.steps.state.ClusterRestart;
+import io.quiesce.core.command.Target;
+import java.util.Optional;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
@@ -21,27 +26,41 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Check service groups",
         keywords = {"VCS"},
-        text = "Reads which of the service groups that the run moves are still starting or stopping.",
+        text = "Reads which of the service groups that the run moves are still starting or stopping. A restart reads all groups.",
         parts = Drains.class,
         doneWhen = "drained")
 @Component
 record SampleServiceGroups(NodeRounds rounds, Drains drains) implements Step {
 
+ private static final String UNIT = "service groups";
+
     @Override
     public Outcome run(Run run) {
-        NodeToRestore taken = RestoreLookup.find(run);
-        NodeRound round = rounds.round(this, run, taken.node());
-        Reading<Vcs> reading = round.readServiceGroups();
-        if (reading instanceof Reading.NotRead<Vcs> silent) {
+        List<NodeToRestore> nodes = RestoreLookup.find(run);
+        NodeRound round = rounds.round(this, run, nodes.isEmpty() ? new Target(run.clusterName(), run.cluster().nodeNames().getFirst()) : nodes.getFirst().node());
+        if (run.approvedPlan() instanceof ClusterRestart) {
+            return sampleAllGroups(round);
+        }
+        return round.withServiceGroups(vcs -> Optional.of(record(run, vcs, nodes.stream()
+                        .flatMap(taken -> taken.record().groups().stream()
+                                .flatMap(move -> vcs.group(move.group()).stream().flatMap(group -> rows(group, move.origin(taken.host()))))))))
+                .orElseThrow();
+    }
+
+    /** After a restart, VCS starts groups by itself. The cluster may also have no VCS at all. */
+    private Outcome sampleAllGroups(NodeRound round) {
+        Reading<Member> reading = round.readMember();
+        if (reading instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
         }
-        Vcs vcs = reading.orElseThrow();
-        List<DrainRow> rows = taken.record().groups().stream()
-                .flatMap(move ->
-                        vcs.group(move.group()).stream().flatMap(group -> rows(group, move.origin(taken.host()))))
-                .distinct()
-                .toList();
-        return drains.recordPoll(run, "service groups", rows.size(), rows, sentence(rows, vcs), false);
+        return reading.orElseThrow().vcs()
+                .map(vcs -> record(round.run(), vcs, vcs.groups().stream().flatMap(group -> group.systems().stream().flatMap(system -> rows(group, system)))))
+                .orElseGet(() -> drains.recordPoll(round.run(), UNIT, 0, List.of(), "The cluster has no service groups.", false));
+    }
+
+    private Outcome record(Run run, Vcs vcs, Stream<DrainRow> moving) {
+        List<DrainRow> rows = moving.distinct().toList();
+        return drains.recordPoll(run, UNIT, rows.size(), rows, sentence(rows, vcs), false);
     }
 
     private static Stream<DrainRow> rows(ServiceGroup group, String origin) {

@@ -1,5 +1,11 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import io.quiesce.run.plan.SharedSteps;
+import org.jspecify.annotations.Nullable;
+import io.quiesce.steps.support.Sighting;
+import io.quiesce.stacks.vxvm.steps.state.EarlierLeaves;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
@@ -50,7 +56,7 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts)
+record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts, EarlierLeaves earlier, DeployedDiagram diagrams)
         implements PreflightStep {
 
     @Override
@@ -70,20 +76,24 @@ record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans pl
         String node = lock.setting("node");
         Map<String, Reading<Member>> readings = new ClusterMembers(run).probeAll();
         undone.close(run, readings);
+        Optional<DatedLeaveRecord> pending = changes.findPending(cluster.name(), node);
         String host = Optional.ofNullable(readings.get(node))
                 .flatMap(Reading::asOptional)
                 .map(Member::host)
+                .or(() -> pending.flatMap(last -> earlier.findHost(last.run(), node)))
                 .orElse("");
         PeerPreflight peers = new PeerPreflight(run, readings, host);
-        Optional<DatedLeaveRecord> lastLeave = changes.findPending(cluster.name(), node)
+        Optional<DatedLeaveRecord> lastLeave = pending
                 .map(last -> new DatedLeaveRecord(
                         last.run(), last.at(), peers.returning(last.record(), MovedGroups.stay(lock))));
-        RejoinPlan plan = plan(cluster, node, readings, lastLeave);
+        RejoinPlan plan = plan(cluster, node, host, readings, lastLeave);
         // such as a hook that has run before a leave which never took place
         boolean hasDrawnChange =
                 run.openChanges().onNodes(List.of(node)).stream().anyMatch(change -> change.is(OpenChange.DRAWN));
         List<Finding> findings =
-                new ArrayList<>(JoinFindings.find(cluster, node, readings, lastLeave.isPresent() || hasDrawnChange));
+                new ArrayList<>(switchesOn(run, readings.get(node))
+                ? JoinFindings.findWhileOff(cluster, node, host, readings)
+                : JoinFindings.find(cluster, node, readings, lastLeave.isPresent() || hasDrawnChange));
         lastLeave.ifPresent(last ->
                 findings.addAll(JoinFindings.findGroupRestarts(last.record().groups())));
         findings.addAll(peers.findings());
@@ -105,8 +115,14 @@ record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans pl
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
-    private static RejoinPlan plan(
-            Cluster cluster, String node, Map<String, Reading<Member>> readings, Optional<DatedLeaveRecord> lastLeave) {
+    /** An editor's copy of the runbook may lack the step. */
+    private boolean switchesOn(Run run, @Nullable Reading<Member> node) {
+        return node instanceof Reading.NotRead<Member> silent
+                && Sighting.mayBeOff(silent.result())
+                && diagrams.readForRun(run.id()).actions().stream().anyMatch(action -> action.bean().equals(SharedSteps.SWITCH_ON_HOSTS));
+    }
+
+    private static RejoinPlan plan(Cluster cluster, String node, String host, Map<String, Reading<Member>> readings, Optional<DatedLeaveRecord> lastLeave) {
         Optional<Member> own = Optional.ofNullable(readings.get(node)).flatMap(Reading::asOptional);
         List<Member> others = Member.joinedAmong(readings).values().stream()
                 .filter(member -> !member.node().equals(node))
@@ -114,11 +130,11 @@ record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans pl
         return new RejoinPlan(
                 cluster.name(),
                 node,
-                own.map(Member::host).orElse(""),
-                own.map(member -> Actor.forJoin(member, others)).orElse(Actor.UNCLEAR),
+                host,
+                own.map(member -> Actor.forJoin(member, others)).orElseGet(() -> Actor.ofCluster(others)),
                 cvmGroup(own, others),
                 others.stream().map(Member::node).toList(),
-                own.map(member -> member.membership().reason()).orElse(""),
+                own.map(member -> member.membership().reason()).orElse(Membership.USER_INITIATED_STOP),
                 lastLeave.map(DatedLeaveRecord::run).orElse(""),
                 lastLeave.map(leave -> TimeFormat.text(leave.at())).orElse(""),
                 lastLeave.map(leave -> RejoinPlan.undoing(leave.record())).orElse(List.of()));

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.RECOVERY_IN_PROGRESS;
 
 import io.quiesce.core.command.Reading;
@@ -38,19 +39,22 @@ record WaitForRecovery(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        RejoinPlan plan = RejoinPlan.approved(run);
-        NodeRound round = rounds.round(this, run, plan.target());
-        Map<String, Reading<Member>> readings = round.members().probeEach(plan.cluster(), plan.members());
+        List<RejoinPlan> joins = RejoinPlan.approved(run);
+        boolean isWhole = Leaves.isWholeCluster(run);
+        List<String> asked = isWhole ? joins.stream().map(RejoinPlan::node).toList() : joins.getFirst().members();
+        NodeRound round = rounds.round(this, run, joins.getFirst().target()).forNode(asked.getFirst());
+        Map<String, Reading<Member>> readings = round.members().probeEach(run.clusterName(), asked);
         if (Member.answeredAmong(readings).isEmpty()) {
             Reading<Member> first = readings.values().iterator().next();
-            return round.forNode(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
+            return round.unanswered((Reading.NotRead<Member>) first);
         }
-        List<DrainRow> rows = reasonsToWait(readings);
+        boolean haveAllJoined = isWhole && Member.joinedAmong(readings).size() == Member.answeredAmong(readings).size();
+        List<DrainRow> rows = haveAllJoined ? List.of() : reasonsToWait(readings);
         Drains.saveSample(run, "join", "reasons", rows);
         if (rows.isEmpty()) {
             return Outcome.done();
         }
-        return round.forNode(plan.members().get(0))
+        return round
                 .againUntilTimeout(
                         NodeRounds.drainLimit(run), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
     }

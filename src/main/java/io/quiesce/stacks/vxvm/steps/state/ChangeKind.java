@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 
@@ -27,6 +28,6 @@ public enum ChangeKind {
     }
 
     OpenChange toOpenChange(String node, String name, String phrase) {
-        return OpenChange.of(node, id, name, phrase).repairedBy(new Remedy(RejoinPreflightResult.REJOIN, node));
+        return OpenChange.of(node, id, name, phrase).repairedBy(new Remedy(Vxvm.REJOIN, node));
     }
 }

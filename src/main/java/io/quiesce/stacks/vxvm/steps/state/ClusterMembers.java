@@ -1,5 +1,9 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.stacks.vxvm.probes.StartProbe;
+import io.quiesce.stacks.vxvm.cluster.StartState;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
@@ -25,6 +29,20 @@ public record ClusterMembers(Run run) {
     public Map<String, Reading<Member>> probeAll() {
         Cluster cluster = run.cluster();
         return probeEach(cluster.name(), cluster.nodeNames());
+    }
+
+    /** Like {@link #probeAll}, without the nodes that the run has left out. */
+    public Map<String, Reading<Member>> probeRemaining() {
+        return probeEach(run.clusterName(), RunScope.of(run).remainingNodes(NodeSelector.ALL));
+    }
+
+    public Map<String, Reading<StartState>> startStates(Collection<String> nodes) {
+        return probeEach(run.clusterName(), nodes, new StartProbe(run.runner())::read);
+    }
+
+    /** Reads the open volumes of these nodes at once. */
+    public Map<String, Reading<VolumeUsage>> readVolumeUsage(Collection<String> nodes) {
+        return probeEach(run.clusterName(), nodes, this::readVolumeUsage);
     }
 
     public Reading<Member> probe(Target node) {

@@ -10,23 +10,25 @@ import java.util.Set;
  * The holders of shared volumes that two people agreed to cut off.
  *
  * @param confirmedBy the second person; empty if the leave is not forced
+ * @param namesNodes whether the questions of the run name the node of each holder
  */
-public record ForcedLeaveConsent(Optional<String> confirmedBy, Set<String> holders) {
+public record ForcedLeaveConsent(Optional<String> confirmedBy, Set<String> holders, boolean namesNodes) {
 
-    private static final ForcedLeaveConsent NONE = new ForcedLeaveConsent(Optional.empty(), Set.of());
+    
 
     /** A retry of these steps starts the drain again, and cancels the earlier consent. */
     private static final Set<String> CLOSING =
             Set.of("sampleOpenVolumes", "sampleMountHolders", "unmountFileSystems", "proveVolumesClosed");
 
     /** @param decisions the decisions of the run, oldest first */
-    static ForcedLeaveConsent of(List<Decision> decisions) {
-        ForcedLeaveConsent agreed = NONE;
+    static ForcedLeaveConsent of(List<Decision> decisions, boolean namesNodes) {
+ ForcedLeaveConsent none = new ForcedLeaveConsent(Optional.empty(), Set.of(), namesNodes);
+ ForcedLeaveConsent agreed = none;
         for (Decision decision : decisions) {
             if (decision.isConfirmed("offline-anyway")) {
-                agreed = new ForcedLeaveConsent(decision.confirmedBy(), decision.objects());
+                agreed = new ForcedLeaveConsent(decision.confirmedBy(), decision.objects(), namesNodes);
             } else if (decision.is(Decision.RETRY) && CLOSING.contains(decision.step())) {
-                agreed = NONE;
+                agreed = none;
             }
         }
         return agreed;
@@ -38,6 +40,6 @@ public record ForcedLeaveConsent(Optional<String> confirmedBy, Set<String> holde
 
     /** Returns the current holders that the consent does not cover. */
     public List<DrainRow> uncovered(List<DrainRow> current) {
-        return current.stream().filter(row -> !holders.contains(row.key())).toList();
+        return current.stream().filter(row -> !holders.contains((namesNodes ? HeldVolumes.withNode(row) : row).key())).toList();
     }
 }

@@ -106,8 +106,8 @@ public final class GroupRound {
     }
 
     /** Ends a step whose requests are all done. */
-    public static Outcome done(NodeRound round) {
-        round.endWait();
+    public static Outcome done(Run run) {
+ NodeRound.endWait(run);
         return NOTHING_AWAITED;
     }
 
@@ -153,7 +153,7 @@ public final class GroupRound {
                 && (request.putsBack() || (request.arrives() && request.move().isVisitor()))) {
             round.closeChange(ChangeKind.GROUP, request.move().label());
         } else if (isDone && request.kind() == GroupRequest.Kind.START && begun.contains(request.move())) {
-            LeaveChanges.markArrived(round.run(), request.move());
+            LeaveChanges.markArrived(round.run(), round.owner(), request.move());
         }
         return isDone;
     }
@@ -216,7 +216,7 @@ public final class GroupRound {
     }
 
     private static Outcome pause(NodeRound round) {
-        return done(round)
+        return done(round.run())
                 .and(Outcome.done(Map.of(
                         "groupMoving",
                         true,
@@ -242,7 +242,7 @@ public final class GroupRound {
 
     private String stateAndAlternatives(GroupRequest request, ServiceGroup group) {
         return VxvmStepSentences.stateOf(group)
-                + VxvmStepSentences.alternatives(request, request.alternatives(vcs, group));
+                + VxvmStepSentences.alternatives(request, request.alternatives(vcs, group)) + VxvmStepSentences.ifAutoDisabled(request, group);
     }
 
     private Outcome send(GroupRequest request, ServiceGroup group) {
@@ -269,7 +269,7 @@ public final class GroupRound {
 
     private void open(GroupRequest request, ServiceGroup group) {
         if (request.takesAway() || request.stopsForReturn()) {
-            LeaveChanges.recordAndOpen(round.run(), request.move(), request.effect(group), planned);
+            LeaveChanges.recordAndOpen(round.run(), round.owner(), request.move(), request.effect(group), planned);
         }
     }
 

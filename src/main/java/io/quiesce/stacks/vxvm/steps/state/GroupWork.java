@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.plan.Turns;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.StoppedPrograms;
 import io.quiesce.stacks.vxvm.vcs.GroupContents.PeerApplication;
@@ -40,6 +41,11 @@ public record GroupWork(
     /** Returns the requests of the step for the groups with mounts, or of that for the others. */
     public List<GroupRequest> requests(boolean mounts) {
         return isReturn ? sequence.returning(mounts) : sequence.leaving(mounts);
+    }
+
+    /** Returns the turn at which this node goes next among several; see {@link Turns}. */
+    public int nextTurn(Vcs vcs, boolean mounts) {
+        return Turns.next(requests(mounts).stream().filter(request -> !request.isDone(vcs, begun)), GroupRequest::turn);
     }
 
     Stream<GroupRequest> pending(Vcs vcs) {

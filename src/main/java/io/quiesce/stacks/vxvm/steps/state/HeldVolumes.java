@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.run.step.Run;
+import java.util.Objects;
 import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
@@ -23,17 +25,29 @@ public final class HeldVolumes {
 
     /** Returns the holders that prevent unmounting. Omits mounts and checkpoints, which the run unmounts itself. */
     public static List<DrainRow> users(String node, VolumeUsage volumeUsage) {
-        return rows(node, volumeUsage, false, "");
+        return rows(node, volumeUsage, false);
     }
 
     /** Everything that keeps a volume open, mounts too. */
     public static List<DrainRow> all(String node, VolumeUsage volumeUsage) {
-        return rows(node, volumeUsage, true, "");
+        return rows(node, volumeUsage, true);
     }
 
     /** Like {@link #all}, for a node that stays. Each row names it, so that no consent covers another node's process. */
     static List<DrainRow> onPeer(String node, VolumeUsage volumeUsage) {
-        return rows(node, volumeUsage, true, " on " + node);
+        return all(node, volumeUsage).stream().map(HeldVolumes::withNode).toList();
+    }
+
+    /** Returns the rows as a question shows them. If the run drains several nodes, each row names its own. */
+    public static List<DrainRow> shown(Run run, List<DrainRow> rows) {
+        return Leaves.isWholeCluster(run) ? rows.stream().map(HeldVolumes::withNode).toList() : rows;
+    }
+
+    static DrainRow withNode(DrainRow row) {
+        String suffix = " on " + row.node();
+        return row.what().endsWith(suffix)
+                ? row
+                : DrainRow.ofUser(row.what() + suffix, row.node(), row.state(), row.left(), Objects.requireNonNull(row.usedBy()));
     }
 
     /** Keeps what is in the way of taking the group offline. */
@@ -65,14 +79,14 @@ public final class HeldVolumes {
                         || onTop.contains(holder));
     }
 
-    private static List<DrainRow> rows(String node, VolumeUsage volumeUsage, boolean withMounts, String suffix) {
+    private static List<DrainRow> rows(String node, VolumeUsage volumeUsage, boolean withMounts) {
         List<DrainRow> rows = new ArrayList<>();
         new TreeMap<>(volumeUsage.holders()).forEach((volume, holders) -> {
             for (Holder holder : holders) {
                 if (withMounts || !holder.isMount()) {
                     String kind = holder.kind().label();
                     String usedBy = holder.kind() == HolderKind.PROCESS ? "program" : kind;
-                    rows.add(DrainRow.ofUser(holder.name() + suffix, node, volume, kind, usedBy));
+                    rows.add(DrainRow.ofUser(holder.name(), node, volume, kind, usedBy));
                 }
             }
         });

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.Vxvm;
+import io.quiesce.core.facts.Remedy;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.APPLICATION;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.GROUP;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MEMBERSHIP;
@@ -15,37 +17,46 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Records what a leave takes from its node, both in the run's {@link LeaveRecord} and as open changes. */
+/** Records what a run takes from a node, both in its {@link LeaveRecord} and as open changes. */
 public final class LeaveChanges {
+
+    static final Remedy RESTART = new Remedy(Vxvm.RESTART, null);
 
     private LeaveChanges() {}
 
-    /** Adds a change to the run's record, and opens it. Call it before the change is sent. */
-    public static void recordAndOpen(Run run, UnaryOperator<LeaveRecord> change) {
-        String node = run.lock().setting("node");
-        LeaveRecord before = run.memory().get(LeaveRecord.MEMO);
-        List<OpenChange> fresh =
-                new ArrayList<>(toOpenChanges(change.apply(before).withNode(node)));
+    /** Returns the run that puts back what this one takes from the node. */
+    static Remedy remedy(Run run, String node) {
+        return Leaves.isWholeCluster(run) ? RESTART : new Remedy(Vxvm.REJOIN, node);
+    }
+
+    /** Whether a shutdown of the cluster has left something for its restart. */
+    public static boolean awaitsRestart(Run run) {
+        return run.openChanges().all().stream().anyMatch(change -> RESTART.equals(change.remedy()));
+    }
+
+    /** Adds a change to the node's record, and opens it. Call it before the change is sent. */
+    public static void recordAndOpen(Run run, String node, UnaryOperator<LeaveRecord> change) {
+        LeaveRecord before = LeaveRecords.own(run, node);
+        List<OpenChange> fresh = new ArrayList<>(toOpenChanges(change.apply(before)));
         fresh.removeAll(toOpenChanges(before));
-        fresh.forEach(run.openChanges()::open);
-        run.memory().change(LeaveRecord.MEMO, record -> change.apply(record).withNode(node));
+        fresh.forEach(each -> run.openChanges().open(each.repairedBy(remedy(run, node))));
+        LeaveRecords.change(run, node, change);
     }
 
     /**
      * Records the move and opens its change, even if the run has closed that change before. A parent group on another
      * node is stopped twice: once when its child leaves, and once when the child returns.
      */
-    static void recordAndOpen(Run run, GroupMove move, String effect, List<GroupMove> planned) {
-        recordAndOpen(run, record -> record.withGroup(move).inOrderOf(planned));
-        OpenChange change = toOpenChange(run.lock().setting("node"), move, effect);
-        if (!run.openChanges().onNodes(List.of(change.node())).contains(change)) {
+    static void recordAndOpen(Run run, String node, GroupMove move, String effect, List<GroupMove> planned) {
+        recordAndOpen(run, node, record -> record.withGroup(move).inOrderOf(planned));
+        OpenChange change = toOpenChange(node, move, effect).repairedBy(remedy(run, node));
+        if (!run.openChanges().onNodes(List.of(node)).contains(change)) {
             run.openChanges().open(change);
         }
     }
 
     /** Updates the open change of a group that was offline for its move, and now runs again. */
-    static void markArrived(Run run, GroupMove move) {
-        String node = run.lock().setting("node");
+    static void markArrived(Run run, String node, GroupMove move) {
         if (run.openChanges().onNodes(List.of(node)).contains(toOpenChange(node, move))) {
             run.openChanges().open(toOpenChange(node, arrived(move)));
         }
@@ -56,12 +67,11 @@ public final class LeaveChanges {
      * the approver has accepted those changes in their earlier words.
      */
     public static void followVisitors(Run run) {
-        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
-        record.groups().stream()
-                .filter(move ->
-                        record.isPastReturn() && move.isVisitor() && !move.to().isEmpty() && !move.stays())
-                .forEach(move ->
-                        run.openChanges().replace(GROUP.id(), move.label(), toOpenChange(move.home(), arrived(move))));
+        run.memory().get(LeaveRecord.MEMO).stream()
+                .filter(LeaveRecord::isPastReturn)
+                .flatMap(record -> record.groups().stream())
+                .filter(move -> move.isVisitor() && !move.to().isEmpty() && !move.stays())
+                .forEach(move -> run.openChanges().replace(GROUP.id(), move.label(), toOpenChange(move.home(), arrived(move))));
     }
 
     private static GroupMove arrived(GroupMove move) {
@@ -77,13 +87,11 @@ public final class LeaveChanges {
         run.openChanges().close(node, kind.id(), name);
     }
 
-    /** Ends the run's leave if its node was out and is a member again, because somebody or a boot has joined it. */
-    public static void closeIfJoined(Run run, Membership now) {
-        LeaveRecord record = run.memory().get(LeaveRecord.MEMO);
-
-        if (now.isMember() && record.leave() == LeaveProgress.OUT) {
-            close(run, record.node(), MEMBERSHIP, "");
-            run.memory().change(LeaveRecord.MEMO, before -> before.withLeave(LeaveProgress.BACK));
+    /** Ends the run's leave of a node that was out and is a member again, because somebody or a boot has joined it. */
+    public static void closeIfJoined(Run run, String node, Membership now) {
+        if (now.isMember() && LeaveRecords.own(run, node).leave() == LeaveProgress.OUT) {
+            close(run, node, MEMBERSHIP, "");
+            LeaveRecords.change(run, node, before -> before.withLeave(LeaveProgress.BACK));
         }
     }
 

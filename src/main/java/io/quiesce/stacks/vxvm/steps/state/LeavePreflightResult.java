@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.core.facts.Canonical;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.NodeScope;
@@ -24,11 +25,13 @@ import java.util.stream.Stream;
  * @param reboots whether the run goes on to reboot the node and bring it back
  * @param earlier what earlier runs stopped or moved on the node, which a reboot restores too. Its progress is
  *     {@code OUT} if the node has left already
+ * @param powersOff whether the run goes on to power the node off
  */
-public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boolean reboots, LeaveRecord earlier)
+public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boolean reboots, LeaveRecord earlier, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean powersOff)
         implements PreflightResult.WithPlan {
 
     public static final String REBOOT = "vxvm-reboot-node";
+ 
 
     public LeavePreflightResult {
         findings = List.copyOf(findings);
@@ -40,17 +43,21 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
                 .anyMatch(finding -> RemainingCode.MIRROR_GOES.id().equals(finding.code()));
     }
 
-    /** Whether the run finishes the reboot of a node that an earlier run took out of the cluster. */
+    public boolean closesPorts() {
+        return reboots || powersOff;
+    }
+
+    /** Whether the run stops or reboots a node that has left already. */
     public boolean resumes() {
         return earlier.leave() == LeaveProgress.OUT;
     }
 
     @Override
     public String hash() {
-        if (!reboots) {
+        if (!closesPorts()) {
             return plan.hash();
         }
-        Canonical text = new Canonical(plan.hash()).add("reboots");
+        Canonical text = new Canonical(plan.hash()).add(reboots ? "reboots" : "powers off");
 
         RejoinPlan.undoingByKind(earlier).forEach(text::add);
         return (resumes() ? text.add("resumes") : text).sha256();
@@ -63,16 +70,14 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
 
     /** @param applications the inventory's applications, whose commands the rows show */
     List<PlannedAction> actions(List<Application> applications) {
-        return reboots
-                ? Stream.of(
-                                resumes()
-                                        ? LeaveActions.haltingActions(plan, applications)
-                                        : LeaveActions.list(plan, applications),
-                                RebootActions.beforeReboot(plan),
-                                RebootActions.afterReboot(plan, earlier, applications))
-                        .flatMap(List::stream)
-                        .toList()
-                : LeaveActions.list(plan, applications);
+        List<PlannedAction> actions = new ArrayList<>(LeaveActions.list(List.of(plan), resumes() ? List.of(plan.node()) : List.of(), applications));
+        if (closesPorts()) {
+            actions.addAll(LeaveActions.closingPorts(List.of(plan)));
+        }
+        if (reboots) {
+            actions.addAll(RejoinPlan.afterReboot(plan, earlier).actions(RejoinPlan.takenBy(plan, earlier), applications));
+        }
+        return actions;
     }
 
     /**
@@ -97,7 +102,7 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
         List<GroupMove> others = plan.moves().stream()
                 .filter(move -> !move.leavesNode() || move.to().isEmpty())
                 .toList();
-        return new LeavePreflightResult(plan.withMoves(others), findings, reboots, earlier);
+        return new LeavePreflightResult(plan.withMoves(others), findings, reboots, earlier, powersOff);
     }
 
     /** The steps that move groups, CFS primaries and the master role send changes to the remaining members too. */
@@ -107,25 +112,5 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
                 || (scope == NodeScope.LEAVING_NODE && plan.node().equals(node));
     }
 
-    /** Lists the actions of a reboot that follow the leave, in order. They are all derived from the plan of the leave. */
-    private static final class RebootActions {
 
-        static List<PlannedAction> beforeReboot(LeavePlan plan) {
-            String node = plan.node();
-            List<PlannedAction> actions = new ArrayList<>();
-            if (plan.actor() == Actor.VCS) {
-                actions.add(new PlannedAction(node, "stop VCS").withCommand(() -> GabClients.STOP_VCS));
-            }
-            actions.add(new PlannedAction(node, "stop CFS if it runs").withCommand(() -> GabClients.STOP_CFS));
-            actions.add(new PlannedAction(node, "verify that GAB ports f, h, u, v and w are closed")
-                    .withKind(StepKind.check));
-            return actions.stream()
-                    .map(action -> action.doneBy("closeGabPorts"))
-                    .toList();
-        }
-
-        static List<PlannedAction> afterReboot(LeavePlan plan, LeaveRecord earlier, List<Application> applications) {
-            return RejoinPlan.afterReboot(plan, earlier).actions(RejoinPlan.takenBy(plan, earlier), applications);
-        }
-    }
 }

@@ -37,7 +37,8 @@ public record LeaveRecord(
     public static final LeaveRecord EMPTY = new LeaveRecord(
             "", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of(), List.of());
 
-    public static final Memo<LeaveRecord> MEMO = new Memo<>("leave", new TypeReference<>() {}, EMPTY);
+    /** A run has one record for each node that it has worked on. */
+    public static final Memo<List<LeaveRecord>> MEMO = new Memo<>("leave", new TypeReference<>() {}, List.of());
 
     public LeaveRecord {
         groups = List.copyOf(groups);
@@ -46,6 +47,11 @@ public record LeaveRecord(
         primaries = List.copyOf(primaries);
         recovered = recovered == null ? Map.of() : Map.copyOf(recovered);
         mirrors = mirrors == null ? List.of() : List.copyOf(mirrors);
+    }
+
+    /** Picks the record of a node, which is empty if there is none. */
+    public static LeaveRecord ofNode(String node, List<LeaveRecord> records) {
+        return records.stream().filter(record -> record.node.equals(node)).findFirst().orElseGet(() -> EMPTY.withNode(node));
     }
 
     public LeaveRecord withNode(String name) {
@@ -102,7 +108,7 @@ public record LeaveRecord(
     }
 
     /** Adds the changes of a later leave of the same node, and takes over its progress. */
-    LeaveRecord followedBy(LeaveRecord later) {
+    public LeaveRecord followedBy(LeaveRecord later) {
         LeaveRecord all = withNode(later.node.isEmpty() ? node : later.node)
                 .withLeave(later.leave)
                 .withMirrors(Stream.concat(mirrors.stream(), later.mirrors.stream())
@@ -135,10 +141,5 @@ public record LeaveRecord(
                 : Stream.concat(list.stream(), Stream.of(one)).toList();
     }
 
-    /** Groups, mounts and applications are put back in the reverse of the order in which they were taken. */
-    public static <T> List<T> lastFirst(List<T> list) {
-        List<T> reversed = new ArrayList<>(list);
-        Collections.reverse(reversed);
-        return reversed;
-    }
+
 }

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import io.quiesce.record.transcript.NeededRuns;
 import io.quiesce.run.lock.Memos;
 import io.quiesce.run.step.Run;
@@ -14,11 +16,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Reads the {@link LeaveRecord} of any run. */
+/** Reads the {@link LeaveRecord}s of any run. */
 @Component
 public final class LeaveRecords implements NeededRuns {
 
-    /** How many recent records are searched. A cluster has few leaves, and most recorded runs reach the request. */
+    /** How many recent runs are searched. A cluster has few leaves, and most recorded runs reach the request. */
     private static final int MAX_READ = 200;
 
     private final Memos memos;
@@ -30,24 +32,31 @@ public final class LeaveRecords implements NeededRuns {
         this.memos = memos;
     }
 
-    public LeaveRecord findByRun(String runId) {
+    public List<LeaveRecord> findByRun(String runId) {
         return memos.forRun(runId).get(LeaveRecord.MEMO);
     }
 
-    /** Returns the changes that the run must undo: those of earlier runs that its plan lists, and its own. */
-    public static LeaveRecord findToUndo(Run run) {
-        if (!Originals.isOriginalOrCopy(run.lock().runbook(), RejoinPreflightResult.REJOIN)) {
-            LeavePreflightResult leave = run.approvedPlan(LeavePreflightResult.class);
-            LeaveRecord all = leave.earlier().followedBy(run.memory().get(LeaveRecord.MEMO));
-            // a leave that is abandoned may have moved only some of the groups that belong together
-            return all.leave() == LeaveProgress.NOT_ASKED && !leave.resumes()
-                    ? all.withGroups(all.groups().stream()
-                            .map(move -> move.staying(false))
-                            .toList())
-                    : all;
-        }
-        return Objects.requireNonNull(
-                run.approvedPlan(RejoinPreflightResult.class).taken());
+    public LeaveRecord find(String runId, String node) {
+        return LeaveRecord.ofNode(node, findByRun(runId));
+    }
+
+    /** Returns what this run has done to the node so far. */
+    public static LeaveRecord own(Run run, String node) {
+        return LeaveRecord.ofNode(node, run.memory().get(LeaveRecord.MEMO));
+    }
+
+    /** Changes the record alone. For anything that is taken from the node, use {@link LeaveChanges#recordAndOpen}. */
+    public static void change(Run run, String node, UnaryOperator<LeaveRecord> change) {
+        run.memory().change(LeaveRecord.MEMO, all -> Stream.concat(
+                        all.stream().filter(record -> !record.node().equals(node)),
+                        Stream.of(change.apply(LeaveRecord.ofNode(node, all))))
+                .toList());
+    }
+
+    /** Returns the record of the node that the run has last asked to leave, unless the run has gone on from it. */
+    public Optional<LeaveRecord> findLeaving(String runId) {
+        List<String> over = memos.forRun(runId).get(Leaves.OVER);
+        return findByRun(runId).stream().filter(record -> record.isPastReturn() && !over.contains(record.node())).findFirst();
     }
 
     /** The record of the last run by which a node left, or may have left; empty if it has come back since. */
@@ -67,7 +76,7 @@ public final class LeaveRecords implements NeededRuns {
 
     private List<DatedLeaveRecord> latest(String cluster) {
         return memos.findLatest(LeaveRecord.MEMO, cluster, MAX_READ).stream()
-                .map(row -> new DatedLeaveRecord(row.runId(), row.madeAt(), row.value()))
+                .flatMap(row -> row.value().stream().map(record -> new DatedLeaveRecord(row.runId(), row.madeAt(), record)))
                 .toList();
     }
 

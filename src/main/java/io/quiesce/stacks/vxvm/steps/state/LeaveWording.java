@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.plan.LeaveReadings;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.inventory.Cluster;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Words the plan of a leave or a rejoin for its approver. */
+/** Words the plans of this stack for their approver. */
 public final class LeaveWording {
 
     private LeaveWording() {}
@@ -21,8 +22,8 @@ public final class LeaveWording {
     public static PlanView view(
             ClusterLock lock, Cluster cluster, LeavePreflightResult preflightResult, Reading<VolumeUsage> volumeUsage) {
         LeavePlan plan = preflightResult.plan();
-        String title = (preflightResult.reboots() ? "reboot %s of %s" : "take %s out of %s")
-                .formatted(plan.node(), plan.cluster());
+        String goingDown = preflightResult.reboots() ? "reboot %s of %s" : "stop %s of %s";
+        String title = (preflightResult.closesPorts() ? goingDown : "take %s out of %s").formatted(plan.node(), plan.cluster());
         return PlanView.of(
                         lock,
                         title,
@@ -30,7 +31,7 @@ public final class LeaveWording {
                         preflightResult.findings())
                 .withOthers("While %s %s, no node can use the shared disks. That usually takes seconds."
                         .formatted(plan.node(), preflightResult.reboots() ? "leaves or joins" : "leaves"))
-                .withVolumes(volumes(volumeUsage));
+                .withVolumes(volumes(volumeUsage, ""));
     }
 
     public static PlanView view(ClusterLock lock, Cluster cluster, RejoinPreflightResult preflightResult) {
@@ -45,13 +46,24 @@ public final class LeaveWording {
                                 : "Restores what the run of %s stopped or moved.".formatted(plan.leftAt()));
     }
 
-    private static List<HeldVolume> volumes(Reading<VolumeUsage> volumeUsage) {
+    public static PlanView view(ClusterLock lock, Cluster cluster, ClusterShutdown shutdown, List<LeaveReadings> nodes) {
+        return PlanView.of(lock, "shut down " + cluster.name(), PlanRow.numbered(shutdown.actions(cluster.applications())), shutdown.findings())
+                .withOthers("No node leaves until the shared volumes are closed on all of them.")
+                .withVolumes(nodes.stream().flatMap(node -> volumes(node.volumeUsage(), " on " + node.node()).stream()).toList());
+    }
+
+    public static PlanView view(ClusterLock lock, Cluster cluster, ClusterRestart restart) {
+        return PlanView.of(lock, "restart " + cluster.name(), PlanRow.numbered(restart.actions(cluster.applications())), restart.findings())
+                .withOthers("If the cluster does not form by itself, the run asks. It never seeds GAB, clears keys or forces a configuration.");
+    }
+
+    private static List<HeldVolume> volumes(Reading<VolumeUsage> volumeUsage, String where) {
         List<HeldVolume> held = new ArrayList<>();
         volumeUsage
                 .asOptional()
                 .ifPresent(seen -> new TreeMap<>(seen.holders())
                         .forEach((volume, holders) -> holders.forEach(holder -> held.add(new HeldVolume(
-                                volume, holder.name(), holder.kind().label())))));
+                                volume, holder.name() + where, holder.kind().label())))));
         return held;
     }
 }

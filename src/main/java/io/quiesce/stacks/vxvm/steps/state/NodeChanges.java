@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.Vxvm;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.APPLICATION;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.GROUP;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MEMBERSHIP;
@@ -82,18 +83,18 @@ public final class NodeChanges {
      */
     public Optional<DatedLeaveRecord> findPending(String cluster, String node) {
         Optional<DatedLeaveRecord> all = Optional.empty();
-        Remedy rejoin = new Remedy(RejoinPreflightResult.REJOIN, node);
+        Remedy rejoin = new Remedy(Vxvm.REJOIN, node);
         List<OpenChanges.Entry> entries = open.entries(cluster).stream()
                 .filter(entry -> entry.change().node().equals(node)
                         || rejoin.equals(entry.change().remedy()))
                 .toList();
         Map<String, Instant> runs = new LinkedHashMap<>();
-        LeaveRecord.lastFirst(entries).forEach(entry -> runs.putIfAbsent(entry.runId(), entry.since()));
+        entries.reversed().forEach(entry -> runs.putIfAbsent(entry.runId(), entry.since()));
         LeaveRecord taken = LeaveRecord.EMPTY;
         boolean isOut = !names(cluster, node, MEMBERSHIP).isEmpty();
         for (Map.Entry<String, Instant> earlier : runs.entrySet()) {
-            LeaveRecord record = records.findByRun(earlier.getKey());
-            if (record.node().equals(node)) {
+            LeaveRecord record = records.find(earlier.getKey(), node);
+ if (!record.equals(LeaveRecord.EMPTY.withNode(node))) {
                 taken = taken.followedBy(stillOpen(cluster, withLateHalts(cluster, earlier.getKey(), record)))
                         .withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
                 all = Optional.of(new DatedLeaveRecord(earlier.getKey(), earlier.getValue(), taken));
@@ -102,7 +103,25 @@ public final class NodeChanges {
         return all;
     }
 
-    private LeaveRecord stillOpen(String cluster, LeaveRecord record) {
+    /** Returns the shutdowns of the cluster that have left something for a restart, the earliest first. */
+    public List<String> findShutdowns(String cluster) {
+        return open.entries(cluster).reversed().stream()
+                .filter(entry -> LeaveChanges.RESTART.equals(entry.change().remedy()))
+                .map(OpenChanges.Entry::runId)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the nodes that a run for one node has taken out of the cluster. */
+    public List<String> findTakenOut(String cluster) {
+        return open.findByCluster(cluster).stream()
+                .filter(change -> change.is(MEMBERSHIP.id()) && !LeaveChanges.RESTART.equals(change.remedy()))
+                .map(OpenChange::node)
+                .toList();
+    }
+
+    /** Keeps what is still to be put back. */
+    public LeaveRecord stillOpen(String cluster, LeaveRecord record) {
         return new LeaveRecord(
                 record.node(),
                 groupsToReturn(cluster, record.groups(), names(cluster, record.node(), GROUP)),

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import java.util.function.Function;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
@@ -44,13 +45,14 @@ import org.jspecify.annotations.Nullable;
  * One round of a step that works on a node, that is, one call of its {@code run} method. Probes the node, makes the
  * outcomes that can end the round, and records each failure. Unparseable output yields "not read" instead of an
  * exception.
+ *
+ * @param owner the node that leaves or returns, to whose record the changes belong
  */
 public record NodeRound(
         NodeRounds rounds,
         String step,
         Run run,
-        Target node,
-        @Nullable String whatSkipMeans) {
+        Target node, String owner, @Nullable String whatSkipMeans) {
 
     private static final String CHANGES = "changes";
     private static final Duration MIN_PAUSE = Duration.ofMillis(500);
@@ -58,22 +60,22 @@ public record NodeRound(
 
     /** Returns a copy whose failures tell the operator what a skip means. */
     public NodeRound skippedBy(String meaning) {
-        return new NodeRound(rounds, step, run, node, meaning);
+        return new NodeRound(rounds, step, run, node, owner, meaning);
     }
 
     /** Returns a copy for another node of the same cluster. */
     public NodeRound forNode(String otherNode) {
-        return new NodeRound(rounds, step, run, new Target(node.cluster(), otherNode), whatSkipMeans);
+        return new NodeRound(rounds, step, run, new Target(node.cluster(), otherNode), owner, whatSkipMeans);
     }
 
     /** Returns what the run has done to its node so far. */
     public LeaveRecord record() {
-        return run.memory().get(LeaveRecord.MEMO);
+        return LeaveRecords.own(run, owner);
     }
 
     /** Changes the record alone. For anything that is taken from the node, use {@link #recordAndOpenChange}. */
     public void changeRecord(UnaryOperator<LeaveRecord> change) {
-        run.memory().change(LeaveRecord.MEMO, change);
+        LeaveRecords.change(run, owner, change);
     }
 
     public CommandRunner runner() {
@@ -106,13 +108,19 @@ public record NodeRound(
         return Reading.readable(() -> new MemberProbe(runner()).groups(node));
     }
 
+    /** Reads the service groups, and goes on with them. Ends the round if they cannot be read. */
+    public Optional<Outcome> withServiceGroups(Function<Vcs, Optional<Outcome>> work) {
+        Reading<Vcs> reading = readServiceGroups();
+        return reading instanceof NotRead<Vcs> silent ? Optional.of(unanswered(silent)) : work.apply(reading.orElseThrow());
+    }
+
     public Reading<VolumeUsage> readVolumeUsage() {
         return members().readVolumeUsage(node);
     }
 
     /** Records and opens a change of the run's node, before it is sent. */
     public void recordAndOpenChange(UnaryOperator<LeaveRecord> change) {
-        LeaveChanges.recordAndOpen(run, change);
+        LeaveChanges.recordAndOpen(run, owner, change);
     }
 
     /** Closes an open change of the node that this round has seen undone. */
@@ -175,7 +183,7 @@ public record NodeRound(
         return change(ApplicationChange.Verb.HALT, application, this::checkMayStop, () -> {
             recordAndOpenChange(record -> record.withApplication(application.name()));
             StoppedApplications.recordStop(
-                    run, application, node.node(), new Remedy(RejoinPreflightResult.REJOIN, node.node()));
+                    run, application, node.node(), LeaveChanges.remedy(run, node.node()));
             return Optional.empty();
         });
     }
@@ -229,6 +237,10 @@ public record NodeRound(
     }
 
     public void endWait() {
+ endWait(run);
+}
+
+ public static void endWait(Run run) {
         Waits.show(run, CHANGES, List.of());
     }
 
@@ -246,7 +258,11 @@ public record NodeRound(
     }
 
     public Outcome done() {
-        endWait();
+        return done(run);
+    }
+
+    public static Outcome done(Run run) {
+        endWait(run);
         return Outcome.done();
     }
 
@@ -296,7 +312,7 @@ public record NodeRound(
     }
 
     public ForcedLeaveConsent forcedLeaveConsent() {
-        return ForcedLeaveConsent.of(run.decisions().all());
+        return ForcedLeaveConsent.of(run.decisions().all(), Leaves.isWholeCluster(run));
     }
 
     private Failure failure(FailureReason reason, String text) {

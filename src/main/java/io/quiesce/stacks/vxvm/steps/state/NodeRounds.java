@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.run.step.Outcome;
+import java.util.Comparator;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
@@ -48,7 +50,17 @@ public final class NodeRounds {
     }
 
     public NodeRound round(Step step, Run run, Target node) {
-        return new NodeRound(this, step.name(), run, node, null);
+        return new NodeRound(this, step.name(), run, node, node.node(), null);
+    }
+
+    /** Returns the leaves of the run, each with the round of its node. */
+    public List<Leave> leaves(Step step, Run run) {
+        return Leaves.approved(run).stream().map(plan -> new Leave(plan, round(step, run, plan.target()))).toList();
+    }
+
+    /** Returns the outcome of a round that has worked on several nodes at once. Empty if all of them are finished. */
+    public static Optional<Outcome> together(List<Outcome> unfinished) {
+        return unfinished.stream().min(Comparator.comparing(outcome -> !(outcome instanceof Outcome.Failed)));
     }
 
     public NodeChanges nodeChanges() {
@@ -58,7 +70,7 @@ public final class NodeRounds {
     /** Returns the groups that the run has stopped to run them elsewhere; none once a person has skipped a move. */
     public static List<String> movedGroups(Run run) {
         return run.decisions().skipped(MOVING_STEPS).isEmpty()
-                ? run.memory().get(LeaveRecord.MEMO).groups().stream()
+                ? run.memory().get(LeaveRecord.MEMO).stream().flatMap(record -> record.groups().stream())
                         .filter(move -> !move.to().isEmpty())
                         .map(GroupMove::group)
                         .distinct()

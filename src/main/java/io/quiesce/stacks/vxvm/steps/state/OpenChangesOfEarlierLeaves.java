@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.Vxvm;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.OpenChange;
@@ -57,7 +58,7 @@ final class OpenChangesOfEarlierLeaves extends BaseJavaMigration {
                 .update();
         jdbc.sql(INSERT)
                 .params(row.rootId(), row.cluster(), change.node(), change.kind(), change.name(), change.phrase())
-                .params(change.detail(), RejoinPreflightResult.REJOIN, node, row.madeAt())
+                .params(change.detail(), Vxvm.REJOIN, node, row.madeAt())
                 .update();
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.step.Outcome;
@@ -32,7 +33,7 @@ public record PeerApplications(NodeRound round) {
         return round.forNode(node).change(Verb.HALT, application, Optional::empty, () -> {
             round.recordAndOpenChange(record -> record.withGroup(move));
             Remedy rejoin =
-                    new Remedy(RejoinPreflightResult.REJOIN, round.node().node());
+                    new Remedy(Vxvm.REJOIN, round.node().node());
             StoppedApplications.recordStop(round.run(), application, node, rejoin);
             return Optional.empty();
         });

@@ -1,5 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Canonical;
 import io.quiesce.core.facts.PlannedAction;
@@ -59,16 +61,20 @@ public record RejoinPlan(
         back = List.copyOf(back);
     }
 
-    /** Returns the approved plan of a rejoin, or the one that follows from the approved plan of a reboot. */
-    public static RejoinPlan approved(Run run) {
-        if (Originals.isOriginalOrCopy(run.lock().runbook(), RejoinPreflightResult.REJOIN)) {
-            return run.approvedPlan(RejoinPreflightResult.class).plan();
-        }
-        LeavePreflightResult leave = run.approvedPlan(LeavePreflightResult.class);
-        if (!leave.reboots()) {
-            throw GateRefusal.NOT_IN_PLAN.because("The approved plan has no rejoin.");
-        }
-        return afterReboot(leave.plan(), leave.earlier());
+    /** Returns the approved joins of a rejoin or a restart, or the one that follows from the approved plan of a reboot. */
+    public static List<RejoinPlan> approved(Run run) {
+        return switch (run.approvedPlan()) {
+            case RejoinPreflightResult rejoin -> List.of(rejoin.plan());
+            case ClusterRestart restart -> restart.joins();
+            case LeavePreflightResult leave when leave.reboots() -> List.of(afterReboot(leave.plan(), leave.earlier()));
+            default -> throw GateRefusal.NOT_IN_PLAN.because("The approved plan has no rejoin.");
+        };
+    }
+
+    /** Fills in what the node could not tell while it was off. */
+    public RejoinPlan completedBy(Member own) {
+        return new RejoinPlan(cluster, node, host.isEmpty() ? own.host() : host, actor == Actor.UNCLEAR ? own.actor() : actor,
+                cvmGroup.isEmpty() ? own.cvmGroup().map(ServiceGroup::name).orElse("") : cvmGroup, members, reasonBefore, leaveRun, leftAt, back);
     }
 
     /** Returns the plan that undoes this leave and what earlier runs took, once the node has left cleanly. */
@@ -127,27 +133,31 @@ public record RejoinPlan(
 
     /** Like {@link #actions()}, with the commands that put back what was taken. */
     List<PlannedAction> actions(LeaveRecord taken, List<Application> applications) {
-        return withJoinAndWaits(undoing(taken, node, host, applications, GroupSequence::returning));
+        return withJoinAndWaits(ReturnActions.list(List.of(new NodeToRestore(target(), host, taken)), applications, GroupSequence::returning));
     }
 
     private List<PlannedAction> withJoinAndWaits(List<PlannedAction> puttingBack) {
-        boolean isByVcs = actor == Actor.VCS;
-        String how = isByVcs ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
         List<PlannedAction> actions = new ArrayList<>();
-        actions.add(new PlannedAction(node, "wait until no recovery is in progress")
-                .withKind(StepKind.wait)
-                .doneBy("waitForRecovery"));
-        actions.add(new PlannedAction(node, "join the cluster" + how)
-                .withCommand(() -> isByVcs
-                        ? "systemctl start vcs  # or hastart; only if VCS does not run\n"
-                                + GroupCommand.online(cvmGroup, host).line()
-                        : Clustering.START_NODE)
-                .doneBy("joinCluster"));
+        actions.add(LeaveActions.waiting(node, "wait until no recovery is in progress").doneBy("waitForRecovery"));
+        actions.add(joinAction());
         actions.addAll(puttingBack);
-        actions.add(new PlannedAction(node, "wait until no volume is resynchronising")
-                .withKind(StepKind.wait)
-                .doneBy("sampleRecovery"));
+        actions.add(ReturnActions.awaitingRecovery(node));
         return List.copyOf(actions);
+    }
+
+    PlannedAction joinAction() {
+        String how = actor == Actor.VCS && !cvmGroup.isEmpty() ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
+        return new PlannedAction(node, "join the cluster" + how).withCommand(this::joinLines).doneBy("joinCluster");
+    }
+
+    private String joinLines() {
+        if (actor == Actor.NONE) {
+            return Clustering.START_NODE;
+        }
+        String online = host.isEmpty() || cvmGroup.isEmpty()
+                ? "hagrp -online %s -sys ‹host name›".formatted(cvmGroup.isEmpty() ? "‹CVM group›" : cvmGroup)
+                : GroupCommand.online(cvmGroup, host).line();
+        return Clustering.START_VCS + "\n" + online + (actor == Actor.VCS ? "" : "\n" + Clustering.START_NODE + "  # instead, without VCS");
     }
 
     /** Returns the texts for {@link #back}. They are part of the hash. */
@@ -162,44 +172,12 @@ public record RejoinPlan(
 
     private static List<String> texts(
             LeaveRecord record, BiFunction<GroupSequence, Boolean, List<GroupRequest>> order) {
-        return undoing(record, "", "", List.of(), order).stream()
+        return ReturnActions.list(List.of(new NodeToRestore(new Target("any", "any"), "", record)), List.of(), order).stream()
                 .map(PlannedAction::what)
                 .toList();
     }
 
-    private static List<PlannedAction> undoing(
-            LeaveRecord record,
-            String node,
-            String host,
-            List<Application> applications,
-            BiFunction<GroupSequence, Boolean, List<GroupRequest>> order) {
-        List<PlannedAction> actions = new ArrayList<>();
-        GroupActions rows = new GroupActions(node, applications);
-        GroupWork work = GroupWork.returning(record, host);
-        MountOrder.returning(record.groups(), record.mounts(), order.apply(work.sequence(), true)).stream()
-                .flatMap(step -> mounting(rows, step))
-                .forEach(action -> actions.add(action.doneBy("mountFileSystems")));
-        order.apply(work.sequence(), false).stream()
-                .flatMap(rows::forRequest)
-                .forEach(action -> actions.add(action.doneBy("bringGroupsBack")));
-        LeaveRecord.lastFirst(record.applications())
-                .forEach(name -> actions.add(LeaveActions.withLine(
-                                new PlannedAction(node, "start " + name), name, applications, Application::start)
-                        .doneBy("bringGroupsBack")));
-        rows.restarts(work.peerApplications()).forEach(action -> actions.add(action.doneBy("bringGroupsBack")));
-        record.primaries()
-                .forEach(point -> actions.add(new PlannedAction(node, "become CFS primary of " + point + " again")
-                        .withCommand(() -> Mounts.primaryLine(point))
-                        .doneBy("movePrimariesBack")));
-        return actions;
-    }
 
-    private static Stream<PlannedAction> mounting(GroupActions rows, MountStep step) {
-        if (step instanceof MountStep.ByVcs group) {
-            return rows.forRequest(group.request());
-        }
-        ClusterMount mount = ((MountStep.Direct) step).mount();
-        return Stream.of(
-                new PlannedAction(rows.node(), "mount " + mount.point()).withCommand(() -> Mounts.mountLine(mount)));
-    }
+
+
 }

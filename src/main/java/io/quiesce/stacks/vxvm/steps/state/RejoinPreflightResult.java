@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record RejoinPreflightResult(
         RejoinPlan plan, List<Finding> findings, @Nullable LeaveRecord taken) implements PreflightResult.WithPlan {
 
-    public static final String REJOIN = "vxvm-rejoin";
+    
 
     public RejoinPreflightResult {
         findings = List.copyOf(findings);

@@ -41,7 +41,7 @@ public final class VxvmStepSentences {
     /** Returns a clause saying that the node and the members that answered agree. */
     public static String agreementClause(Map<String, Reading<Member>> others) {
         List<String> heard = List.copyOf(Member.joinedAmong(others).keySet());
-        return "confirmed by the node and by %s".formatted(Naming.all(heard));
+        return heard.isEmpty() ? "confirmed by the node, as no other is a member" : "confirmed by the node and by " + Naming.all(heard);
     }
 
     public static String stateOf(ServiceGroup group) {
@@ -60,6 +60,14 @@ public final class VxvmStepSentences {
         boolean isOfLeave = request.takesAway() || request.arrives();
         return " VCS could start %s on %s.".formatted(request.move().group(), String.join(" or ", systems))
                 + (isOfLeave ? " If you bring it online there by hand, a retry goes on from that state." : "");
+    }
+
+    /** Returns sentences to append if VCS keeps the group from starting because it cannot see a system; otherwise empty. */
+    static String ifAutoDisabled(GroupRequest request, ServiceGroup group) {
+        return group.autoDisabledOn().isEmpty() || request.destination().isEmpty()
+                ? ""
+                : " Start VCS on %s. Or run hagrp -autoenable, which risks a second copy unless the group is certainly not running there."
+                        .formatted(Naming.all(List.copyOf(new TreeSet<>(group.autoDisabledOn()))));
     }
 
     /** Says whose mounts are being drained, and whether that group is down meanwhile. */

@@ -1,0 +1,120 @@
+package io.quiesce.stacks.vxvm.steps.rejoin;
+
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import java.util.TreeSet;
+import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.remote.hosts.Applications;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.steps.planning.NewPlans;
+import io.quiesce.run.step.Run;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+import io.quiesce.core.facts.Finding;
+import java.util.ArrayList;
+import io.quiesce.core.command.Reading;
+import io.quiesce.steps.planning.ShownPlan;
+import java.util.Map;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
+import java.util.List;
+import java.util.Set;
+import io.quiesce.core.command.Target;
+import io.quiesce.run.step.RunPurpose;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.steps.machines.HostCheck;
+import java.util.Optional;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.step.Described;
+import io.quiesce.stacks.vxvm.plan.RestartFindings;
+import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
+import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.inventory.Application;
+import io.quiesce.stacks.vxvm.steps.state.ClusterRestart;
+import io.quiesce.stacks.vxvm.steps.state.EarlierLeaves;
+import io.quiesce.run.step.PreflightStep;
+@Described(
+        name = "Run pre-flight checks for restart of members",
+        keywords = {"survey", "plan"},
+        text = "Checks the nodes that answer without changing anything, and makes the plan from what the shutdown found running.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+record SurveyMembersForRestart(NewPlans plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone, EarlierLeaves earlier, ClusterLocks locks)
+        implements PreflightStep {
+
+    @Override
+    public Class<ClusterRestart> planType() {
+        return ClusterRestart.class;
+    }
+
+    @Override
+    public RunPurpose purpose(String runId) {
+        return RunPurpose.BRING_BACK;
+    }
+
+    @Override
+    public Outcome run(Run run) {
+        String cluster = run.clusterName();
+        Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(run).probeRemaining());
+        undone.close(run, readings);
+        Map<String, List<LeavePlan>> leaves = earlier.ofShutdowns(cluster);
+        leaveOutWhatStaysOut(run, leaves.keySet());
+        List<String> nodes = RunScope.of(run).remainingNodes(NodeSelector.ALL);
+        readings.keySet().retainAll(nodes);
+        Map<String, Member> answers = Member.answeredAmong(readings);
+        List<String> members = List.copyOf(Member.joinedAmong(readings).keySet());
+        List<LeaveRecord> taken = nodes.stream()
+                .map(node -> earlier.takenByShutdowns(cluster, node, leaves.getOrDefault(node, List.of()), members.contains(node)))
+                .toList();
+        List<RejoinPlan> joins = nodes.stream()
+                .map(node -> join(new Target(cluster, node), answers, leaves.getOrDefault(node, List.of()), LeaveRecord.ofNode(node, taken)))
+                .toList();
+        List<String> applications = taken.stream().flatMap(record -> record.applications().stream()).distinct().toList();
+        List<Finding> findings = new ArrayList<>(hosts.checkAllNodes(run, true, Applications.lines(run.cluster(), applications, Application::start)));
+        findings.addAll(RestartFindings.find(cluster, readings, changes.findTakenOut(cluster), !leaves.isEmpty(),
+                taken.stream().anyMatch(record -> !record.groups().isEmpty())));
+        findings.sort(null);
+        List<String> ranBefore = leaves.values().stream().flatMap(List::stream).flatMap(leave -> leave.moves().stream()).map(GroupMove::group).distinct().sorted().toList();
+        ClusterRestart plan = new ClusterRestart(cluster, joins, members, taken, ranBefore, findings);
+        ShownPlan shown = plans.save(run.id(), plan, this, LeaveWording.view(run.lock(), run.cluster(), plan));
+        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    /** Somebody may be working on a node that was taken out by itself, and that no shutdown has powered off since. */
+    private void leaveOutWhatStaysOut(Run run, Set<String> ofShutdowns) {
+        Set<String> names = new TreeSet<>(LeaveOut.of(run.lock()).names());
+        List<String> away = changes.findTakenOut(run.clusterName()).stream().filter(node -> !ofShutdowns.contains(node)).toList();
+        if (names.addAll(away) && !names.containsAll(run.cluster().nodeNames())) {
+            run.note("Left out, because an earlier run has taken them out: %s. Bring them back with vxvm-rejoin.".formatted(Naming.all(away)));
+            locks.leaveOut(run.lock(), names);
+        }
+    }
+
+    private static RejoinPlan join(Target node, Map<String, Member> answers, List<LeavePlan> leaves, LeaveRecord taken) {
+        Optional<Member> own = Optional.ofNullable(answers.get(node.node()));
+        Optional<LeavePlan> leave = leaves.stream().findFirst();
+        return new RejoinPlan(
+                node.cluster(),
+                node.node(),
+                // without VCS or a membership, a node cannot tell whether the cluster knows it with its domain
+                leave.map(LeavePlan::host).orElse(""),
+                leave.map(LeavePlan::actor).orElseGet(() -> Actor.ofCluster(answers.values())),
+                leave.map(LeavePlan::cvmGroup).orElse(""),
+                List.of(),
+                own.map(member -> member.membership().reason()).orElse(Membership.USER_INITIATED_STOP),
+                "",
+                "",
+                RejoinPlan.undoing(taken));
+    }
+}
