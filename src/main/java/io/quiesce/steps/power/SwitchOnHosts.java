@@ -58,6 +58,6 @@ record SwitchOnHosts(SwitchOnRequest request) implements Step {
                         NODE_NOT_SWITCHED_ON,
                         name(),
                         byHand,
-                        "These nodes may stay off; the run continues with the rest."));
+                        "These nodes may stay off; the run continues with the rest.").withSilent(byHand.keySet().stream().map(Target::node).toList()));
     }
 }

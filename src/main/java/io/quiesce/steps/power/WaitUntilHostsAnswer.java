@@ -57,6 +57,6 @@ record WaitUntilHostsAnswer(PowerWait power) implements Step {
         return silent.isEmpty()
                 ? done
                 : Outcome.failed(
-                        Failures.onNodes(NODE_NOT_UP, name(), silent, "The run continues without these nodes."));
+                        Failures.onNodes(NODE_NOT_UP, name(), silent, "The run continues without these nodes.").withSilent(silent.keySet().stream().map(Target::node).toList()));
     }
 }

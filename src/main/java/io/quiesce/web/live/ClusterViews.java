@@ -1,5 +1,8 @@
 package io.quiesce.web.live;
 
+import io.quiesce.web.control.StartButton;
+import io.quiesce.web.history.RunbookEnd;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.facts.Caution;
 import io.quiesce.inventory.Inventory;
@@ -84,7 +87,9 @@ record ClusterViews(
                         .map(button -> button.withReasonFrom(run.id())),
                 buttons.findFollowUp(run, ends).filter(any -> lastRuns.determinesState(run)),
                 remaining.button(run));
-        var offers = new EndedRunAdvice.Offers(next, again.button(run), again.isRejected(run));
+        Optional<StartButton> also = ends.findReachedBy(run).flatMap(RunbookEnd::also)
+.flatMap(runbook -> next.remedies().apply(new Remedy(runbook, run.node().isEmpty() ? null : run.node())));
+var offers = new EndedRunAdvice.Offers(next, also, again.button(run), again.isRejected(run));
         Optional<String> heldBy =
                 locks.findByCluster(run.cluster()).map(ClusterLock::runId).filter(id -> !id.equals(run.id()));
         boolean isLast = again.isLast(run);

@@ -27,10 +27,11 @@ record EndedRunAdvice(
     record States(Optional<ClusterState> latest, Optional<ClusterState> afterRun, boolean checking) {}
 
     /**
+     * @param also the second runbook that the run's end event names
      * @param again the same runbook once more
      * @param rejected whether the run ended because its plan was rejected
      */
-    record Offers(NextRun.Offers next, Optional<StartButton> again, boolean rejected) {}
+    record Offers(NextRun.Offers next, Optional<StartButton> also, Optional<StartButton> again, boolean rejected) {}
 
     ClusterView view(List<Caution> cautions, List<ShownChange> open) {
         Optional<ClusterState> present = currentState();
@@ -83,6 +84,7 @@ record EndedRunAdvice(
                 .followUp()
                 .filter(_ -> now.needsFollowUp() && tone == Tone.remarks)
                 .ifPresent(others::add);
+offers.also().filter(_ -> isLast).ifPresent(others::add);
         button.ifPresent(main -> others.removeIf(
                 other -> other.runbook().equals(main.runbook()) && other.node().equals(main.node())));
         Stream.of(offers.next().remaining(), offers.again())

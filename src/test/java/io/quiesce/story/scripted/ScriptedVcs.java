@@ -1,5 +1,6 @@
 package io.quiesce.story.scripted;
 
+import java.util.LinkedHashSet;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
@@ -48,7 +49,10 @@ public final class ScriptedVcs extends ScriptedVxvm {
     private final Set<String> askedToJoin = new HashSet<>();
     private final Set<String> stopped = new HashSet<>();
     private final List<String> refusals = new ArrayList<>();
-    private boolean joinsAtBoot;
+    private final Set<String> booting = new LinkedHashSet<>();
+private final Set<List<String>> autoStarts = new HashSet<>();
+private boolean startsAtBoot = true;
+private boolean joinsAtBoot;
     private String engineShutdown = "Enable";
 
     public ScriptedVcs(Clock clock) {
@@ -75,7 +79,12 @@ public final class ScriptedVcs extends ScriptedVxvm {
                     ? online(resource(words[2]), words[4])
                     : offline(resource(words[2]), words[4]);
         });
-        on(".*\nhastop -local -noautodisable", (node, line) -> {
+        on(".*hastart.*\n}\nstart", (node, line) -> {
+stopped.remove(node);
+catchUp();
+return changed("start-vcs", node);
+});
+on(".*\nhastop -local -noautodisable", (node, line) -> {
             stopped.add(node);
             engine.groups.values().forEach(group -> engine.setOffline(new Instance(group, node)));
             engine.advance();
@@ -119,7 +128,17 @@ public final class ScriptedVcs extends ScriptedVxvm {
         joinsAtBoot = true;
     }
 
-    public synchronized void setEngineShutdown(String value) {
+    /** From now on, VCS waits for {@code hastart} after a boot. */
+public synchronized void startOnlyByHand() {
+startsAtBoot = false;
+}
+
+/** Puts the system into the group's AutoStartList.  It takes effect with {@link #joinAtBoot}. */
+public synchronized void autoStart(String group, String system) {
+autoStarts.add(List.of(group, system));
+}
+
+public synchronized void setEngineShutdown(String value) {
         engineShutdown = value;
     }
 
@@ -382,24 +401,37 @@ public final class ScriptedVcs extends ScriptedVxvm {
     @Override
     public void catchUp() {
         super.catchUp();
-        engine.advance();
-    }
+engine.advance();
+followAutoStartLists();
+}
+
+private void followAutoStartLists() {
+for (String node : List.copyOf(booting)) {
+if (runsMonitor(node) && booting.remove(node) && joinsAtBoot) {
+joinByHand(node);
+groups().stream().filter(group -> autoStarts.contains(List.of(group, node))).forEach(group -> onlineByHand(group, node));
+}
+}
+}
 
     @Override
     public void booted(String node) {
         super.booted(node);
-        stopped.remove(node);
-        engine.faulted.removeIf(instance -> instance.system().equals(node));
-        if (joinsAtBoot) {
-            joinByHand(node);
-        }
+        if (startsAtBoot) {
+stopped.remove(node);
+} else {
+stopped.add(node);
+}
+engine.faulted.removeIf(instance -> instance.system().equals(node));
+booting.add(node);
+followAutoStartLists();
     }
 
     // Answers
 
     @Override
     boolean runsMonitor(String node) {
-        return isUp(node) && !stopped.contains(node);
+        return isUp(node) && isSeeded(node) && !stopped.contains(node);
     }
 
     String state(ScriptedGroup group, String node) {

@@ -39,7 +39,8 @@ public class ScriptedVxvm extends ScriptedCluster {
     private final Map<String, Integer> cvmIds = new HashMap<>();
     private final Set<String> leaving = new HashSet<>();
     private final Set<String> withCfs = new HashSet<>(nodes());
-    private final Set<String> leftCleanly = new HashSet<>();
+    private final Set<String> seeded = new HashSet<>(nodes());
+private final Set<String> leftCleanly = new HashSet<>();
     private final Map<String, String> reasons = new HashMap<>();
     private final ScriptedDisks disks = new ScriptedDisks(this);
     private final Map<String, Instant> bootedAt = new HashMap<>();
@@ -51,6 +52,8 @@ public class ScriptedVxvm extends ScriptedCluster {
     private Duration resyncTakes = Duration.ZERO;
     private Instant resyncEnds = Instant.MIN;
     private int resyncs;
+private boolean owesResync;
+private int seedsWith = nodes().size();
 
     public ScriptedVxvm(Clock clock) {
         this(clock, "vb-1", "vb-2");
@@ -69,7 +72,8 @@ public class ScriptedVxvm extends ScriptedCluster {
                 (node, line) -> prints(diskGroups(new Framed(), node).part("recovery", recoveredBlocks())));
         on(".*ask nidmap .*", (node, line) -> answer(node, member(node)));
         on(".*ask exports .*", (node, line) -> answer(node, openVolumes(node)));
-        on("cat /proc/uptime", (node, line) -> prints(uptime(node).toSeconds() + ".00 1.00"));
+        on(".*ask gabtab .*", (node, line) -> answer(node, startState(node)));
+on("cat /proc/uptime", (node, line) -> prints(uptime(node).toSeconds() + ".00 1.00"));
         on("cat /proc/self/mountinfo", (node, line) -> prints(mountTable(node)));
         on(".*\numount /\\S+", (node, line) -> unmount(node, lastWord(line)));
         on(".*\nmount -t vxfs .* /\\S+", (node, line) -> mount(node, lastWord(line)));
@@ -140,15 +144,33 @@ public class ScriptedVxvm extends ScriptedCluster {
         return !withCfs.contains(node) && !runsMonitor(node) && !isMember(node);
     }
 
-    public synchronized void makeMasterByHand(String node) {
+    /** Sets the number of nodes in {@code /etc/gabtab}. */
+public synchronized void seedWith(int count) {
+seedsWith = count;
+}
+
+/** Like {@code gabconfig -x}. */
+public synchronized void seedByHand(String node) {
+seeded.add(node);
+catchUp();
+}
+
+public synchronized boolean isSeeded(String node) {
+return seeded.contains(node);
+}
+
+public synchronized void makeMasterByHand(String node) {
         master = node;
     }
 
     public synchronized void joinByHand(String node) {
         if (members.isEmpty()) {
             master = node;
-        }
-        if (!isMember(node)) {
+}
+if (owesResync) {
+beginResync(node);
+}
+if (!isMember(node)) {
             cvmIds.put(node, lowestFreeId());
         }
         members.add(node);
@@ -202,6 +224,7 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     @Override
     public void catchUp() {
+seed();
         for (String node : List.copyOf(members)) {
             if (!isUp(node)) {
                 crash(node);
@@ -215,20 +238,37 @@ public class ScriptedVxvm extends ScriptedCluster {
         holders.catchUp();
     }
 
-    private void crash(String node) {
-        if (isAnyVolumeOpen(node) && !resyncTakes.isZero()) {
-            resyncEnds = timeOn(node).plus(resyncTakes);
-            resyncs++;
-        }
-        takeOut(node, "");
-    }
+    /** A node takes the seed from any other that has it. The first ones need as many nodes as /etc/gabtab says. */
+private void seed() {
+List<String> up = nodes().stream().filter(this::isUp).toList();
+seeded.retainAll(up);
+if (!seeded.isEmpty() || up.size() >= seedsWith) {
+seeded.addAll(up);
+}
+}
+
+private void crash(String node) {
+if (isAnyVolumeOpen(node) && !resyncTakes.isZero()) {
+beginResync(node);
+}
+takeOut(node, "");
+// a recovery needs a master, so the next one begins it anew
+owesResync = members.isEmpty() && timeOn(node).isBefore(resyncEnds);
+}
+
+private void beginResync(String node) {
+resyncEnds = timeOn(node).plus(resyncTakes);
+resyncs++;
+owesResync = false;
+}
 
     @Override
     public void booted(String node) {
         bootedAt.put(node, timeOn(node));
         reasons.remove(node);
-        withCfs.remove(node);
-    }
+withCfs.remove(node);
+seed();
+}
 
     private CommandResult stopCfs(String node) {
         if (has(node, Fault.CFS_DOES_NOT_STOP)) {
@@ -309,7 +349,10 @@ public class ScriptedVxvm extends ScriptedCluster {
     }
 
     public final CommandResult join(String node) {
-        changed("join", node);
+changed("join", node);
+if (!isSeeded(node)) {
+return exits(1, "VxVM vxclustadm ERROR V-5-1-9743 errno 11: GAB has no membership");
+}
         if (has(node, Fault.JOIN_TOO_EARLY) || has(node, Fault.JOIN_REFUSED)) {
             reasons.put(node, has(node, Fault.JOIN_REFUSED) ? "protocol version out of range" : "recovery in progress");
             return exits(1, "VxVM vxclustadm ERROR V-5-1-9013 Node join failed: " + reasons.get(node));
@@ -340,7 +383,17 @@ public class ScriptedVxvm extends ScriptedCluster {
                 : volumes(sections, node);
     }
 
-    private String nodeState(String node) {
+    private Framed startState(String node) {
+return monitor(new Framed(), node)
+.part("hostname", node)
+.part("ports", ports(node))
+.part("gabtab", "/sbin/gabconfig -c -n" + seedsWith)
+.part("drivers", "LLT_START=1\nLLT_STOP=1\nGAB_START=1\nGAB_STOP=1\nVXFEN_START=0")
+.part("readonly", "1")
+.part("clusters", "vx");
+}
+
+private String nodeState(String node) {
         String reason = has(node, Fault.STALE_REASON) ? CLEAN_LEAVE : reasons.getOrDefault(node, "");
         String reasonLine = reason.isEmpty() ? "" : "reason: " + reason + "\n";
         if (!isMember(node)) {
@@ -379,8 +432,14 @@ public class ScriptedVxvm extends ScriptedCluster {
                 .map(other -> seenBy(node).contains(other) ? Integer.toString(lltId(other)) : " ")
                 .collect(Collectors.joining());
         String ofCvm = "Port v gen 967916 membership %1$s\nPort w gen 967917 membership %1$s".formatted(ids);
-        String all = "0123456789".substring(0, nodes().size()) + "\n";
-        return "GAB Port Memberships\n" + "=".repeat(63) + "\nPort a gen 967901 membership " + all
+        String all = nodes().stream()
+.map(other -> isSeeded(other) ? Integer.toString(lltId(other)) : " ")
+.collect(Collectors.joining("", "", "\n"));
+String header = "GAB Port Memberships\n" + "=".repeat(63);
+if (!isSeeded(node)) {
+return header;
+}
+return header + "\nPort a gen 967901 membership " + all
                 + (has(node, Fault.GAB_PORTS_OPEN) ? "Port b gen 967902 membership " + all : "")
                 + (withCfs.contains(node) ? "Port f gen 967903 membership " + all : "")
                 + (runsMonitor(node) ? "Port h gen 967904 membership " + all : "")

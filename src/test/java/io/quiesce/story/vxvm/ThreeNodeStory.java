@@ -21,7 +21,13 @@ abstract class ThreeNodeStory extends Story<ScriptedVcs> {
     @Override
     public String inventory() {
         String applications = "      applications:\n        - { name: batch,";
-        String third = "        - { name: vb-3, address: 127.0.0.1, port: 10190, roles: [member] }\n";
+        String third = """
+                - name: vb-3
+                  address: 127.0.0.1
+                  port: 10190
+                  roles: [member]
+                  power: { redfish: { url: "https://127.0.0.1:10290", user: admin, password-file: no-password } }
+        """;
         return super.inventory().replace(applications, third + applications);
     }
 

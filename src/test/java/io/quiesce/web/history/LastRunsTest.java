@@ -31,7 +31,7 @@ class LastRunsTest {
 
     private static RunbookEnd end(String id, Tone tone, String next) {
         Optional<String> following = Optional.of(next).filter(name -> !name.isEmpty());
-        return new RunbookEnd(id, id, Optional.of(tone), following, Optional.empty());
+        return new RunbookEnd(id, id, Optional.of(tone), following, Optional.empty(), Optional.empty());
     }
 
     private static RunFacts run(String runbook, String node, String end) {

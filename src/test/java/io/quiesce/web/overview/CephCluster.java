@@ -58,7 +58,7 @@ final class CephCluster {
     }
 
     private static RunbookEnd end(String id, Tone tone, @Nullable String next) {
-        return new RunbookEnd(id, id, Optional.of(tone), Optional.ofNullable(next), Optional.empty());
+        return new RunbookEnd(id, id, Optional.of(tone), Optional.ofNullable(next), Optional.empty(), Optional.empty());
     }
 
     private Instant later() {

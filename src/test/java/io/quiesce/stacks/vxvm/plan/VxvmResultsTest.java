@@ -27,7 +27,7 @@ class VxvmResultsTest {
 
     private ClusterState state() {
         List<CheckResult> checks = new ArrayList<>(
-                new MembershipResults("vx", cvm.all(), isAnySilent, notPutBack, draining, "rejoin").all());
+                new MembershipResults("vx", cvm.all(), isAnySilent, notPutBack, draining, false).all());
         checks.addAll(new StorageResults("vx", cvm.all(), "assess").all());
         return new ClusterState("vx", "run", Instant.EPOCH, checks);
     }

@@ -317,7 +317,7 @@ class GroupPlannerPropertyTest {
             if (!group.point().isEmpty()) {
                 all.add(resource(group, group.name() + "_mnt", "CFSMount", all));
             }
-            LeaveRecord.lastFirst(group.programs()).forEach(name -> all.add(resource(group, name, "Application", all)));
+            group.programs().reversed().forEach(name -> all.add(resource(group, name, "Application", all)));
             return new Resources(all);
         }
 

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import io.quiesce.run.step.VariableRole;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import java.util.List;
 import io.quiesce.run.step.Run;
@@ -18,7 +19,7 @@ import io.quiesce.run.step.Described;
         name = "Count leaves",
         text = "In the shutdown of a cluster, finds out whether a member is left, and whether all nodes have left cleanly.",
         sets = {
-            @Described.Sets(name = "membersLeft", text = "true if a node is still to leave"),
+            @Described.Sets(name = "membersLeft", roles = VariableRole.REQUESTS_ROUND, text = "true if a node is still to leave"),
             @Described.Sets(name = "anyNodeLeft", text = "true if this run has made a node leave"),
             @Described.Sets(name = "allLeftCleanly", text = "true if each node that was a member is proved to have left cleanly")
         },

@@ -61,12 +61,12 @@ class MasterHandoverTest {
                 .withKind(LeaveFindings.LEAVES_AS_MASTER);
 
         assertThat(MasterHandover.asApproved(
-                        new LeavePreflightResult(Leaving.plan(), List.of(consent), false, LeaveRecord.EMPTY),
+                        new LeavePreflightResult(Leaving.plan(), List.of(consent), false, LeaveRecord.EMPTY, false),
                         master,
                         Optional.empty()))
                 .isEqualTo(new NothingToHandOver());
         assertThat(MasterHandover.asApproved(
-                        new LeavePreflightResult(Leaving.plan(), List.of(), false, LeaveRecord.EMPTY),
+                        new LeavePreflightResult(Leaving.plan(), List.of(), false, LeaveRecord.EMPTY, false),
                         master,
                         Optional.empty()))
                 .isEqualTo(new NoSuccessor());
@@ -75,7 +75,7 @@ class MasterHandoverTest {
     @Test
     void noOtherConsentLetsAMasterLeave() {
         List<Finding> other = List.of(Finding.needsConsent("vx3", LeaveCode.ONE_SURVIVOR));
-        LeavePreflightResult approved = new LeavePreflightResult(Leaving.plan(), other, false, LeaveRecord.EMPTY);
+        LeavePreflightResult approved = new LeavePreflightResult(Leaving.plan(), other, false, LeaveRecord.EMPTY, false);
 
         assertThat(MasterHandover.asApproved(approved, master, Optional.empty()))
                 .isEqualTo(new NoSuccessor());

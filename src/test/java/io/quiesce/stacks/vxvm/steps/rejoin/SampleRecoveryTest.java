@@ -33,7 +33,7 @@ class SampleRecoveryTest {
     void theWatchCanBeAbandonedWhenTheClusterIsGone() {
         database.hold("vx");
         Run run = RunsInMemory.of(RUN, null, RunsInMemory.sources(database, Clock.systemUTC()));
-        run.memory().change(LeaveRecord.MEMO, record -> record.withNode("vx3").withLeave(LeaveProgress.OUT));
+        LeaveRecords.change(run, "vx3", record -> record.withLeave(LeaveProgress.OUT));
 
         SampleRecovery step = new SampleRecovery(rounds, null, null);
 

@@ -31,7 +31,7 @@ class ForcedLeaveConsentTest {
 
     @Test
     void coversTheListedHoldersOnTheListedVolumesOnly() {
-        ForcedLeaveConsent agreed = ForcedLeaveConsent.of(List.of(confirmed(force(List.of(ORACLE)))));
+        ForcedLeaveConsent agreed = ForcedLeaveConsent.of(List.of(confirmed(force(List.of(ORACLE)))), false);
         DrainRow otherVolume = holder("pid 42 (oracle)", "dg/logs");
         DrainRow otherProgram = holder("pid 7 (tar)", "dg/data");
 
@@ -46,15 +46,14 @@ class ForcedLeaveConsentTest {
                 .mapToObj(pid -> holder("pid " + pid, "dg/data"))
                 .toList();
 
-        ForcedLeaveConsent agreed = ForcedLeaveConsent.of(List.of(confirmed(force(many))));
+        ForcedLeaveConsent agreed = ForcedLeaveConsent.of(List.of(confirmed(force(many))), false);
 
         assertThat(agreed.uncovered(List.of(many.get(149), ORACLE))).containsExactly(ORACLE);
     }
 
     @Test
     void noOtherConfirmationForcesTheLeave() {
-        ForcedLeaveConsent agreed = ForcedLeaveConsent.of(
-                List.of(confirmed(plain(Question.APPROVE_PLAN, "approve", "")), unconfirmed(force(List.of(ORACLE)))));
+        ForcedLeaveConsent agreed = ForcedLeaveConsent.of(List.of(confirmed(plain(Question.APPROVE_PLAN, "approve", "")), unconfirmed(force(List.of(ORACLE)))), false);
 
         assertThat(agreed.isForced()).isFalse();
         assertThat(agreed.uncovered(List.of(ORACLE))).containsExactly(ORACLE);
@@ -64,19 +63,18 @@ class ForcedLeaveConsentTest {
     void onlyARetryOfTheClosingEndsTheConsent() {
         Decision forced = confirmed(force(List.of(ORACLE)));
 
-        assertThat(ForcedLeaveConsent.of(List.of(forced, atFailure("retry", "unmountFileSystems")))
+        assertThat(ForcedLeaveConsent.of(List.of(forced, atFailure("retry", "unmountFileSystems")), false)
                         .isForced())
                 .isFalse();
         assertThat(ForcedLeaveConsent.of(List.of(
-                                forced, atFailure("retry", "leaveCluster"), atFailure("skip", "unmountFileSystems")))
+                                forced, atFailure("retry", "leaveCluster"), atFailure("skip", "unmountFileSystems")), false)
                         .isForced())
                 .isTrue();
     }
 
     @Test
     void aRetryOfTheDrainOfAGroupEndsTheConsent() {
-        assertThat(ForcedLeaveConsent.of(
-                                List.of(confirmed(force(List.of(ORACLE))), atFailure("retry", "sampleMountHolders")))
+        assertThat(ForcedLeaveConsent.of(List.of(confirmed(force(List.of(ORACLE))), atFailure("retry", "sampleMountHolders")), false)
                         .isForced())
                 .isFalse();
     }

@@ -32,7 +32,7 @@ class LeavePreflightResultTest {
 
     @Test
     void aRebootHasAnotherHashAndJoinsAfterTheDrawnSteps() {
-        LeavePreflightResult reboot = new LeavePreflightResult(plan, List.of(), true, LeaveRecord.EMPTY);
+        LeavePreflightResult reboot = new LeavePreflightResult(plan, List.of(), true, LeaveRecord.EMPTY, false);
         List<PlannedAction> acts = reboot.actions();
 
         assertThat(reboot.hash()).isNotEqualTo(plan.hash());
@@ -48,7 +48,7 @@ class LeavePreflightResultTest {
 
     @Test
     void onlyTheLeavingNodeIsInItsScopeAndAForeignScopeIsEmpty() {
-        LeavePreflightResult leave = new LeavePreflightResult(plan, List.of(), false, LeaveRecord.EMPTY);
+        LeavePreflightResult leave = new LeavePreflightResult(plan, List.of(), false, LeaveRecord.EMPTY, false);
 
         assertThat(NodeScope.values())
                 .filteredOn(scope -> leave.isInScope(scope, plan.node()))
@@ -60,7 +60,7 @@ class LeavePreflightResultTest {
 
     private static LeavePreflightResult reboot(Cvm cvm, boolean keepsGroups) {
         List<Finding> findings = keepsGroups ? List.of(informs("vx2", VcsCode.GROUPS_STAY)) : List.of();
-        return new LeavePreflightResult(cvm.plan(), findings, true, LeaveRecord.EMPTY);
+        return new LeavePreflightResult(cvm.plan(), findings, true, LeaveRecord.EMPTY, false);
     }
 
     private static Cvm withAnotherGroup() {

@@ -86,7 +86,7 @@ class LeaveWordingTest {
         return LeaveWording.view(
                 lease("vxvm-clean-leave"),
                 CLUSTER,
-                new LeavePreflightResult(plan, List.of(findings), false, LeaveRecord.EMPTY),
+                new LeavePreflightResult(plan, List.of(findings), false, LeaveRecord.EMPTY, false),
                 openness);
     }
 

@@ -37,7 +37,7 @@ class NodeRoundTest {
         VxvmSettings settings = new VxvmSettings(Duration.ofMinutes(10), Duration.ZERO);
         NodeRounds rounds = new NodeRounds(settings, tries.changes(later), new SpareNodes(), null, null);
         RunSources services = RunsInMemory.sources(stores, StepTries.clock(later));
-        return new NodeRound(rounds, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
+        return new NodeRound(rounds, "Step", tries.context(attempt, services), new Target("vx", "vx1"), "vx1", null);
     }
 
     private Optional<Outcome> halt(Set<String> on, int minutesLater) {
