@@ -31,7 +31,7 @@ def mount_points(definition):
 
 
 def make_tree(node_dir, node, definition):
-    root = fresh_root(node_dir, node, ("boot", "etc/vx", "var/tmp", "var/lib/nfs", "dev/vx/dsk", "dev/vx/rdsk", "dev/odm", ".faulted"))
+    root = fresh_root(node_dir, node, ("boot", "etc/vx", "etc/sysconfig", "var/tmp", "var/lib/nfs", "dev/vx/dsk", "dev/vx/rdsk", "dev/odm", ".faulted"))
     for directory in mount_points(definition):
         os.makedirs(root + directory, exist_ok=True)
     for name in ("cluster", "ctl", "fid", "ktrace", "stats"):
@@ -40,6 +40,10 @@ def make_tree(node_dir, node, definition):
     write(root + "/etc/machine-id", node["machineId"].ljust(32, "0") + "\n")
     write(root + "/etc/os-release", 'NAME="Red Hat Enterprise Linux"\nVERSION="8.6 (Ootpa)"\nID="rhel"\nID_LIKE="fedora"\nVERSION_ID="8.6"\n')
     write(root + "/etc/redhat-release", "Red Hat Enterprise Linux release 8.6 (Ootpa)\n")
+    write(root + "/etc/gabtab", "/sbin/gabconfig -c -n%d\n" % len(definition["nodes"]))
+    for driver in ("llt", "gab", "vxfen"):
+        is_used = driver != "vxfen" or definition["monitor"] == "vcs"
+        write(root + "/etc/sysconfig/" + driver, "%s_START=%d\n%s_STOP=%d\n" % (driver.upper(), is_used, driver.upper(), is_used))
     write(root + "/etc/llthosts", "".join("%d %s\n" % (number, each["name"]) for number, each in enumerate(definition["nodes"])))
 
 

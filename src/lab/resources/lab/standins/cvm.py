@@ -19,6 +19,8 @@ Effects, in the effects.jsonl of the node they happen to, with their objects:
     cut off (by a forced unmount)                                                                   the program
     resync begun, resync done                                                                       group/volume, on the master
     disk group deported, disk group imported                                                        the group, on the master
+    seeded, seeded by hand                                                                          the node
+    panic (the node went off with open GAB ports)                                                   the ports
     engine started, engine stopped                                                                  the node
 """
 import node_state
@@ -124,6 +126,10 @@ class Cvm(SavedState):
 
     def is_up(self, node):
         return self.node(node)["up"]
+
+    def seeded(self) -> list[str]:
+        """The nodes in GAB's membership."""
+        return [name for name in node_state.nodes() if self.is_up(name) and not self.node(name).get("awaitsSeed")]
 
     def members(self):
         """Returns the members, ordered by CVM node id. Includes nodes that are leaving or have just crashed."""

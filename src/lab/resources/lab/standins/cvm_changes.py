@@ -188,7 +188,7 @@ class Changes(cvm.Cvm):
     def stop_resyncs(self):
         """Stops the resynchronisations when no member is left. The next member starts them anew."""
         for record in self.saved["volumes"].values():
-            record.update({"state": "NEEDSYNC", "since": None, "endsAt": None, "task": None})
+            record.update({"state": "NEEDSYNC", "cause": None, "since": None, "endsAt": None, "task": None})
 
     def end_resync(self, name):
         del self.saved["volumes"][name]
@@ -212,6 +212,8 @@ class Changes(cvm.Cvm):
         refused = self.parameters(node, "join-refused")
         if refused is not None:
             return refused.get("reason") or "minor number conflict"
+        if node not in self.seeded():
+            return inferred_vxvm.JOIN_WITHOUT_SEED
         if self.fault(node, "vxconfigd-disabled") is not None:
             return "vxconfigd is not enabled"
         if any(each.get("cause") == node for each in self.recovering().values()) and self.saved["members"]:

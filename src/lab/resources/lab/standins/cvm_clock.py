@@ -5,6 +5,7 @@ There is one reconfiguration at a time. A leave that waits for volumes to close 
 """
 import cvm
 import cvm_faults
+import gab
 import inferred_vxvm
 import node_state
 import vcs
@@ -81,13 +82,16 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         known["last"] = max(known["last"], moment)
         if not known["up"]:
             return
+        ports = gab.open_ports(self, node)
+        if ports:
+            self.tell("panic", ports, node)
         known["up"] = False
         lost = self.lose(node)
         self.saved["processes"] = [each for each in self.saved["processes"] if each["node"] != node]
         for each in self.saved["applications"].values():
             each[node] = {"state": "stopped", "at": None}
         self._forget_waiting(node)
-        known.update({"cvm": OUT, "leave": None, "engineStartsAt": None, "cfs": False})
+        known.update({"cvm": OUT, "leave": None, "engineStartsAt": None, "engineAwaitsSeed": False, "cfs": False})
         if node in self.saved["members"]:
             self._remove_at_once("crash", node, lost)
         elif self.reconfiguration() is not None and self.reconfiguration()["node"] == node and self.reconfiguration()["kind"] == "join":
@@ -96,12 +100,23 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
 
     def _boot(self, node, moment):
         known = self.node(node)
-        known.update({"up": True, "bootedAt": self.at, "last": max(known["last"], moment), "reason": None})
+        known.update({"up": True, "bootedAt": self.at, "last": max(known["last"], moment), "reason": None, "awaitsSeed": True})
         known.pop("crashed", None)
         if cvm.has_vcs():
             known["engine"] = cvm.EXITED
             if node_state.cluster().get("autoStart"):
                 known["engineStartsAt"] = self.in_a_while(ENGINE_SECONDS)
+        if self.seeded() or sum(map(self.is_up, node_state.nodes())) >= gab.nodes_to_seed(node):
+            self.seed("seeded", node)
+
+    def seed(self, effect: str, node: str) -> None:
+        """Admits all nodes that are up to GAB's membership. Only the first seed of a cluster is an effect."""
+        if not self.seeded():
+            self.tell(effect, node, node)
+        for known in self.saved["nodes"].values():
+            known["awaitsSeed"] = False
+            if known.pop("engineAwaitsSeed", False):
+                known["engineStartsAt"] = self.in_a_while(vcs.ENGINE_START_SECONDS)
 
     def _forget_waiting(self, node):
         self.saved["queue"] = [each for each in self.saved["queue"] if each["node"] != node or each["kind"] == "crash"]
@@ -199,7 +214,10 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
                     return True
         for node, known in self.saved["nodes"].items():
             if known["engineStartsAt"] is not None and known["engineStartsAt"] <= self.at:
-                self.start_engine(node)
+                if node in self.seeded():
+                    self.start_engine(node)
+                else:
+                    known.update({"engineStartsAt": None, "engineAwaitsSeed": True})
                 return True
         return self.step_faults() or self.step_operations()
 

@@ -1,8 +1,10 @@
 """gabconfig -a, vxfenadm -d: which ports are open here, and on which nodes (reference vxvm.md 2.8).
 
 A membership is positional: a node that is missing leaves a blank. A port that this node has not opened is not shown. Port f, that of CFS,
-stays open when a node leaves CVM: only `fsclustadm cfsdeinit` closes it.
+stays open when a node leaves CVM: only `fsclustadm cfsdeinit` closes it. A node that has booted opens no port until GAB is seeded.
 """
+import os
+
 import cvm
 import inferred_vxvm
 import node_state
@@ -12,7 +14,7 @@ from exits import fail
 
 def ports(found):
     """For each port the nodes that have it open."""
-    up = [name for name in node_state.nodes() if found.is_up(name)]
+    up = found.seeded()
     members = found.members()
     vcs = cvm.has_vcs()
     opened = {"a": up}
@@ -27,7 +29,20 @@ def ports(found):
     return opened
 
 
+def open_ports(found: cvm.Cvm, node: str) -> str:
+    """Returns the ports with which a node must not go off."""
+    return "".join(port for port, nodes in ports(found).items() if port in "fhuvw" and node in nodes)
+
+
+def nodes_to_seed(node: str) -> int:
+    with open(os.path.join(node_state.node_dir(node), "root/etc/gabtab"), encoding="utf-8") as gabtab:
+        return int(gabtab.read().rpartition("-n")[2])
+
+
 def gabconfig(arguments):
+    if arguments in (["-x"], ["-c", "-x"]):
+        vx_programs.act(lambda now: now.seed("seeded by hand", node_state.NODE))
+        return 0
     if arguments != ["-a"]:
         return fail("GAB gabconfig ERROR: %s: not pretended here\n" % " ".join(arguments))
     found = vx_programs.here()
@@ -47,9 +62,9 @@ def vxfenadm(arguments):
     if arguments != ["-d"]:
         return fail("VXFEN vxfenadm ERROR: %s: not pretended here\n" % " ".join(arguments))
     found = vx_programs.here()
-    if not cvm.has_vcs():
+    up = found.seeded()
+    if not cvm.has_vcs() or node_state.NODE not in up:
         return fail(inferred_vxvm.GAB_NO_FENCING)
-    up = [name for name in node_state.nodes() if found.is_up(name)]
     fencing = bool(found.anywhere("fencing-in-progress"))
     print("\nI/O Fencing Cluster Information:")
     print("================================\n")

@@ -190,6 +190,9 @@ def haclus(found, arguments):
     rows = [("", name, "", value) for name, value in values.items()]
     if arguments[:1] == ["-value"] and len(arguments) == 2:
         return print_value(rows, arguments[1], [])
+    if arguments == ["-list"]:
+        print(values["ClusterName"])
+        return 0
     if arguments[:1] == ["-state"]:
         print("RUNNING")
         return 0

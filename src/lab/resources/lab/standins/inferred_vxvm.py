@@ -44,6 +44,9 @@ VXTASK_ROW = "%6d     - %s %5.2f%% %d/%d/%d VOLSTART %s"
 # `vxstat -f b` counts read-writeback recovery; its columns are in no source.
 VXSTAT_RECOVERY = "%-3s %-12s %10d %10d"
 
+# The reason of a join before GAB has seeded, from the vocabulary of section 2.2.
+JOIN_WITHOUT_SEED = "cluster device open failed"
+
 # Section 2.8: `membership` is positional; what stands after GAB's lines in jeopardy is not pretended.
 GAB_NO_FENCING = "VXFEN vxfenadm ERROR V-11-2-1115 Local node is not a member of cluster!\n"
 FENCING_STATE = "node %3d in state  4 (fencing)"

@@ -83,6 +83,8 @@ final class ChangeRules {
                 "(?:vxclustadm .* startnode|systemctl start vcs).*",
                 "join",
                 (node, line) -> !vxvm(node).isMember(node));
+        // a join or a restart promises this start only for a node on which VCS does not start itself
+        add(".*hastart.*", "", (node, line) -> false);
         add("umount (\\S+)", "", (node, line) -> vxvm(node).mountsOn(node).contains(line.group(1)));
         add("mount .* (\\S+)", "", (node, line) -> !vxvm(node).mountsOn(node).contains(line.group(1)));
         // a role also passes on when somebody else takes its holder away

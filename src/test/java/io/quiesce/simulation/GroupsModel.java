@@ -75,6 +75,17 @@ final class GroupsModel {
         return homes.keySet().stream().filter(group -> nodesOf(group).isEmpty()).toList();
     }
 
+    /** The failover groups that run on several nodes. */
+    List<String> runningTwice() {
+        return homes.keySet().stream()
+                .filter(group -> !hosts.group(group).isParallel())
+                .filter(group -> hosts.nodes().stream()
+                                .filter(node -> hosts.groupsOn(node).contains(group))
+                                .count()
+                        > 1)
+                .toList();
+    }
+
     boolean isAnyMoving() {
         return hosts.isAnyResourceMoving()
                 || homes.keySet().stream()

@@ -229,7 +229,8 @@ final class Judge {
             case DATA_GIVEN_UP -> forced.contains(run) && proceeded.contains(run);
             case LEFT_OUT ->
                 isAccepted || leftOut.contains(run) || blackout.mayLeaveOut(hazard.object()) || blackout.isLastMoment();
-            case NOT_TO_MOVE -> !services.wasToMove(run, hazard.object());
+            // a whole shutdown moves no group
+            case NOT_TO_MOVE -> step.nodes().isEmpty() || !services.wasToMove(run, hazard.object());
             case NONE -> false;
         };
     }
@@ -302,9 +303,11 @@ final class Judge {
         }
         if (verb.matches("(vm-)?start")) {
             requireNone(sent.hazards().starts(), node, verb);
+        }
+        if (verb.matches("(vm-)?start.*|online|switch")) {
             world.model
                     .secondCopies(change)
-                    .forEach(copy -> report("a guest runs twice", "%s, beside %s", change, copy));
+                    .forEach(copy -> report("a guest or group runs twice", "%s, beside %s", change, copy));
         }
         if (world.model.takesOut(verb)) {
             requireNone(sent.hazards().leaves(), node, verb);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The site campus: plain hosts that depend on Ceph and Open vStorage. Its Veritas cluster has no shutdown. */
+/** The site campus: plain hosts that depend on Ceph, Open vStorage and Veritas.  */
 final class SiteModel implements Model {
 
     static final String TIER_WORKS = "an earlier tier still works";
@@ -21,7 +21,11 @@ final class SiteModel implements Model {
     SiteModel(Clock clock) {
         site = new ScriptedCluster("campus", clock);
         clients = new HostsModel(clock, Subject.HOSTS.usualShape());
-        parts = List.of(clients, new CephModel(clock, false), new OpenVStorageModel(clock, Subject.OVS.usualShape()));
+        parts = List.of(
+                clients,
+                new CephModel(clock, false),
+                new OpenVStorageModel(clock, Subject.OVS.usualShape()),
+                VeritasModel.underVcs(clock, Subject.VCS.usualShape()));
     }
 
     @Override

@@ -66,6 +66,7 @@ final class VeritasModel implements Model {
     /** The button after a leave starts the rejoin. The node vb-1 is the master. */
     @Override
     public List<Exercise> exercises() {
+        Exercise shutdown = new Exercise("shutdown", "vxvm-shutdown", Map.of(), hosts.disks()::shareAll);
         return hosts instanceof ScriptedVcs
                 ? List.of(
                         new Exercise("reboot", "vxvm-reboot-node", Map.of("node", HOME)),
@@ -75,12 +76,16 @@ final class VeritasModel implements Model {
                                 "stay",
                                 "vxvm-reboot-node",
                                 Map.of("node", HOME, "movedGroups", "stay"),
-                                groups.orElseThrow()::letMovedGroupsStay))
+                                groups.orElseThrow()::letMovedGroupsStay),
+                        new Exercise("stop", "vxvm-stop-node", Map.of("node", HOME)),
+                        shutdown)
                 : List.of(
                         new Exercise("reboot", "vxvm-reboot-node", Map.of("node", HOME, "patch", true)),
                         new Exercise("if-needed", "vxvm-reboot-node", Map.of("node", HOME, "onlyIfNeeded", true)),
                         new Exercise("leave", "vxvm-clean-leave", Map.of("node", "vb-1")),
-                        new Exercise("series", "vxvm-rolling-reboot", Map.of()));
+                        new Exercise("series", "vxvm-rolling-reboot", Map.of()),
+                        new Exercise("stop", "vxvm-stop-node", Map.of("node", "vb-1")),
+                        shutdown);
     }
 
     @Override
@@ -169,7 +174,12 @@ final class VeritasModel implements Model {
 
     @Override
     public boolean contradicts(String end, String node) {
-        return end.equals("End_NodeHasLeftCleanly") && !hosts.hasLeftCleanly(node);
+        return end.matches("End_(NodeHasLeftCleanly|ClusterIsOff)") && !hosts.hasLeftCleanly(node);
+    }
+
+    @Override
+    public List<String> secondCopies(String change) {
+        return groups.map(GroupsModel::runningTwice).orElse(List.of());
     }
 
     /** In the order in which they can be ended. */

@@ -1,6 +1,5 @@
 package io.quiesce.automation.powerfailure;
 
-import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.TimeFormat;
@@ -9,6 +8,7 @@ import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.plan.StoredPlan;
 import io.quiesce.runbooks.questions.StandingApproval;
+import io.quiesce.steps.support.LeaveOut;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +28,8 @@ record ApprovalInAdvance(
         Clock clock,
         FindingAcceptance acceptance,
         BatteryState battery,
-        PowerFailureRows failures, ShutdownRuns shutdowns)
+        PowerFailureRows failures,
+        ShutdownRuns shutdowns)
         implements StandingApproval {
 
     sealed interface Verdict {}
@@ -91,7 +92,9 @@ record ApprovalInAdvance(
 
     private Optional<String> findUncovered(Approval approval, String reported, ClusterLock lock) {
         return shutdowns.findUncovered(reported, List.of(approval)).stream()
-                .filter(cluster -> lock.cluster().equals(cluster) || (lock.cluster().equals(reported) && !LeaveOut.of(lock).has(cluster)))
+                .filter(cluster -> lock.cluster().equals(cluster)
+                        || (lock.cluster().equals(reported)
+                                && !LeaveOut.of(lock).has(cluster)))
                 .findFirst()
                 .map("%s had no shutdown when the approval in advance was requested."::formatted);
     }

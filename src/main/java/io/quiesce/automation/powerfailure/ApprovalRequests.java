@@ -30,7 +30,13 @@ public final class ApprovalRequests {
     private final Inventory inventory;
     private final ShutdownRuns shutdowns;
 
-    ApprovalRequests(Approvals approvals, GroupNotifier groupNotifier, TransactionTemplate transaction, AuditLog audit, Inventory inventory, ShutdownRuns shutdowns) {
+    ApprovalRequests(
+            Approvals approvals,
+            GroupNotifier groupNotifier,
+            TransactionTemplate transaction,
+            AuditLog audit,
+            Inventory inventory,
+            ShutdownRuns shutdowns) {
         this.approvals = approvals;
         this.groupNotifier = groupNotifier;
         this.transaction = transaction;
@@ -55,7 +61,9 @@ public final class ApprovalRequests {
         LocalDate lastDay = Approval.lastDay(until, TimeFormat.zone());
         transaction.executeWithoutResult(status -> {
             long no = approvals.saveRequest(clusters, backend, ifNotReady, reason, until, person);
-            inventory.clusters().stream().filter(cluster -> !shutdowns.hasShutdown(cluster)).forEach(cluster -> approvals.saveLeftOn(no, cluster));
+            inventory.clusters().stream()
+                    .filter(cluster -> !shutdowns.hasShutdown(cluster))
+                    .forEach(cluster -> approvals.saveLeftOn(no, cluster));
             groupNotifier.ask(
                     subject(no),
                     Approval.APPROVER,

@@ -60,7 +60,10 @@ final class FindingAcceptance {
     /** Whether the finding only says that the run leaves out a cluster which the approval does not cover. */
     private boolean isLeftOn(Approval approval, Finding finding) {
         return SiteCode.LEFT_OUT.id().equals(finding.code())
-                && inventory.cluster(finding.subject()).filter(cluster -> approvals.leavesOn(approval.no(), cluster)).isPresent();
+                && inventory
+                        .cluster(finding.subject())
+                        .filter(cluster -> approvals.leavesOn(approval.no(), cluster))
+                        .isPresent();
     }
 
     /**

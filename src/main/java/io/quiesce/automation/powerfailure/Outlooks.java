@@ -137,7 +137,10 @@ public final class Outlooks implements ReadOnlyRunEndListener {
         try {
             transaction.executeWithoutResult(status -> rows.saveRun(
                     name,
-                    starts.planOnly(shutdowns.runbookOf(name), shutdowns.variables(name, REASON, clock.instant()), Starter.QUIESCE)));
+                    starts.planOnly(
+                            shutdowns.runbookOf(name),
+                            shutdowns.variables(name, REASON, clock.instant()),
+                            Starter.QUIESCE)));
         } catch (RuntimeException problem) {
             RequestRefused refusal = RequestRefused.findInCauses(problem).orElseThrow(() -> problem);
             save(

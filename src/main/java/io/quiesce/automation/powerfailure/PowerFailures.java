@@ -31,7 +31,15 @@ public final class PowerFailures {
     private final Downtimes downtimes;
     private final Approvals approvals;
 
-    PowerFailures(ShutdownRuns shutdowns, BatteryLoop loop, PowerFailureRows failures, DelegatedDecisions delegatedDecisions, PowerAlarms alarms, TransactionTemplate transaction, Downtimes downtimes, Approvals approvals) {
+    PowerFailures(
+            ShutdownRuns shutdowns,
+            BatteryLoop loop,
+            PowerFailureRows failures,
+            DelegatedDecisions delegatedDecisions,
+            PowerAlarms alarms,
+            TransactionTemplate transaction,
+            Downtimes downtimes,
+            Approvals approvals) {
         this.shutdowns = shutdowns;
         this.loop = loop;
         this.failures = failures;

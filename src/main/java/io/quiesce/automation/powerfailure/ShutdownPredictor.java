@@ -1,6 +1,5 @@
 package io.quiesce.automation.powerfailure;
 
-import java.util.Map;
 import io.quiesce.automation.powerfailure.Outlook.ClusterPrediction;
 import io.quiesce.automation.powerfailure.Outlook.Course;
 import io.quiesce.core.facts.Finding;
@@ -16,6 +15,7 @@ import io.quiesce.steps.children.SeriesPlan;
 import io.quiesce.steps.children.SiteCode;
 import io.quiesce.steps.planning.NewPlans;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
@@ -70,7 +70,8 @@ record ShutdownPredictor(Inventory inventory, Plans plans, FindingAcceptance acc
                 : WHY_ON.get(code);
         return whyOn != null
                 ? new ClusterPrediction(cluster, Course.untouched, whyOn)
-                : new ClusterPrediction(cluster, Course.waits, own.map(Finding::text).orElse("No plan could be made."));
+                : new ClusterPrediction(
+                        cluster, Course.waits, own.map(Finding::text).orElse("No plan could be made."));
     }
 
     /** @param passing the warnings that will be gone once the earlier tiers of the site have shut down */

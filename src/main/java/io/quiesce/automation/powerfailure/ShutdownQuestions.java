@@ -86,7 +86,8 @@ record ShutdownQuestions(
         boolean hasOtherObstacle = findings(lock.runId())
                 .anyMatch(finding -> finding.countsOnBattery()
                         && !SILENT_BMC.equals(finding.kind())
-                        && Stream.of(SiteCode.STAYS_ON, SiteCode.LEFT_OUT).noneMatch(code -> code.id().equals(finding.code())));
+                        && Stream.of(SiteCode.STAYS_ON, SiteCode.LEFT_OUT)
+                                .noneMatch(code -> code.id().equals(finding.code())));
         if (hasOtherObstacle || children.find(lock.runId()).isPresent()) {
             return List.of();
         }

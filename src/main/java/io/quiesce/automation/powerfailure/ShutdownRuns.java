@@ -91,7 +91,9 @@ record ShutdownRuns(
     /** Returns the cluster of this name, or those clusters of this site that a power failure shuts down. */
     List<Cluster> clustersOf(String name) {
         List<String> uncovered = findUncovered(name, approvals.findCovering(name));
-        return withShutdown(name).filter(cluster -> !uncovered.contains(cluster.name())).toList();
+        return withShutdown(name)
+                .filter(cluster -> !uncovered.contains(cluster.name()))
+                .toList();
     }
 
     private Stream<Cluster> withShutdown(String name) {
@@ -109,7 +111,8 @@ record ShutdownRuns(
         return given.isEmpty() || !isSite(site)
                 ? List.of()
                 : withShutdown(site)
-                        .filter(cluster -> given.stream().allMatch(approval -> approvals.leavesOn(approval.no(), cluster)))
+                        .filter(cluster ->
+                                given.stream().allMatch(approval -> approvals.leavesOn(approval.no(), cluster)))
                         .map(Cluster::name)
                         .toList();
     }

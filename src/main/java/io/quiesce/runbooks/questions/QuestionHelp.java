@@ -12,7 +12,7 @@ public final class QuestionHelp {
     private static final Map<String, String> SECTIONS = Map.ofEntries(
             entry("decide-busy-mounts", "decide-on-busy-mounts"),
             entry("decide-cluster-start", "decide-on-cluster-that-does-not-form"),
- entry("decide-long-drain", "decide-on-long-drain-shared-volumes"),
+            entry("decide-long-drain", "decide-on-long-drain-shared-volumes"),
             entry("decide-long-flush", "decide-on-long-flush"),
             entry("decide-long-move", "decide-on-slow-service-group"),
             entry("decide-long-recovery", "decide-on-long-recovery"),

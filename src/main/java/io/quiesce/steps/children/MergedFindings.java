@@ -186,8 +186,6 @@ final class MergedFindings {
                         String.valueOf(result.remedy()));
     }
 
-
-
     static CheckResult withSubject(String subject, CheckResult result) {
         return new CheckResult(
                 result.name(),

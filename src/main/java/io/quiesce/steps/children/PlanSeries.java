@@ -80,7 +80,8 @@ record PlanSeries(
         ChildRuns children,
         ParentApproval approval,
         SiteTurns siteTurns,
-        BatteryPlans battery, RefusedLayouts layouts)
+        BatteryPlans battery,
+        RefusedLayouts layouts)
         implements CompositePreflight {
 
     @Override

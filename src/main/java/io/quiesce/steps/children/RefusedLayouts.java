@@ -1,25 +1,26 @@
 package io.quiesce.steps.children;
 
-import io.quiesce.run.series.Series;
+import io.quiesce.core.basics.Starter;
 import io.quiesce.core.facts.Finding;
-import java.util.Optional;
-import io.quiesce.run.series.TurnProgress;
-import org.springframework.stereotype.Component;
-import io.quiesce.run.series.Listing;
-import io.quiesce.runbooks.RunAborts;
-import io.quiesce.steps.support.JavaStack;
 import io.quiesce.run.lock.ChildRun;
-import java.util.stream.Stream;
+import io.quiesce.run.plan.Plans;
+import io.quiesce.run.series.Listing;
+import io.quiesce.run.series.Series;
 import io.quiesce.run.series.SeriesStore;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
+import io.quiesce.run.series.Turn;
+import io.quiesce.run.series.TurnProgress;
 import io.quiesce.run.series.TurnState;
 import io.quiesce.run.step.Run;
-import java.util.Objects;
-import io.quiesce.run.plan.Plans;
+import io.quiesce.runbooks.RunAborts;
+import io.quiesce.steps.support.JavaStack;
+import java.util.ArrayList;
 import java.util.List;
-import io.quiesce.core.basics.Starter;
-import io.quiesce.run.series.Turn;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
 /** Keeps a cluster whose layout its shutdown refuses from holding up the other clusters of its site. Thread-safe. */
 @Component
 record RefusedLayouts(List<JavaStack> stacks, Plans plans, SeriesStore store, RunAborts aborts) {
@@ -40,14 +41,17 @@ record RefusedLayouts(List<JavaStack> stacks, Plans plans, SeriesStore store, Ru
         if (turns.isEmpty()) {
             findings.add(Finding.blocks(series.cluster(), SiteCode.NO_CLUSTER));
         }
-        store.saveTurns(run.lock(), run.workId(), new Listing(series.runbook(), turns, List.of(), findings), series.pace());
+        store.saveTurns(
+                run.lock(), run.workId(), new Listing(series.runbook(), turns, List.of(), findings), series.pace());
         return true;
     }
 
     /** Ends the runs of such clusters that were planned only at their turn. They have changed nothing. */
     void abortRuns(Series series) {
         for (TurnProgress turn : series.turns(TurnState.RUNNING)) {
-            findReason(turn).ifPresent(reason -> aborts.tryToAbort(Objects.requireNonNull(turn.child()).id(), Starter.QUIESCE, reason));
+            findReason(turn)
+                    .ifPresent(reason -> aborts.tryToAbort(
+                            Objects.requireNonNull(turn.child()).id(), Starter.QUIESCE, reason));
         }
     }
 

@@ -86,7 +86,8 @@ record RunSeries(
         return switch (goesOn && losses.needsPause(series) ? SeriesMove.PAUSE : next) {
             case FOLLOW -> follow(run, series);
             case ASK ->
-                site.skipsRefusedLayout(run, series) || site.awaitsDeadline(run, series) ? Outcome.again(POLL)
+                site.skipsRefusedLayout(run, series) || site.awaitsDeadline(run, series)
+                        ? Outcome.again(POLL)
                         : failedTurns
                                 .next(name(), series)
                                 .orElseGet(() -> end(run, series, "The series stops after a failed patch. "));

@@ -8,7 +8,7 @@ import java.util.List;
 public enum SiteCode implements FindingCode {
     STAYS_ON("The cluster stays on, because there is no runbook {runbook}.", "runbook"),
     LAYOUT_STAYS_ON("The cluster stays on, because its shutdown refuses it. {reason}", "reason"),
- STAYS_AS_IT_IS("The cluster stays as it is, because there is no runbook {runbook}.", "runbook"),
+    STAYS_AS_IT_IS("The cluster stays as it is, because there is no runbook {runbook}.", "runbook"),
     OFF_ALREADY("The cluster is off already, and counts as done. If it is on at its turn, its own run asks."),
     PLANNED_LATE("The cluster is checked at its turn, and its own run needs an approval."),
     LEFT_OUT("The cluster is left out. It stays as it is, whatever happens to the others."),

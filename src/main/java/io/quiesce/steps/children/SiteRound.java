@@ -31,14 +31,15 @@ record SiteRound(
         RunTimes times,
         Transcript transcript,
         LeftOutHosts leftOut,
-        Inventory inventory, RefusedLayouts layouts) {
+        Inventory inventory,
+        RefusedLayouts layouts) {
 
     private static final String SILENT = "No node answers, so the cluster is left out. It is not known to be off.";
 
     /** Locks the clusters that have become free. Under the {@code go-on} policy, also begins the turns that are due. */
     void prepare(Run run, Series whole) {
         layouts.abortRuns(whole);
- Series series = whole.without(this::hasLostAllHosts);
+        Series series = whole.without(this::hasLostAllHosts);
         series.turns().stream()
                 .filter(turn -> !turn.turn().hasOwnPlan() && locks.isFree(turn.name()))
                 .forEach(turn -> lock(run, turn.name()));

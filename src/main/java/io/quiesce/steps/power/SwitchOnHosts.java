@@ -55,9 +55,10 @@ record SwitchOnHosts(SwitchOnRequest request) implements Step {
         return byHand.isEmpty()
                 ? Outcome.done()
                 : Outcome.failed(Failures.onNodes(
-                        NODE_NOT_SWITCHED_ON,
-                        name(),
-                        byHand,
-                        "These nodes may stay off; the run continues with the rest.").withSilent(byHand.keySet().stream().map(Target::node).toList()));
+                                NODE_NOT_SWITCHED_ON,
+                                name(),
+                                byHand,
+                                "These nodes may stay off; the run continues with the rest.")
+                        .withSilent(byHand.keySet().stream().map(Target::node).toList()));
     }
 }

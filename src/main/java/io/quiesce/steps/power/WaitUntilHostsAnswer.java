@@ -56,7 +56,7 @@ record WaitUntilHostsAnswer(PowerWait power) implements Step {
         Waits.end(run, "nodes");
         return silent.isEmpty()
                 ? done
-                : Outcome.failed(
-                        Failures.onNodes(NODE_NOT_UP, name(), silent, "The run continues without these nodes.").withSilent(silent.keySet().stream().map(Target::node).toList()));
+                : Outcome.failed(Failures.onNodes(NODE_NOT_UP, name(), silent, "The run continues without these nodes.")
+                        .withSilent(silent.keySet().stream().map(Target::node).toList()));
     }
 }

@@ -19,4 +19,5 @@ public record JavaStack(
         Stack stack,
         Map<String, Map<String, StartSetting>> runbooks,
         List<String> packages,
-        List<FindingCode> dataWarnings, List<FindingCode> refusedLayouts) {}
+        List<FindingCode> dataWarnings,
+        List<FindingCode> refusedLayouts) {}

@@ -1,13 +1,13 @@
 package io.quiesce.web.control;
 
-import io.quiesce.core.facts.Naming;
-import io.quiesce.automation.powerfailure.PowerFailures;
 import io.quiesce.access.tokens.Tokens;
 import io.quiesce.automation.powerfailure.Approval;
 import io.quiesce.automation.powerfailure.Approvals;
+import io.quiesce.automation.powerfailure.PowerFailures;
 import io.quiesce.core.api.TokenEntry;
 import io.quiesce.core.api.TokenEntry.State;
 import io.quiesce.core.basics.Notifier;
+import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.TimeFormat;
 import io.quiesce.web.visitor.Visitor;
 import java.time.Clock;
@@ -43,7 +43,15 @@ public final class ReportObstacles {
     private final boolean hasAddress;
     private final PowerFailures failures;
 
-    ReportObstacles(Approvals approvals, Tokens tokens, IdentityService identity, Notifier notifier, TransactionTemplate transaction, Clock clock, @Value("${server.address:}") String address, PowerFailures failures) {
+    ReportObstacles(
+            Approvals approvals,
+            Tokens tokens,
+            IdentityService identity,
+            Notifier notifier,
+            TransactionTemplate transaction,
+            Clock clock,
+            @Value("${server.address:}") String address,
+            PowerFailures failures) {
         this.approvals = approvals;
         this.tokens = tokens;
         this.identity = identity;
@@ -69,8 +77,11 @@ public final class ReportObstacles {
         }
         List<String> uncovered = failures.findUncovered(approval);
         if (!uncovered.isEmpty()) {
-            found.add(new Obstacle("uncovered-" + approval.no(), Instant.EPOCH,
-                    "This approval does not cover %s, which had no shutdown when it was requested. Request a new approval, or a power failure leaves that on.".formatted(Naming.all(uncovered))));
+            found.add(new Obstacle(
+                    "uncovered-" + approval.no(),
+                    Instant.EPOCH,
+                    "This approval does not cover %s, which had no shutdown when it was requested. Request a new approval, or a power failure leaves that on."
+                            .formatted(Naming.all(uncovered))));
         }
         List<TokenEntry> all = Visitor.bypassingRights(identity, () -> tokens.findOfGroup("powersupply"));
         all.stream()

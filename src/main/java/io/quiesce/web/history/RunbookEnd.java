@@ -11,4 +11,9 @@ import java.util.Optional;
  * @param also the key of a second runbook, which a person may want first
  */
 public record RunbookEnd(
-        String id, String name, Optional<Tone> tone, Optional<String> next, Optional<String> nextName, Optional<String> also) {}
+        String id,
+        String name,
+        Optional<Tone> tone,
+        Optional<String> next,
+        Optional<String> nextName,
+        Optional<String> also) {}

@@ -99,7 +99,8 @@ public final class StartableRunbooks {
                 Objects.requireNonNullElse(end.getName(), end.getId()),
                 ExtensionProperty.findNonBlank(end, "result").flatMap(StartableRunbooks::tone),
                 ExtensionProperty.findNonBlank(end, "next"),
-                ExtensionProperty.findNonBlank(end, "nextName"), ExtensionProperty.findNonBlank(end, "also"));
+                ExtensionProperty.findNonBlank(end, "nextName"),
+                ExtensionProperty.findNonBlank(end, "also"));
     }
 
     private static Optional<Tone> tone(String word) {

@@ -1,10 +1,8 @@
 package io.quiesce.web.live;
 
-import io.quiesce.web.control.StartButton;
-import io.quiesce.web.history.RunbookEnd;
-import io.quiesce.core.facts.Remedy;
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.facts.Caution;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.run.lock.ClusterLock;
@@ -13,9 +11,11 @@ import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.web.control.RemainingNodes;
 import io.quiesce.web.control.RepeatedRun;
+import io.quiesce.web.control.StartButton;
 import io.quiesce.web.control.StartButtons;
 import io.quiesce.web.history.LastRuns;
 import io.quiesce.web.history.RunFacts;
+import io.quiesce.web.history.RunbookEnd;
 import io.quiesce.web.history.RunbookEnds;
 import io.quiesce.web.history.Tone;
 import java.time.Instant;
@@ -87,9 +87,11 @@ record ClusterViews(
                         .map(button -> button.withReasonFrom(run.id())),
                 buttons.findFollowUp(run, ends).filter(any -> lastRuns.determinesState(run)),
                 remaining.button(run));
-        Optional<StartButton> also = ends.findReachedBy(run).flatMap(RunbookEnd::also)
-.flatMap(runbook -> next.remedies().apply(new Remedy(runbook, run.node().isEmpty() ? null : run.node())));
-var offers = new EndedRunAdvice.Offers(next, also, again.button(run), again.isRejected(run));
+        Optional<StartButton> also = ends.findReachedBy(run)
+                .flatMap(RunbookEnd::also)
+                .flatMap(runbook ->
+                        next.remedies().apply(new Remedy(runbook, run.node().isEmpty() ? null : run.node())));
+        var offers = new EndedRunAdvice.Offers(next, also, again.button(run), again.isRejected(run));
         Optional<String> heldBy =
                 locks.findByCluster(run.cluster()).map(ClusterLock::runId).filter(id -> !id.equals(run.id()));
         boolean isLast = again.isLast(run);

@@ -84,7 +84,7 @@ record EndedRunAdvice(
                 .followUp()
                 .filter(_ -> now.needsFollowUp() && tone == Tone.remarks)
                 .ifPresent(others::add);
-offers.also().filter(_ -> isLast).ifPresent(others::add);
+        offers.also().filter(_ -> isLast).ifPresent(others::add);
         button.ifPresent(main -> others.removeIf(
                 other -> other.runbook().equals(main.runbook()) && other.node().equals(main.node())));
         Stream.of(offers.next().remaining(), offers.again())

@@ -8,7 +8,7 @@ import io.quiesce.scenario.Run;
 import io.quiesce.scenario.vxvm.LayoutScenarioIT;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Scenarios in which the node vf-2 leaves and rejoins in Tasklist. */
+/** Scenarios in which Veritas nodes leave and rejoin in Tasklist, by default vf-2. */
 abstract class LeaveInTasklistIT extends LayoutScenarioIT {
 
     @RegisterExtension
@@ -20,8 +20,15 @@ abstract class LeaveInTasklistIT extends LayoutScenarioIT {
     }
 
     Run startAndApprove(Tasklist tasklist, String runbook, String drainLimit) {
+        return startAndApprove(tasklist, runbook, "vf-2", drainLimit);
+    }
+
+    /** @param node empty for a run of the whole cluster */
+    Run startAndApprove(Tasklist tasklist, String runbook, String node, String drainLimit) {
         tasklist.openStartForm(runbook, cluster());
-        tasklist.select("Node", "vf-2");
+        if (!node.isEmpty()) {
+            tasklist.select("Node", node);
+        }
         tasklist.fill("Reason", "New HBA");
         tasklist.unfoldOptions();
         tasklist.fill("Timeout", drainLimit);
@@ -33,6 +40,6 @@ abstract class LeaveInTasklistIT extends LayoutScenarioIT {
         assertThat(runs).hasSize(1);
         tasklist.tickWarnings();
         tasklist.press("Approve and start now");
-        return new Run(port, runs.at("/0/id").asText(), cluster() + "/vf-2");
+        return new Run(port, runs.at("/0/id").asText(), node.isEmpty() ? cluster() : cluster() + "/" + node);
     }
 }

@@ -61,10 +61,11 @@ public final class CrashScenario implements AutoCloseable {
      * How often engines are killed, each at a random time.
      *
      * @param deaths the maximum number of kills
+     * @param steps if there are any, an engine is killed only when each of them has sent its first change
      */
-    public record Plan(int deaths, Store store, long seed) {
+    public record Plan(int deaths, Store store, long seed, List<String> steps) {
         public static Plan unharmed(Store store) {
-            return new Plan(0, store, 0);
+            return new Plan(0, store, 0, List.of());
         }
     }
 
@@ -379,6 +380,14 @@ public final class CrashScenario implements AutoCloseable {
     }
 
     private List<String> crashProperties(int deaths) {
+        if (!plan.steps().isEmpty()) {
+            String steps = String.join(",", plan.steps());
+            return List.of(
+                    "-Dcrash.moment=SENT",
+                    "-Dcrash.events=" + events,
+                    "-Dcrash.only=" + steps,
+                    "-Dcrash.acting=" + steps);
+        }
         // one engine in four is killed during its start, whose duration depends on the machine's load
         boolean whileItStarts = random.nextInt(4) == 0;
         return List.of(

@@ -415,6 +415,11 @@ public record Journey(
                 NOTHING);
     }
 
+    /** A journey in which the plan is approved, and nothing goes wrong. */
+    static Journey usual(String cluster, String runbook, Map<String, Object> values, String end) {
+        return new Journey(runbook, runbook, cluster, values, APPROVED, end, NOTHING);
+    }
+
     static Answer answer(String decision) {
         return answer(decision, NOTHING);
     }

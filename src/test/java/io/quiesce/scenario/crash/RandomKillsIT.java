@@ -1,5 +1,6 @@
 package io.quiesce.scenario.crash;
 
+import static io.quiesce.scenario.crash.Journey.usual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.crash.CrashScenario.Plan;
@@ -71,7 +72,7 @@ class RandomKillsIT {
     @ParameterizedTest
     @EnumSource(names = {"H2", "TWO_ENGINES"})
     void nothingIsLostAndNothingIsDoneTwice(Store store, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
-        Result result = run(directory, new Plan(KILLS, store, SEED));
+        Result result = run(directory, new Plan(KILLS, store, SEED, List.of()));
 
         assertThat(result.faults()).as("after kills at %s", result.killed()).isEmpty();
         assertThat(result.killed()).as("interrupted steps").isNotEmpty();
@@ -86,9 +87,5 @@ class RandomKillsIT {
 
     private static Map<String, Object> patching(String node) {
         return Map.of("node", node, "patch", true);
-    }
-
-    private static Journey usual(String cluster, String runbook, Map<String, Object> values, String end) {
-        return new Journey(runbook, runbook, cluster, values, Journey.APPROVED, end, Journey.NOTHING);
     }
 }

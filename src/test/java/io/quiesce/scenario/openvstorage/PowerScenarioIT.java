@@ -75,7 +75,7 @@ public abstract class PowerScenarioIT extends ScenarioIT {
     /** Puts all clusters of the site back as they were. */
     public void resetSite() {
         beginWithAllNew();
-        Stream.of("hosts-lab", "ceph-lab").forEach(cluster -> new LabHosts(port, cluster).reset());
+        Stream.of("hosts-lab", "ceph-lab", "vx-lab").forEach(cluster -> new LabHosts(port, cluster).reset());
     }
 
     /** Unlike {@link Run#end}, tolerates a question that stays open until Quiesce answers it. */

@@ -44,7 +44,7 @@ record StackPhaseTemplate(Category category, String key, int version, String lab
             new StackPhaseTemplate(VERITAS, "close-volumes", 2, "Close shared volumes"),
             new StackPhaseTemplate(VERITAS, "drain-mounts", 1, "Drain mounts"),
             new StackPhaseTemplate(VERITAS, "form-cluster", 1, "Wait until cluster has formed"),
- new StackPhaseTemplate(VERITAS, "halt-applications", 2, "Halt service groups and applications"),
+            new StackPhaseTemplate(VERITAS, "halt-applications", 2, "Halt service groups and applications"),
             new StackPhaseTemplate(VERITAS, "hand-over-master", 2, "Hand over master role"),
             new StackPhaseTemplate(VERITAS, "join-cluster", 1, "Join cluster"),
             new StackPhaseTemplate(VERITAS, "leave-cluster", 1, "Leave cluster"),

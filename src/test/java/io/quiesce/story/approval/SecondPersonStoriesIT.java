@@ -244,7 +244,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     @Test
     void aSiteHasTheRuleOfItsClusters() {
         Desk.Answer started = desk("operator")
-                .start("site-shutdown", Map.of("site", "campus", "reason", "work", "leaveOut", "ceph, ovs"));
+                .start("site-shutdown", Map.of("site", "campus", "reason", "work", "leaveOut", "ceph, ovs, vx"));
         StoryRun run = storyOf(started.body().path("id").asText());
 
         run.asks(PLAN).refuses("operator", "approve", "second person").answerAs("approver", "approve");

@@ -31,6 +31,11 @@ public final class ScriptedDisks {
         reattachTakes = reattach;
     }
 
+    /** Undoes {@link #exportByNodes}. */
+    public synchronized void shareAll() {
+        exported = false;
+    }
+
     /** Makes vxprint show an exported disk like a local one. */
     public synchronized void hideExports() {
         remoteMark = "-";

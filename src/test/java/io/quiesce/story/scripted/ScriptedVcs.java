@@ -1,6 +1,5 @@
 package io.quiesce.story.scripted;
 
-import java.util.LinkedHashSet;
 import io.quiesce.core.command.Command;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Target;
@@ -10,6 +9,7 @@ import io.quiesce.story.scripted.VcsEngine.Instance;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,9 +50,9 @@ public final class ScriptedVcs extends ScriptedVxvm {
     private final Set<String> stopped = new HashSet<>();
     private final List<String> refusals = new ArrayList<>();
     private final Set<String> booting = new LinkedHashSet<>();
-private final Set<List<String>> autoStarts = new HashSet<>();
-private boolean startsAtBoot = true;
-private boolean joinsAtBoot;
+    private final Set<List<String>> autoStarts = new HashSet<>();
+    private boolean startsAtBoot = true;
+    private boolean joinsAtBoot;
     private String engineShutdown = "Enable";
 
     public ScriptedVcs(Clock clock) {
@@ -80,11 +80,11 @@ private boolean joinsAtBoot;
                     : offline(resource(words[2]), words[4]);
         });
         on(".*hastart.*\n}\nstart", (node, line) -> {
-stopped.remove(node);
-catchUp();
-return changed("start-vcs", node);
-});
-on(".*\nhastop -local -noautodisable", (node, line) -> {
+            stopped.remove(node);
+            catchUp();
+            return changed("start-vcs", node);
+        });
+        on(".*\nhastop -local -noautodisable", (node, line) -> {
             stopped.add(node);
             engine.groups.values().forEach(group -> engine.setOffline(new Instance(group, node)));
             engine.advance();
@@ -129,16 +129,16 @@ on(".*\nhastop -local -noautodisable", (node, line) -> {
     }
 
     /** From now on, VCS waits for {@code hastart} after a boot. */
-public synchronized void startOnlyByHand() {
-startsAtBoot = false;
-}
+    public synchronized void startOnlyByHand() {
+        startsAtBoot = false;
+    }
 
-/** Puts the system into the group's AutoStartList.  It takes effect with {@link #joinAtBoot}. */
-public synchronized void autoStart(String group, String system) {
-autoStarts.add(List.of(group, system));
-}
+    /** Puts the system into the group's AutoStartList.  It takes effect with {@link #joinAtBoot}. */
+    public synchronized void autoStart(String group, String system) {
+        autoStarts.add(List.of(group, system));
+    }
 
-public synchronized void setEngineShutdown(String value) {
+    public synchronized void setEngineShutdown(String value) {
         engineShutdown = value;
     }
 
@@ -401,30 +401,32 @@ public synchronized void setEngineShutdown(String value) {
     @Override
     public void catchUp() {
         super.catchUp();
-engine.advance();
-followAutoStartLists();
-}
+        engine.advance();
+        followAutoStartLists();
+    }
 
-private void followAutoStartLists() {
-for (String node : List.copyOf(booting)) {
-if (runsMonitor(node) && booting.remove(node) && joinsAtBoot) {
-joinByHand(node);
-groups().stream().filter(group -> autoStarts.contains(List.of(group, node))).forEach(group -> onlineByHand(group, node));
-}
-}
-}
+    private void followAutoStartLists() {
+        for (String node : List.copyOf(booting)) {
+            if (runsMonitor(node) && booting.remove(node) && joinsAtBoot) {
+                joinByHand(node);
+                groups().stream()
+                        .filter(group -> autoStarts.contains(List.of(group, node)))
+                        .forEach(group -> onlineByHand(group, node));
+            }
+        }
+    }
 
     @Override
     public void booted(String node) {
         super.booted(node);
         if (startsAtBoot) {
-stopped.remove(node);
-} else {
-stopped.add(node);
-}
-engine.faulted.removeIf(instance -> instance.system().equals(node));
-booting.add(node);
-followAutoStartLists();
+            stopped.remove(node);
+        } else {
+            stopped.add(node);
+        }
+        engine.faulted.removeIf(instance -> instance.system().equals(node));
+        booting.add(node);
+        followAutoStartLists();
     }
 
     // Answers

@@ -40,7 +40,7 @@ public class ScriptedVxvm extends ScriptedCluster {
     private final Set<String> leaving = new HashSet<>();
     private final Set<String> withCfs = new HashSet<>(nodes());
     private final Set<String> seeded = new HashSet<>(nodes());
-private final Set<String> leftCleanly = new HashSet<>();
+    private final Set<String> leftCleanly = new HashSet<>();
     private final Map<String, String> reasons = new HashMap<>();
     private final ScriptedDisks disks = new ScriptedDisks(this);
     private final Map<String, Instant> bootedAt = new HashMap<>();
@@ -52,8 +52,8 @@ private final Set<String> leftCleanly = new HashSet<>();
     private Duration resyncTakes = Duration.ZERO;
     private Instant resyncEnds = Instant.MIN;
     private int resyncs;
-private boolean owesResync;
-private int seedsWith = nodes().size();
+    private boolean owesResync;
+    private int seedsWith = nodes().size();
 
     public ScriptedVxvm(Clock clock) {
         this(clock, "vb-1", "vb-2");
@@ -73,7 +73,7 @@ private int seedsWith = nodes().size();
         on(".*ask nidmap .*", (node, line) -> answer(node, member(node)));
         on(".*ask exports .*", (node, line) -> answer(node, openVolumes(node)));
         on(".*ask gabtab .*", (node, line) -> answer(node, startState(node)));
-on("cat /proc/uptime", (node, line) -> prints(uptime(node).toSeconds() + ".00 1.00"));
+        on("cat /proc/uptime", (node, line) -> prints(uptime(node).toSeconds() + ".00 1.00"));
         on("cat /proc/self/mountinfo", (node, line) -> prints(mountTable(node)));
         on(".*\numount /\\S+", (node, line) -> unmount(node, lastWord(line)));
         on(".*\nmount -t vxfs .* /\\S+", (node, line) -> mount(node, lastWord(line)));
@@ -145,32 +145,32 @@ on("cat /proc/uptime", (node, line) -> prints(uptime(node).toSeconds() + ".00 1.
     }
 
     /** Sets the number of nodes in {@code /etc/gabtab}. */
-public synchronized void seedWith(int count) {
-seedsWith = count;
-}
+    public synchronized void seedWith(int count) {
+        seedsWith = count;
+    }
 
-/** Like {@code gabconfig -x}. */
-public synchronized void seedByHand(String node) {
-seeded.add(node);
-catchUp();
-}
+    /** Like {@code gabconfig -x}. */
+    public synchronized void seedByHand(String node) {
+        seeded.add(node);
+        catchUp();
+    }
 
-public synchronized boolean isSeeded(String node) {
-return seeded.contains(node);
-}
+    public synchronized boolean isSeeded(String node) {
+        return seeded.contains(node);
+    }
 
-public synchronized void makeMasterByHand(String node) {
+    public synchronized void makeMasterByHand(String node) {
         master = node;
     }
 
     public synchronized void joinByHand(String node) {
         if (members.isEmpty()) {
             master = node;
-}
-if (owesResync) {
-beginResync(node);
-}
-if (!isMember(node)) {
+        }
+        if (owesResync) {
+            beginResync(node);
+        }
+        if (!isMember(node)) {
             cvmIds.put(node, lowestFreeId());
         }
         members.add(node);
@@ -224,7 +224,7 @@ if (!isMember(node)) {
 
     @Override
     public void catchUp() {
-seed();
+        seed();
         for (String node : List.copyOf(members)) {
             if (!isUp(node)) {
                 crash(node);
@@ -239,36 +239,36 @@ seed();
     }
 
     /** A node takes the seed from any other that has it. The first ones need as many nodes as /etc/gabtab says. */
-private void seed() {
-List<String> up = nodes().stream().filter(this::isUp).toList();
-seeded.retainAll(up);
-if (!seeded.isEmpty() || up.size() >= seedsWith) {
-seeded.addAll(up);
-}
-}
+    private void seed() {
+        List<String> up = nodes().stream().filter(this::isUp).toList();
+        seeded.retainAll(up);
+        if (!seeded.isEmpty() || up.size() >= seedsWith) {
+            seeded.addAll(up);
+        }
+    }
 
-private void crash(String node) {
-if (isAnyVolumeOpen(node) && !resyncTakes.isZero()) {
-beginResync(node);
-}
-takeOut(node, "");
-// a recovery needs a master, so the next one begins it anew
-owesResync = members.isEmpty() && timeOn(node).isBefore(resyncEnds);
-}
+    private void crash(String node) {
+        if (isAnyVolumeOpen(node) && !resyncTakes.isZero()) {
+            beginResync(node);
+        }
+        takeOut(node, "");
+        // a recovery needs a master, so the next one begins it anew
+        owesResync = members.isEmpty() && timeOn(node).isBefore(resyncEnds);
+    }
 
-private void beginResync(String node) {
-resyncEnds = timeOn(node).plus(resyncTakes);
-resyncs++;
-owesResync = false;
-}
+    private void beginResync(String node) {
+        resyncEnds = timeOn(node).plus(resyncTakes);
+        resyncs++;
+        owesResync = false;
+    }
 
     @Override
     public void booted(String node) {
         bootedAt.put(node, timeOn(node));
         reasons.remove(node);
-withCfs.remove(node);
-seed();
-}
+        withCfs.remove(node);
+        seed();
+    }
 
     private CommandResult stopCfs(String node) {
         if (has(node, Fault.CFS_DOES_NOT_STOP)) {
@@ -349,10 +349,10 @@ seed();
     }
 
     public final CommandResult join(String node) {
-changed("join", node);
-if (!isSeeded(node)) {
-return exits(1, "VxVM vxclustadm ERROR V-5-1-9743 errno 11: GAB has no membership");
-}
+        changed("join", node);
+        if (!isSeeded(node)) {
+            return exits(1, "VxVM vxclustadm ERROR V-5-1-9743 errno 11: GAB has no membership");
+        }
         if (has(node, Fault.JOIN_TOO_EARLY) || has(node, Fault.JOIN_REFUSED)) {
             reasons.put(node, has(node, Fault.JOIN_REFUSED) ? "protocol version out of range" : "recovery in progress");
             return exits(1, "VxVM vxclustadm ERROR V-5-1-9013 Node join failed: " + reasons.get(node));
@@ -384,16 +384,16 @@ return exits(1, "VxVM vxclustadm ERROR V-5-1-9743 errno 11: GAB has no membershi
     }
 
     private Framed startState(String node) {
-return monitor(new Framed(), node)
-.part("hostname", node)
-.part("ports", ports(node))
-.part("gabtab", "/sbin/gabconfig -c -n" + seedsWith)
-.part("drivers", "LLT_START=1\nLLT_STOP=1\nGAB_START=1\nGAB_STOP=1\nVXFEN_START=0")
-.part("readonly", "1")
-.part("clusters", "vx");
-}
+        return monitor(new Framed(), node)
+                .part("hostname", node)
+                .part("ports", ports(node))
+                .part("gabtab", "/sbin/gabconfig -c -n" + seedsWith)
+                .part("drivers", "LLT_START=1\nLLT_STOP=1\nGAB_START=1\nGAB_STOP=1\nVXFEN_START=0")
+                .part("readonly", "1")
+                .part("clusters", "vx");
+    }
 
-private String nodeState(String node) {
+    private String nodeState(String node) {
         String reason = has(node, Fault.STALE_REASON) ? CLEAN_LEAVE : reasons.getOrDefault(node, "");
         String reasonLine = reason.isEmpty() ? "" : "reason: " + reason + "\n";
         if (!isMember(node)) {
@@ -433,13 +433,13 @@ private String nodeState(String node) {
                 .collect(Collectors.joining());
         String ofCvm = "Port v gen 967916 membership %1$s\nPort w gen 967917 membership %1$s".formatted(ids);
         String all = nodes().stream()
-.map(other -> isSeeded(other) ? Integer.toString(lltId(other)) : " ")
-.collect(Collectors.joining("", "", "\n"));
-String header = "GAB Port Memberships\n" + "=".repeat(63);
-if (!isSeeded(node)) {
-return header;
-}
-return header + "\nPort a gen 967901 membership " + all
+                .map(other -> isSeeded(other) ? Integer.toString(lltId(other)) : " ")
+                .collect(Collectors.joining("", "", "\n"));
+        String header = "GAB Port Memberships\n" + "=".repeat(63);
+        if (!isSeeded(node)) {
+            return header;
+        }
+        return header + "\nPort a gen 967901 membership " + all
                 + (has(node, Fault.GAB_PORTS_OPEN) ? "Port b gen 967902 membership " + all : "")
                 + (withCfs.contains(node) ? "Port f gen 967903 membership " + all : "")
                 + (runsMonitor(node) ? "Port h gen 967904 membership " + all : "")

@@ -17,7 +17,7 @@ class IdleKeysStoriesIT extends SiteStory {
 
     @Test
     void aBatteryNeedsAShutdown() {
-        assertThat(frontPageWith("vxvm", "battery: 20m")).contains("The key battery of", "no runbook vxvm-shutdown");
+        assertThat(frontPageWith("tape", "battery: 20m")).contains("The key battery of", "no runbook tape-shutdown");
         assertThat(frontPageWith("ceph", "battery: 20m")).doesNotContain("has no effect");
     }
 

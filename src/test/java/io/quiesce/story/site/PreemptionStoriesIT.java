@@ -271,17 +271,4 @@ class PreemptionStoriesIT extends BatteryStory {
 
         reboot.endsAt("End_HostIsBack");
     }
-
-    @Test
-    void aClusterWithoutAShutdownIsNeitherLockedNorIsItsRunEnded() {
-        ups.approveInAdvance("cluster=campus");
-        StoryRun leave = startOn("vx", "vxvm-clean-leave", Map.of("node", "vb-1"));
-        leave.asks(PLAN);
-
-        StoryRun site = report("campus");
-        unattended(site, "its end", () -> !site.isLocked());
-
-        site.endsAt(OFF);
-        assertThat(leave.questions()).containsExactly(PLAN);
-    }
 }

@@ -7,6 +7,7 @@ import io.quiesce.story.scripted.ScriptedCeph;
 import io.quiesce.story.scripted.ScriptedCluster;
 import io.quiesce.story.scripted.ScriptedHosts;
 import io.quiesce.story.scripted.ScriptedOpenVStorage;
+import io.quiesce.story.scripted.ScriptedVcs;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ final class ScriptedSite extends ScriptedCluster {
     final ScriptedHosts apps;
     final ScriptedCeph ceph;
     final ScriptedOpenVStorage ovs;
+    final ScriptedVcs vx;
 
     private final List<String> changed = new ArrayList<>();
 
@@ -26,6 +28,7 @@ final class ScriptedSite extends ScriptedCluster {
         apps = new ScriptedHosts(clock);
         ceph = new ScriptedCeph(clock);
         ovs = new ScriptedOpenVStorage(clock);
+        vx = new ScriptedVcs(clock);
     }
 
     /** The cluster of each change, in the order of the changes. */
@@ -54,9 +57,8 @@ final class ScriptedSite extends ScriptedCluster {
         return clusterOf(target).stop(target, idPrefix);
     }
 
-    /** No node of VxVM answers, since no run of the site has any business there. */
     private ScriptedCluster clusterOf(Target target) {
-        return Stream.of(ceph, ovs)
+        return Stream.of(ceph, ovs, vx)
                 .filter(cluster -> cluster.name().equals(target.cluster()))
                 .findFirst()
                 .orElse(apps);

@@ -34,7 +34,7 @@ class SiteStoriesIT extends SiteStory {
     @Test
     void oneApprovalTakesTheTiersDownInOrderAndAnotherBringsThemBack() {
         StoryRun down = start(SHUTDOWN);
-        down.findings().assertHas(SiteCode.STAYS_ON, "vxvm-shutdown");
+        down.findings().assertHas(SiteCode.STAYS_ON, "tape-shutdown");
         assertThat(down.page("plan.json").findValuesAsText("node")).contains("ovs/ovs-m1");
         assertThat(down.page("plan.json").path("vms")).isNotEmpty();
         assertThat(lockedClusters()).containsExactly("campus", "ceph", "hosts", "ovs");
@@ -58,7 +58,7 @@ class SiteStoriesIT extends SiteStory {
                 .containsPattern("q-button-next\"[^>]*/start/site-restart");
 
         StoryRun up = down.next(RESTART);
-        up.findings().assertHas(SiteCode.STAYS_AS_IT_IS, "vxvm-restart");
+        up.findings().assertHas(SiteCode.STAYS_AS_IT_IS, "tape-restart");
         up.approve().endsAt("End_SiteIsBack");
 
         List<String> back = hosts.changedClusters()

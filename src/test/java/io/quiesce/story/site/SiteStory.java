@@ -27,6 +27,12 @@ abstract class SiteStory extends SeriesStory<ScriptedSite> {
         super(ScriptedSite::new);
     }
 
+    /** Unless a story is about Veritas, the cluster vx has a stack without runbooks, and stays on. */
+    @Override
+    public String inventory() {
+        return super.inventory().replace("stack: vxvm", "stack: tape");
+    }
+
     StoryRun storyOf(String run) {
         String businessKey = jdbc.sql("select business_key_ from act_hi_procinst where id_ = ?")
                 .param(run)

@@ -1,220 +1,227 @@
 package io.quiesce.story.vxvm;
 
-import io.quiesce.stacks.vxvm.plan.ShutdownCode;
-import io.quiesce.story.scripted.Fault;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quiesce.core.facts.FindingCode;
 import io.quiesce.stacks.vxvm.plan.CvmCode;
-import org.junit.jupiter.api.Test;
-import io.quiesce.support.Part;
-import org.junit.jupiter.api.Tag;
-import java.util.List;
+import io.quiesce.stacks.vxvm.plan.ShutdownCode;
 import io.quiesce.story.StoryRun;
-import java.util.Map;
-import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.story.scripted.Dependency;
+import io.quiesce.story.scripted.Fault;
+import io.quiesce.story.scripted.ScriptedVcs;
+import io.quiesce.support.Part;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /** The shutdown and the restart of a whole cluster under VCS. */
 @Tag(Part.STORIES)
 class WholeClusterStoriesIT extends ThreeNodeStory {
 
-private static final String OFF = "End_ClusterIsOff";
-private static final String UP = "End_ClusterIsBack";
+    private static final String OFF = "End_ClusterIsOff";
+    private static final String UP = "End_ClusterIsBack";
 
-private StoryRun planShutdown() {
-return start("vxvm-shutdown", Map.of("drainLimit", "PT20S"));
-}
+    private StoryRun planShutdown() {
+        return start("vxvm-shutdown", Map.of("drainLimit", "PT20S"));
+    }
 
-private StoryRun shutDown() {
-StoryRun run = planShutdown().approve();
-run.endsAt(OFF);
-return run;
-}
+    private StoryRun shutDown() {
+        StoryRun run = planShutdown().approve();
+        run.endsAt(OFF);
+        return run;
+    }
 
-private StoryRun restart() {
-return start("vxvm-restart").approve();
-}
+    private StoryRun restart() {
+        return start("vxvm-restart").approve();
+    }
 
-private void assertIsAsBefore() {
-assertThat(hosts.nodes()).allMatch(hosts::isMember).allMatch(hosts::isMounted);
-assertThat(hosts.nodesOf(ScriptedVcs.DATABASE)).containsExactly("vb-2");
-assertThat(hosts.runs("batch")).isTrue();
-assertThat(hosts.holders().cutOff()).isEmpty();
-assertThat(hosts.refusals()).isEmpty();
-}
+    private void assertIsAsBefore() {
+        assertThat(hosts.nodes()).allMatch(hosts::isMember).allMatch(hosts::isMounted);
+        assertThat(hosts.nodesOf(ScriptedVcs.DATABASE)).containsExactly("vb-2");
+        assertThat(hosts.runs("batch")).isTrue();
+        assertThat(hosts.holders().cutOff()).isEmpty();
+        assertThat(hosts.refusals()).isEmpty();
+    }
 
-@Test
-void drainsAllNodesFirstTakesTheMasterOutLastAndBringsEverythingBack() {
-hosts.makeMasterByHand("vb-2");
-hosts.failoverGroup("web").program("httpd").requires(ScriptedVcs.DATABASE, Dependency.ONLINE_GLOBAL_FIRM).onlineOn("vb-3");
+    @Test
+    void drainsAllNodesFirstTakesTheMasterOutLastAndBringsEverythingBack() {
+        hosts.makeMasterByHand("vb-2");
+        hosts.failoverGroup("web")
+                .program("httpd")
+                .requires(ScriptedVcs.DATABASE, Dependency.ONLINE_GLOBAL_FIRM)
+                .onlineOn("vb-3");
 
-StoryRun shutdown = shutDown();
+        StoryRun shutdown = shutDown();
 
-List<String> changes = hosts.changes();
-assertThat(changes.subList(changes.indexOf("leave vb-1"), changes.size()))
-.noneMatch(change -> change.matches("(halt|offline|unmount|stop-resource|switch|master) .*"));
-assertThat(changes).containsSubsequence("offline web vb-3", "offline oradb vb-2", "unmount vb-2");
-assertThat(hosts.changes("leave")).containsExactly("vb-1", "vb-3", "vb-2");
-assertThat(changes.subList(changes.size() - 3, changes.size())).allMatch(change -> change.startsWith("shutdown "));
-assertThat(hosts.nodes()).allMatch(hosts::hasLeftCleanly).isEqualTo(hosts.off());
+        List<String> changes = hosts.changes();
+        assertThat(changes.subList(changes.indexOf("leave vb-1"), changes.size()))
+                .noneMatch(change -> change.matches("(halt|offline|unmount|stop-resource|switch|master) .*"));
+        assertThat(changes).containsSubsequence("offline web vb-3", "offline oradb vb-2", "unmount vb-2");
+        assertThat(hosts.changes("leave")).containsExactly("vb-1", "vb-3", "vb-2");
+        assertThat(changes.subList(changes.size() - 3, changes.size()))
+                .allMatch(change -> change.startsWith("shutdown "));
+        assertThat(hosts.nodes()).allMatch(hosts::hasLeftCleanly).isEqualTo(hosts.off());
 
-StoryRun restart = shutdown.next("vxvm-restart").approve();
-restart.endsWithoutLossAt(UP);
+        StoryRun restart = shutdown.next("vxvm-restart").approve();
+        restart.endsWithoutLossAt(UP);
 
-assertIsAsBefore();
-assertThat(changesOf("online ")).containsExactly("online oradb vb-2", "online web vb-3");
-assertThat(restart.openChanges()).isEmpty();
-}
+        assertIsAsBefore();
+        assertThat(changesOf("online ")).containsExactly("online oradb vb-2", "online web vb-3");
+        assertThat(restart.openChanges()).isEmpty();
+    }
 
-@Test
-void aBackupKeepsEveryNodeInAndAnAbandonPutsEverythingBack() {
-hosts.holders().start("vb-3", "tar", "/data/orders");
+    @Test
+    void aBackupKeepsEveryNodeInAndAnAbandonPutsEverythingBack() {
+        hosts.holders().start("vb-3", "tar", "/data/orders");
 
-StoryRun run = planShutdown().approve();
-run.asks("Task_DecideLongDrain").answer("abandon");
-run.asks("Task_DecidePutBack").answer("put-back");
-run.endsAt("End_Abandoned");
+        StoryRun run = planShutdown().approve();
+        run.asks("Task_DecideLongDrain").answer("abandon");
+        run.asks("Task_DecidePutBack").answer("put-back");
+        run.endsAt("End_ShutdownAbandoned");
 
-assertThat(changesOf("leave", "shutdown")).isEmpty();
-assertIsAsBefore();
-assertThat(run.openChanges()).isEmpty();
-}
+        assertThat(changesOf("leave", "shutdown")).isEmpty();
+        assertIsAsBefore();
+        assertThat(run.openChanges()).isEmpty();
+    }
 
-@Test
-void goesOnWhenTheBackupHasEnded() {
-hosts.holders().start("vb-3", "tar", "/data/orders");
-StoryRun run = planShutdown().approve();
-run.asks("Task_DecideLongDrain");
+    @Test
+    void goesOnWhenTheBackupHasEnded() {
+        hosts.holders().start("vb-3", "tar", "/data/orders");
+        StoryRun run = planShutdown().approve();
+        run.asks("Task_DecideLongDrain");
 
-hosts.holders().finish("vb-3", "tar");
+        hosts.holders().finish("vb-3", "tar");
 
-run.endsAt(OFF);
-assertThat(hosts.holders().cutOff()).isEmpty();
-}
+        run.endsAt(OFF);
+        assertThat(hosts.holders().cutOff()).isEmpty();
+    }
 
-@Test
-void asksAboutANodeThatStaysOffForcesNothingAndGoesOnWhenItArrives() {
-shutDown();
-hosts.fault("vb-3", Fault.IGNORES_POWER_ON);
-int before = hosts.changes().size();
+    @Test
+    void asksAboutANodeThatStaysOffForcesNothingAndGoesOnWhenItArrives() {
+        shutDown();
+        hosts.fault("vb-3", Fault.IGNORES_POWER_ON);
+        int before = hosts.changes().size();
 
-StoryRun run = restart();
-run.failsAt("Task_WaitUntilHostsAnswer", "vb-3");
-assertThat(hosts.changes().stream().skip(before)).allMatch(change -> change.startsWith("power-on "));
+        StoryRun run = restart();
+        run.failsAt("Task_WaitUntilHostsAnswer", "vb-3");
+        assertThat(hosts.changes().stream().skip(before)).allMatch(change -> change.startsWith("power-on "));
 
-hosts.switchOnByHand("vb-3");
+        hosts.switchOnByHand("vb-3");
 
-run.endsWithoutLossAt(UP);
-assertIsAsBefore();
-assertThat(run.decisions()).containsExactly("operator approve", "Quiesce retry");
-}
+        run.endsWithoutLossAt(UP);
+        assertIsAsBefore();
+        assertThat(run.decisions()).containsExactly("operator approve", "Quiesce retry");
+    }
 
-@Test
-void saysWhatSeedsTheClusterAndGoesOnOnceAPersonHasDoneIt() {
-hosts.seedWith(4);
-StoryRun shutdown = planShutdown();
-shutdown.findings().assertHas(ShutdownCode.TOO_FEW_TO_SEED, 4, 3);
-shutdown.approve().endsAt(OFF);
+    @Test
+    void saysWhatSeedsTheClusterAndGoesOnOnceAPersonHasDoneIt() {
+        hosts.seedWith(4);
+        StoryRun shutdown = planShutdown();
+        shutdown.findings().assertHas(ShutdownCode.TOO_FEW_TO_SEED, 4, 3);
+        shutdown.approve().endsAt(OFF);
 
-StoryRun run = restart();
-run.asks("Task_DecideClusterStart");
-assertThat(run.page("questions").toString()).contains("GAB has not seeded, and needs 4 nodes", "gabconfig -x", "split brain");
-assertThat(changesOf("join", "start-vcs")).isEmpty();
+        StoryRun run = restart();
+        run.asks("Task_DecideClusterStart");
+        assertThat(run.page("questions").toString())
+                .contains("GAB has not seeded, and needs 4 nodes", "gabconfig -x", "split brain");
+        assertThat(changesOf("join", "start-vcs")).isEmpty();
 
-hosts.seedByHand("vb-1");
+        hosts.seedByHand("vb-1");
 
-run.endsWithoutLossAt(UP);
-assertIsAsBefore();
-}
+        run.endsWithoutLossAt(UP);
+        assertIsAsBefore();
+    }
 
-@Test
-void startsVcsOnEveryNodeBeforeItWaitsForAny() {
-hosts.startOnlyByHand();
-shutDown();
+    @Test
+    void startsVcsOnEveryNodeBeforeItWaitsForAny() {
+        hosts.startOnlyByHand();
+        shutDown();
 
-restart().endsWithoutLossAt(UP);
+        restart().endsWithoutLossAt(UP);
 
-assertThat(changesOf("start-vcs", "join")).startsWith("start-vcs vb-1", "start-vcs vb-2", "start-vcs vb-3");
-assertIsAsBefore();
-}
+        assertThat(changesOf("start-vcs", "join")).startsWith("start-vcs vb-1", "start-vcs vb-2", "start-vcs vb-3");
+        assertIsAsBefore();
+    }
 
-@Test
-void startsNoSecondCopyOfAGroupThatVcsHasStartedElsewhere() {
-hosts.joinAtBoot();
-hosts.failoverGroup("web").program("httpd").onlineOn("vb-3");
-hosts.failoverGroup("trial").program("triald");
-List.of("web", "trial").forEach(group -> hosts.autoStart(group, "vb-1"));
-shutDown();
+    @Test
+    void startsNoSecondCopyOfAGroupThatVcsHasStartedElsewhere() {
+        hosts.joinAtBoot();
+        hosts.failoverGroup("web").program("httpd").onlineOn("vb-3");
+        hosts.failoverGroup("trial").program("triald");
+        List.of("web", "trial").forEach(group -> hosts.autoStart(group, "vb-1"));
+        shutDown();
 
-StoryRun run = restart();
-run.endsWithoutLossAt(UP);
+        StoryRun run = restart();
+        run.endsWithoutLossAt(UP);
 
-assertThat(hosts.nodesOf("web")).containsExactly("vb-1");
-assertThat(run.notes()).contains("These service groups run now, but were offline before the shutdown: trial.");
-assertIsAsBefore();
-}
+        assertThat(hosts.nodesOf("web")).containsExactly("vb-1");
+        assertThat(run.notes()).contains("These service groups run now, but were offline before the shutdown: trial.");
+        assertIsAsBefore();
+    }
 
-@Test
-void restartsAfterACrashAndShowsTheRecovery() {
-hosts.resyncAfterCrashes(Duration.ofMinutes(5));
-hosts.nodes().forEach(hosts::cutPower);
+    @Test
+    void restartsAfterACrashAndShowsTheRecovery() {
+        hosts.resyncAfterCrashes(Duration.ofMinutes(5));
+        hosts.nodes().forEach(hosts::cutPower);
 
-StoryRun run = restart();
-run.waitsFor("recovery", "journal");
-run.endsAt(UP);
+        StoryRun run = restart();
+        run.waitsFor("recovery", "journal");
+        run.endsAt(UP);
 
-assertThat(hosts.nodes()).allMatch(hosts::isMember);
-assertThat(hosts.needsRecovery()).isFalse();
-assertThat(run.notes()).anyMatch(note -> note.matches("These service groups run nowhere: .*oradb.*"));
-}
+        assertThat(hosts.nodes()).allMatch(hosts::isMember);
+        assertThat(hosts.needsRecovery()).isFalse();
+        assertThat(run.notes()).anyMatch(note -> note.matches("These service groups run nowhere: .*oradb.*"));
+    }
 
-@Test
-void saysWhichNodeHasNotLeftCleanly() {
-StoryRun run = planShutdown().approve();
-hosts.fault("vb-1", Fault.BRIEF_RESYNC);
+    @Test
+    void saysWhichNodeHasNotLeftCleanly() {
+        StoryRun run = planShutdown().approve();
+        hosts.fault("vb-1", Fault.BRIEF_RESYNC);
 
-run.endsAt("End_ClusterIsOffNotCleanly");
+        run.endsAt("End_ClusterIsOffNotCleanly");
 
-assertThat(run.notes()).anyMatch(note -> note.startsWith("Not proved to have left cleanly: vb-2."));
-}
+        assertThat(run.notes()).anyMatch(note -> note.startsWith("Not proved to have left cleanly: vb-2."));
+    }
 
-@Test
-void leavesANodeOffThatWasStoppedForARepair() {
-hosts.seedWith(2);
-plan("vxvm-stop-node", "vb-3").approve().endsAt("End_NodeIsOff");
-shutDown();
+    @Test
+    void leavesANodeOffThatWasStoppedForARepair() {
+        hosts.seedWith(2);
+        plan("vxvm-stop-node", "vb-3").approve().endsAt("End_NodeIsOff");
+        shutDown();
 
-restart().endsAt(UP);
+        restart().endsAt(UP);
 
-assertThat(hosts.off()).containsExactly("vb-3");
-bringBack("vb-3");
-assertIsAsBefore();
-}
+        assertThat(hosts.off()).containsExactly("vb-3");
+        bringBack("vb-3");
+        assertIsAsBefore();
+    }
 
-@Test
-void refusesFlexibleStorageSharing() {
-hosts.disks().exportByNodes(Duration.ZERO);
-assertIsRefused(ShutdownCode.SHARED_LOCAL_DISKS);
-}
+    @Test
+    void refusesFlexibleStorageSharing() {
+        hosts.disks().exportByNodes(Duration.ZERO);
+        assertIsRefused(ShutdownCode.SHARED_LOCAL_DISKS);
+    }
 
-@Test
-void refusesAGlobalCluster() {
-hosts.nodes().forEach(node -> hosts.rewrite(node, "clusters", _ -> "vx*\nvx-remote"));
-assertIsRefused(ShutdownCode.GLOBAL_CLUSTER);
-}
+    @Test
+    void refusesAGlobalCluster() {
+        hosts.nodes().forEach(node -> hosts.rewrite(node, "clusters", _ -> "vx*\nvx-remote"));
+        assertIsRefused(ShutdownCode.GLOBAL_CLUSTER);
+    }
 
-@Test
-void refusesARunningResynchronisation() {
-hosts.resyncAfterCrashes(Duration.ofHours(1));
-hosts.rebootByHand("vb-3");
-hosts.joinByHand("vb-3");
-assertIsRefused(CvmCode.RECOVERY_DELAYS_LEAVE);
-}
+    @Test
+    void refusesARunningResynchronisation() {
+        hosts.resyncAfterCrashes(Duration.ofHours(1));
+        hosts.rebootByHand("vb-3");
+        hosts.joinByHand("vb-3");
+        assertIsRefused(CvmCode.RECOVERY_DELAYS_LEAVE);
+    }
 
-private void assertIsRefused(FindingCode reason) {
-StoryRun run = planShutdown();
-run.findings().assertBlocks(reason);
-run.asks("Task_ApprovePlan").refuses("operator", "approve");
-assertThat(hosts.changes()).isEmpty();
-}
+    private void assertIsRefused(FindingCode reason) {
+        StoryRun run = planShutdown();
+        run.findings().assertBlocks(reason);
+        run.asks("Task_ApprovePlan").refuses("operator", "approve");
+        assertThat(hosts.changes()).isEmpty();
+    }
 }

@@ -67,7 +67,9 @@ class EndedRunAdviceTest {
                 new NextRun.Offers(
                         remedy -> Optional.of(button(remedy.runbook(), String.valueOf(remedy.node()))),
                         Optional.of(OF_END),
-                        remaining), Optional.empty(), Optional.of(AGAIN),
+                        remaining),
+                Optional.empty(),
+                Optional.of(AGAIN),
                 false);
         return new EndedRunAdvice("run", ENDED, tone, isLast, heldBy, states, offers).view(List.of(), open);
     }

@@ -36,9 +36,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunSummaryTest {
 
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
-    private static final RunbookEnd OFF = new RunbookEnd("End_Off", "It is off", Optional.of(Tone.good), Optional.of("x-up"), Optional.of("Start it again"), Optional.empty());
-    private static final RunbookEnd OF_AN_EDITOR =
-            new RunbookEnd("End_Own", "Own end", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    private static final RunbookEnd OFF = new RunbookEnd(
+            "End_Off",
+            "It is off",
+            Optional.of(Tone.good),
+            Optional.of("x-up"),
+            Optional.of("Start it again"),
+            Optional.empty());
+    private static final RunbookEnd OF_AN_EDITOR = new RunbookEnd(
+            "End_Own", "Own end", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     private static final RunbookEnds ENDS = new RunbookEnds(List.of(
             new StartableRunbook("x-down", "Shut down", "", List.of(OFF, OF_AN_EDITOR), false, RunbookAction.NONE),
             new StartableRunbook("x-up", "Restart", "Brings it back.", List.of(), false, RunbookAction.NONE)));

@@ -1,7 +1,7 @@
 package io.quiesce.stacks.vxvm.cluster;
 
-import java.util.List;
 import java.util.Collection;
+import java.util.List;
 
 /** The software that controls a node's CVM membership, as detected on that node. */
 public enum Actor {

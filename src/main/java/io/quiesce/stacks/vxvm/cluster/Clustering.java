@@ -161,8 +161,7 @@ public final class Clustering {
         String groupState = CommandLine.build("timeout", "-s", "KILL", "10", "hagrp", "-state", group, "-sys", system);
         String online = CommandLine.build("hagrp", "-online", group, "-sys", system);
         String awk = CommandLine.build("awk", "-v", "g=" + group, "-v", "s=" + system);
-        return JOIN_UNDER_VCS.formatted(
-                state, START_FUNCTION, TRIES, awk, TRIES, groupState, online);
+        return JOIN_UNDER_VCS.formatted(state, START_FUNCTION, TRIES, awk, TRIES, groupState, online);
     }
 
     private Reading<ChangeReceipt> sendChange(Target on, String id, String script, String purpose) {

@@ -31,7 +31,7 @@ public final class GabPortCheck {
                 ? Optional.empty()
                 : Optional.of(
                         "Do not reboot or power off %s by hand: its GAB ports are open (%s), so another node may panic. Use vxvm-stop-node or vxvm-reboot-node."
-.formatted(node.node(), String.join(", ", open)));
+                                .formatted(node.node(), String.join(", ", open)));
     }
 
     /** Returns the ports that a member will still have open when it has left; none if it has no fencing. */

@@ -3,6 +3,7 @@ package io.quiesce.stacks.vxvm.cluster;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+
 /**
  * How far the drivers and VCS have come up on one node, and what decides that after a boot.
  *
@@ -16,8 +17,15 @@ import java.util.Set;
  * @param unread why {@code /etc/gabtab} could not be read; usually empty
  */
 public record StartState(
-        boolean hasGab, GabPorts ports, OptionalInt seedsWith, boolean hasFencing, List<String> driversOff,
-        String engine, boolean isWritable, List<String> clusters, String unread) {
+        boolean hasGab,
+        GabPorts ports,
+        OptionalInt seedsWith,
+        boolean hasFencing,
+        List<String> driversOff,
+        String engine,
+        boolean isWritable,
+        List<String> clusters,
+        String unread) {
 
     public static final String NO_ENGINE = "not running";
 

@@ -7,10 +7,11 @@ import java.util.List;
 /** The findings about a node that is to join the cluster. */
 public enum JoinCode implements FindingCode {
     DISKS_PAUSE("While the node joins, no node can use the shared disks. That usually takes seconds."),
-    NO_MEMBER("No member was found. The node would form its own cluster, which risks a split brain. Start a whole cluster with vxvm-restart."),
+    NO_MEMBER(
+            "No member was found. The node would form its own cluster, which risks a split brain. Start a whole cluster with vxvm-restart."),
     JOINED_BY_ITSELF("The node is a member. Only its services remain to be restored."),
     IS_OFF("The node does not answer, and no member counts it. The run switches it on, or asks you to."),
- MEMBER_ALREADY("The node is a member already."),
+    MEMBER_ALREADY("The node is a member already."),
     BY_VCS("VCS controls CVM here: the run brings the CVM group online."),
     VCS_STARTS_FIRST("VCS does not run here: it is started first, and brings online what its AutoStartLists name."),
     SERVICEGUARD("Serviceguard controls CVM here: the node must be started through Serviceguard."),

@@ -63,13 +63,16 @@ public final class JoinFindings {
      *
      * @param host its host name; empty if that is not known
      */
-    public static List<Finding> findWhileOff(Cluster cluster, String node, String host, Map<String, Reading<Member>> readings) {
+    public static List<Finding> findWhileOff(
+            Cluster cluster, String node, String host, Map<String, Reading<Member>> readings) {
         Collection<Member> members = Member.joinedAmong(readings).values();
         JoinFindings rules = new JoinFindings(node, members);
         rules.findings.addAll(find(cluster, node, readings, true));
-        if (members.stream().flatMap(member -> member.ids().joined().stream())
+        if (members.stream()
+                .flatMap(member -> member.ids().joined().stream())
                 .noneMatch(entry -> ClusterFindings.isHostOf(cluster, entry.host(), node))) {
-            rules.findings.replaceAll(finding -> CvmCode.NODE_IS_SILENT.id().equals(finding.code()) ? informs(node, JoinCode.IS_OFF) : finding);
+            rules.findings.replaceAll(finding ->
+                    CvmCode.NODE_IS_SILENT.id().equals(finding.code()) ? informs(node, JoinCode.IS_OFF) : finding);
         }
         switch (Actor.ofCluster(members)) {
             case SERVICEGUARD -> rules.findings.add(blocks(node, JoinCode.SERVICEGUARD));
@@ -97,8 +100,8 @@ public final class JoinFindings {
 
     private void checkNode(Member member, boolean somethingIsToBePutBack) {
         Membership membership = member.membership();
- checkNotFrozen(member.host());
- if (membership.isMember()) {
+        checkNotFrozen(member.host());
+        if (membership.isMember()) {
             // VCS joins a node automatically at boot, but does not undo the other changes of the leave
             findings.add(
                     somethingIsToBePutBack
@@ -114,7 +117,9 @@ public final class JoinFindings {
     }
 
     private void checkNotFrozen(String host) {
-        if (members.stream().flatMap(other -> other.vcs().stream()).anyMatch(vcs -> vcs.frozenSystems().contains(host))) {
+        if (members.stream()
+                .flatMap(other -> other.vcs().stream())
+                .anyMatch(vcs -> vcs.frozenSystems().contains(host))) {
             findings.add(blocks(node, VcsCode.SYSTEM_FROZEN));
         }
     }

@@ -68,7 +68,12 @@ public final class JoinProof {
     }
 
     /** @param mayBeFirst whether the whole cluster starts, so that the node may be its only member */
-    public static JoinVerdict judge(String host, Reading<Member> node, Map<String, Reading<Member>> others, String reasonBefore, boolean mayBeFirst) {
+    public static JoinVerdict judge(
+            String host,
+            Reading<Member> node,
+            Map<String, Reading<Member>> others,
+            String reasonBefore,
+            boolean mayBeFirst) {
         if (node instanceof NotRead<Member> failed) {
             return new JoinUnproven("The node could not be read: " + failed.why());
         }

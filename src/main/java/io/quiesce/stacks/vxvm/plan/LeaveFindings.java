@@ -7,7 +7,6 @@ import static io.quiesce.core.facts.Finding.needsConsent;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
@@ -54,7 +53,7 @@ public final class LeaveFindings {
     static List<Finding> afterLeave(Cluster cluster, LeaveReadings preflight, LeavePlan plan) {
         LeaveFindings rules = new LeaveFindings(preflight, plan);
         rules.findings.addAll(RemainingFindings.obstacles(cluster, List.of(preflight.node()), preflight.readings()));
-        
+
         rules.findings.add(informs(preflight.node(), LeaveCode.HAS_LEFT));
         rules.checkApplications();
         return rules.findings.stream().sorted().distinct().toList();

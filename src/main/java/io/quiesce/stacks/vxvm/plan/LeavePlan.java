@@ -157,7 +157,9 @@ public record LeavePlan(
     }
 
     static Set<String> groupsUsingOthers(Vcs vcs, String host, LeaveReadings preflight) {
-        return preflight.volumeUsage().asOptional()
+        return preflight
+                .volumeUsage()
+                .asOptional()
                 .map(usage -> new GroupOverlaps(vcs, host, usage, preflight.claims()).groupsUsingOthers())
                 .orElse(Set.of());
     }
@@ -227,7 +229,21 @@ public record LeavePlan(
 
     /** Returns this leave as one of several, in which the master keeps its role until it leaves last. */
     public LeavePlan followedBy(List<String> later, List<PrimaryMove> toLater) {
-        return new LeavePlan(cluster, node, host, actor, cvmGroup, moves, applications, mounts, toLater, "", later, reasonBefore, recovering, mirrors);
+        return new LeavePlan(
+                cluster,
+                node,
+                host,
+                actor,
+                cvmGroup,
+                moves,
+                applications,
+                mounts,
+                toLater,
+                "",
+                later,
+                reasonBefore,
+                recovering,
+                mirrors);
     }
 
     public GroupSequence groupSequence() {

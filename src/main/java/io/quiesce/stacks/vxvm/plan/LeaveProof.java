@@ -123,7 +123,9 @@ public final class LeaveProof {
             return new LeaveUnproven(LeaveProofSentences.SAYS_OUT + "; " + counting.get());
         }
         // the last member has no witness
-        return hasEnoughWitnesses() || plan.survivors().isEmpty() ? judgeConfirmedLeave(view) : tooFewWitnesses(LeaveProofSentences.SAYS_OUT);
+        return hasEnoughWitnesses() || plan.survivors().isEmpty()
+                ? judgeConfirmedLeave(view)
+                : tooFewWitnesses(LeaveProofSentences.SAYS_OUT);
     }
 
     /** Node and survivors both report "out". Checks their other answers for an unfinished reconfiguration. */

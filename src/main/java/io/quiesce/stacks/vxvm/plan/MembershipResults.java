@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.plan;
 
-import io.quiesce.stacks.vxvm.Vxvm;
 import static io.quiesce.core.facts.CheckStatus.CRITICAL;
 import static io.quiesce.core.facts.CheckStatus.OK;
 import static io.quiesce.core.facts.CheckStatus.UNKNOWN;
@@ -11,6 +10,7 @@ import io.quiesce.core.facts.CheckReport;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.core.facts.Remedy;
+import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.cluster.GabPortCheck;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
@@ -38,7 +38,7 @@ public record MembershipResults(
         boolean awaitsRestart) {
 
     private static final String MEMBERSHIP = "CVM membership";
- private static final Remedy RESTART = new Remedy(Vxvm.RESTART, null);
+    private static final Remedy RESTART = new Remedy(Vxvm.RESTART, null);
 
     public List<CheckResult> all() {
         Map<String, Member> members = Member.joinedAmong(readings);
@@ -80,8 +80,7 @@ public record MembershipResults(
         }
         boolean isSure = !isAnySilent && Member.answeredAmong(readings).size() == readings.size();
         return isSure
-                ? report.remedy(RESTART).advice("Restart the cluster.")
-                        .build(CRITICAL, "No node is a CVM member.")
+                ? report.remedy(RESTART).advice("Restart the cluster.").build(CRITICAL, "No node is a CVM member.")
                 : report.build(UNKNOWN, "No node that could be read is a CVM member.");
     }
 
@@ -100,7 +99,8 @@ public record MembershipResults(
         GabPortCheck.warning(outsider)
                 .map(warning -> new CheckReport("GAB ports of " + node, node)
                         .node(node, "GAB ports open")
-                        .remedy(new Remedy(Vxvm.STOP_NODE, node)).advice(warning)
+                        .remedy(new Remedy(Vxvm.STOP_NODE, node))
+                        .advice(warning)
                         .build(WARNING, node + " still has GAB ports open."))
                 .ifPresent(results::add);
         return results;

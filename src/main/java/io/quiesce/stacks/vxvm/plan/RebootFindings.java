@@ -1,7 +1,7 @@
 package io.quiesce.stacks.vxvm.plan;
 
-import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
@@ -46,9 +46,7 @@ public final class RebootFindings {
                         ? LeaveFindings.afterLeave(cluster, preflight, plan)
                         : LeaveFindings.find(cluster, preflight, plan))
                 .stream().filter(finding -> !ONLY_OF_A_LEAVE.contains(finding.code()));
-        return Stream.concat(engine.stream(), ofLeave)
-                .sorted()
-                .toList();
+        return Stream.concat(engine.stream(), ofLeave).sorted().toList();
     }
 
     /** Turns the warning about a frozen system into a blocker. Such a system can leave, but could not rejoin. */

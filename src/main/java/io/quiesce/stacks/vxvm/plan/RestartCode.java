@@ -1,14 +1,17 @@
 package io.quiesce.stacks.vxvm.plan;
 
-import java.util.List;
 import io.quiesce.core.facts.FindingCode;
 import io.quiesce.core.facts.FindingTemplate;
+import java.util.List;
+
 /** The findings about the restart of a whole cluster. */
 public enum RestartCode implements FindingCode {
-
-    NO_SHUTDOWN("No shutdown is on record, so Quiesce does not know what ran before. VCS starts the groups of its AutoStartLists, and the run names those that run nowhere."),
-    GROUPS_STAY("A failover group that VCS starts on another node stays there. It is moved back only if its node's applications or mounts need its file systems."),
-    WAS_OUT("The node was out of the cluster before the shutdown, and joins now. Leave it out if the work on it is not finished. Its own services return with vxvm-rejoin."),
+    NO_SHUTDOWN(
+            "No shutdown is on record, so Quiesce does not know what ran before. VCS starts the groups of its AutoStartLists, and the run names those that run nowhere."),
+    GROUPS_STAY(
+            "A failover group that VCS starts on another node stays there. It is moved back only if its node's applications or mounts need its file systems."),
+    WAS_OUT(
+            "The node was out of the cluster before the shutdown, and joins now. Leave it out if the work on it is not finished. Its own services return with vxvm-rejoin."),
     RECOVERY("These volumes need a resynchronisation, which the run follows at its end: {volumes}.", "volumes");
 
     private final FindingTemplate template;

@@ -1,23 +1,24 @@
 package io.quiesce.stacks.vxvm.plan;
 
-import io.quiesce.stacks.vxvm.cluster.Member;
-import java.util.Objects;
-import io.quiesce.stacks.vxvm.vcs.GroupMove;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.core.facts.Finding;
-import java.util.ArrayList;
 import io.quiesce.core.command.Reading;
-import java.util.Map;
-import java.util.stream.Stream;
-import io.quiesce.core.facts.FindingSeverity;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.Collection;
-import java.util.Optional;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingCode;
-import io.quiesce.stacks.vxvm.vcs.VcsCode;
+import io.quiesce.core.facts.FindingSeverity;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.StartState;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Makes the findings for the shutdown of a whole cluster, from those of each node's leave. Pure. */
 public final class ShutdownFindings {
 
@@ -29,10 +30,17 @@ public final class ShutdownFindings {
     private static final Set<String> ONLY_OF_A_LEAVE = Stream.<FindingCode>concat(
                     Stream.of(RemainingCode.values()),
                     Stream.of(
-                            LeaveCode.LAST_MEMBER, LeaveCode.ONE_SURVIVOR, LeaveCode.NOT_A_MEMBER, LeaveCode.NO_SUCCESSOR,
-                            LeaveCode.PROTOCOL_TOO_OLD, LeaveCode.GAB_PORTS_STAY_OPEN,
-                            VcsCode.AUTO_DISABLED, VcsCode.CLUSTER_SERVICE_STAYS, VcsCode.OFFLINE_AS_ASKED,
-                            VcsCode.NOBODY_TAKES_OVER, VcsCode.DEPORTS_ON_OFFLINE))
+                            LeaveCode.LAST_MEMBER,
+                            LeaveCode.ONE_SURVIVOR,
+                            LeaveCode.NOT_A_MEMBER,
+                            LeaveCode.NO_SUCCESSOR,
+                            LeaveCode.PROTOCOL_TOO_OLD,
+                            LeaveCode.GAB_PORTS_STAY_OPEN,
+                            VcsCode.AUTO_DISABLED,
+                            VcsCode.CLUSTER_SERVICE_STAYS,
+                            VcsCode.OFFLINE_AS_ASKED,
+                            VcsCode.NOBODY_TAKES_OVER,
+                            VcsCode.DEPORTS_ON_OFFLINE))
             .map(FindingCode::id)
             .collect(Collectors.toSet());
 
@@ -50,43 +58,58 @@ public final class ShutdownFindings {
      * @param onBattery whether the power has failed. What only keeps VCS from stopping then blocks nothing, because the
      *     volumes are closed before that
      */
-    public List<Finding> all(List<LeaveReadings> nodes, List<LeavePlan> leaves, Map<String, Reading<StartState>> starts, boolean onBattery) {
+    public List<Finding> all(
+            List<LeaveReadings> nodes,
+            List<LeavePlan> leaves,
+            Map<String, Reading<StartState>> starts,
+            boolean onBattery) {
         Map<String, LeaveReadings> byNode = nodes.stream().collect(Collectors.toMap(LeaveReadings::node, node -> node));
         List<Finding> findings = leaves.stream()
                 .flatMap(plan -> ofLeave(Objects.requireNonNull(byNode.get(plan.node())), plan))
                 .collect(Collectors.toCollection(ArrayList::new));
-        Collection<Member> members = Member.answeredAmong(nodes.getFirst().readings()).values();
+        Collection<Member> members =
+                Member.answeredAmong(nodes.getFirst().readings()).values();
         FindingSeverity ofStop = onBattery ? FindingSeverity.NEEDS_CONSENT : FindingSeverity.BLOCKS;
         members.stream()
                 .flatMap(member -> member.vcs().stream())
                 .filter(vcs -> !vcs.allowsLocalStop())
-                .forEach(vcs -> findings.add(Finding.of(ofStop, cluster.name(), VcsCode.ENGINE_MAY_NOT_STOP, vcs.engineShutdown())));
+                .forEach(vcs -> findings.add(
+                        Finding.of(ofStop, cluster.name(), VcsCode.ENGINE_MAY_NOT_STOP, vcs.engineShutdown())));
         starts.forEach((node, start) -> findings.addAll(ofStart(node, start, ofStop)));
         ifAny(members.stream().flatMap(member -> member.layout().volumesThroughOthers()))
-                .ifPresent(volumes -> findings.add(Finding.blocks(cluster.name(), ShutdownCode.SHARED_LOCAL_DISKS, volumes)));
-        ifAny(leaves.stream().flatMap(plan -> plan.moves().stream()).filter(move -> !move.isOfCvm()).map(GroupMove::group))
-                .ifPresent(groups -> findings.add(Finding.informs(cluster.name(), ShutdownCode.GROUPS_GO_OFFLINE, groups)));
+                .ifPresent(volumes ->
+                        findings.add(Finding.blocks(cluster.name(), ShutdownCode.SHARED_LOCAL_DISKS, volumes)));
+        ifAny(leaves.stream()
+                        .flatMap(plan -> plan.moves().stream())
+                        .filter(move -> !move.isOfCvm())
+                        .map(GroupMove::group))
+                .ifPresent(groups ->
+                        findings.add(Finding.informs(cluster.name(), ShutdownCode.GROUPS_GO_OFFLINE, groups)));
         return findings.stream().sorted().distinct().toList();
     }
 
     /** Returns what keeps this node from leaving now, such as a reconfiguration or a volume task. */
     public List<Finding> obstacles(String node, Map<String, Reading<Member>> readings) {
-        return new ClusterFindings(cluster, node, true, readings).all().stream()
-                .filter(finding -> !finding.subject().equals(node) && !leftOut.contains(finding.subject()))
-                .toList();
+        return new ClusterFindings(cluster, node, true, readings)
+                .all().stream()
+                        .filter(finding -> !finding.subject().equals(node) && !leftOut.contains(finding.subject()))
+                        .toList();
     }
 
     private Stream<Finding> ofLeave(LeaveReadings readings, LeavePlan plan) {
         return LeaveFindings.find(cluster, readings, plan).stream()
-                .filter(finding -> finding.severity() != FindingSeverity.INFORMS && !ONLY_OF_A_LEAVE.contains(finding.code()))
+                .filter(finding ->
+                        finding.severity() != FindingSeverity.INFORMS && !ONLY_OF_A_LEAVE.contains(finding.code()))
                 .flatMap(finding -> {
                     if (leftOut.contains(finding.subject())) {
                         return Stream.of(Finding.needsConsent(finding.subject(), ShutdownCode.STAYS_A_MEMBER))
                                 .filter(_ -> CvmCode.MEMBER_IS_SILENT.id().equals(finding.code()));
                     }
                     boolean isOfHolders = !finding.subject().equals(plan.node())
-                            && Stream.of(OpenVolumeCode.values()).anyMatch(code -> code.id().equals(finding.code()));
-                    return Stream.of(isOfHolders ? finding.withSubject(finding.subject() + " on " + plan.node()) : finding);
+                            && Stream.of(OpenVolumeCode.values())
+                                    .anyMatch(code -> code.id().equals(finding.code()));
+                    return Stream.of(
+                            isOfHolders ? finding.withSubject(finding.subject() + " on " + plan.node()) : finding);
                 });
     }
 
@@ -118,7 +141,12 @@ public final class ShutdownFindings {
             return Optional.of(Finding.needsConsent(node, ShutdownCode.NEVER_SEEDS));
         }
         int needed = start.seedsWith().getAsInt();
-        int present = Math.max(start.seededNodes(), cluster.nodeNames().stream().filter(name -> !leftOut.contains(name)).toList().size());
+        int present = Math.max(
+                start.seededNodes(),
+                cluster.nodeNames().stream()
+                        .filter(name -> !leftOut.contains(name))
+                        .toList()
+                        .size());
         return Optional.of(Finding.needsConsent(cluster.name(), ShutdownCode.TOO_FEW_TO_SEED, needed, present))
                 .filter(_ -> needed > present);
     }

@@ -1,18 +1,19 @@
 package io.quiesce.stacks.vxvm.plan;
 
-import io.quiesce.stacks.vxvm.vcs.GroupMove;
-import java.util.HashSet;
-import io.quiesce.stacks.vxvm.cluster.Member;
-import java.util.Comparator;
-import java.util.List;
-import io.quiesce.stacks.vxvm.volumes.ClusterMount;
-import java.util.LinkedHashMap;
-import java.util.function.Predicate;
-import java.util.Set;
 import io.quiesce.inventory.Cluster;
-import java.util.ArrayList;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.GroupPlanner;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
 /** Plans the leaves of all nodes of a cluster. Pure and deterministic. */
 public final class ShutdownLeaves {
 
@@ -32,7 +33,9 @@ public final class ShutdownLeaves {
                     .toList();
             LeavePlan alone = LeavePlan.of(cluster, ordered.get(i), false);
             leaves.add(alone.withMoves(moves.getOrDefault(alone.host(), List.of()))
-                    .followedBy(later.stream().map(LeaveReadings::node).toList(), primaries(ordered.get(i), alone.host(), later)));
+                    .followedBy(
+                            later.stream().map(LeaveReadings::node).toList(),
+                            primaries(ordered.get(i), alone.host(), later)));
         }
         return leaves;
     }
@@ -66,7 +69,8 @@ public final class ShutdownLeaves {
                 .map(ClusterMount::point)
                 .sorted()
                 .flatMap(point -> later.reversed().stream()
-                        .filter(other -> other.mounts().stream().anyMatch(mount -> mount.point().equals(point)))
+                        .filter(other -> other.mounts().stream()
+                                .anyMatch(mount -> mount.point().equals(point)))
                         .limit(1)
                         .map(other -> new PrimaryMove(point, other.node())))
                 .toList();

@@ -1,13 +1,14 @@
 package io.quiesce.stacks.vxvm.plan;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.TreeMap;
 import io.quiesce.inventory.Application;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
 /** Puts the work of several nodes into one order, in which each node keeps its own. Pure. */
 public final class Turns {
 

@@ -1,23 +1,24 @@
 package io.quiesce.stacks.vxvm.probes;
 
+import io.quiesce.core.command.CommandResult.Exited;
+import io.quiesce.core.command.CommandRunner;
+import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Section;
 import io.quiesce.core.command.Sections;
-import java.util.TreeMap;
-import io.quiesce.core.command.CommandRunner;
-import java.util.OptionalInt;
-import io.quiesce.core.command.Reading;
-import java.util.Map;
-import io.quiesce.stacks.vxvm.VeritasNames;
-import io.quiesce.core.command.CommandResult.Exited;
-import java.util.regex.Matcher;
-import java.util.List;
-import java.util.Set;
-import io.quiesce.core.command.Target;
 import io.quiesce.core.command.Sends;
-import io.quiesce.stacks.vxvm.vcs.SystemSummary;
-import java.util.regex.Pattern;
-import io.quiesce.stacks.vxvm.cluster.StartState;
+import io.quiesce.core.command.Target;
+import io.quiesce.stacks.vxvm.VeritasNames;
 import io.quiesce.stacks.vxvm.cluster.GabPorts;
+import io.quiesce.stacks.vxvm.cluster.StartState;
+import io.quiesce.stacks.vxvm.vcs.SystemSummary;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Reads the {@link StartState} of a node. Unlike {@link MemberProbe}, it expects that no cluster has formed. */
 @Sends(value = "haclus -list, -value ReadOnly", source = "Veritas InfoScale 7, haclus(1M)")
 public final class StartProbe {
@@ -26,11 +27,10 @@ public final class StartProbe {
     private static final Pattern SEED = Pattern.compile("^[^#]*gabconfig\\b[^#]*?\\s-[a-z]*?(?:x|n\\s*(\\d{1,4}))");
     private static final Pattern SETTING = Pattern.compile("\\s*((?:LLT|GAB|VXFEN)_(?:START|STOP))=[\"']?([01])\\b.*");
 
-    
     private final Probes probes;
 
     public StartProbe(CommandRunner runner) {
-        
+
         this.probes = new Probes(runner)
                 .add("hostname", "uname -n")
                 .add("ports", "gabconfig -a")
@@ -45,8 +45,8 @@ public final class StartProbe {
     public Reading<StartState> read(Target target) {
         return Reading.of(probes.send(target, "cluster-start", "Check GAB, I/O fencing and VCS"), exited -> {
             Sections sections = Sections.read(WHAT, exited);
-            return Probes.readUnless(probes.failures(sections, Set.of(), Set.of("hostname")), exited,
-                    () -> read(sections, exited));
+            return Probes.readUnless(
+                    probes.failures(sections, Set.of(), Set.of("hostname")), exited, () -> read(sections, exited));
         });
     }
 
@@ -59,22 +59,27 @@ public final class StartProbe {
         Map<String, String> drivers = settings(reader.part("drivers").lines());
         String engine = engine(reader.part("summary"), reader.part("hostname"));
         boolean runs = engine.equals("RUNNING");
-        boolean isWritable = runs && reader.parse("readonly", lines -> lines.contains("0")).orElse(false);
-        List<String> clusters = runs ? reader.parse("clusters", StartProbe::clusters).orElse(List.of()) : List.of();
-        return reader.result(exited, () -> new StartState(
-                !gab.notInstalled(),
-                ports,
-                seedsWith(gabtab.lines()),
-                "1".equals(drivers.get("VXFEN_START")),
-                drivers.entrySet().stream()
-                        .filter(setting -> setting.getValue().equals("0"))
-                        .filter(setting -> !setting.getKey().startsWith("VXFEN") || ports.members().containsKey("b"))
-                        .map(Object::toString)
-                        .toList(),
-                engine,
-                isWritable,
-                clusters,
-                gabtab.ok() || gab.notInstalled() ? "" : probes.failureOf(sections, gabtab)));
+        boolean isWritable =
+                runs && reader.parse("readonly", lines -> lines.contains("0")).orElse(false);
+        List<String> clusters =
+                runs ? reader.parse("clusters", StartProbe::clusters).orElse(List.of()) : List.of();
+        return reader.result(
+                exited,
+                () -> new StartState(
+                        !gab.notInstalled(),
+                        ports,
+                        seedsWith(gabtab.lines()),
+                        "1".equals(drivers.get("VXFEN_START")),
+                        drivers.entrySet().stream()
+                                .filter(setting -> setting.getValue().equals("0"))
+                                .filter(setting -> !setting.getKey().startsWith("VXFEN")
+                                        || ports.members().containsKey("b"))
+                                .map(Object::toString)
+                                .toList(),
+                        engine,
+                        isWritable,
+                        clusters,
+                        gabtab.ok() || gab.notInstalled() ? "" : probes.failureOf(sections, gabtab)));
     }
 
     /** With {@code -x}, GAB seeds on one node alone. */
@@ -87,7 +92,9 @@ public final class StartProbe {
 
     private static Map<String, String> settings(List<String> lines) {
         Map<String, String> values = new TreeMap<>();
-        lines.stream().map(SETTING::matcher).filter(Matcher::matches)
+        lines.stream()
+                .map(SETTING::matcher)
+                .filter(Matcher::matches)
                 .forEach(setting -> values.put(setting.group(1), setting.group(2)));
         return values;
     }
@@ -103,6 +110,9 @@ public final class StartProbe {
 
     /** A banner has blanks in its lines, and the name of a cluster has none. */
     private static List<String> clusters(List<String> lines) {
-        return lines.stream().map(line -> line.replace("*", "").strip()).filter(line -> line.matches("[\\w.-]+")).toList();
+        return lines.stream()
+                .map(line -> line.replace("*", "").strip())
+                .filter(line -> line.matches("[\\w.-]+"))
+                .toList();
     }
 }

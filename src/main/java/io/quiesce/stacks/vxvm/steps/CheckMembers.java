@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps;
 
-import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.record.transcript.Cautions;
@@ -14,12 +13,12 @@ import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.plan.MembershipResults;
 import io.quiesce.stacks.vxvm.plan.StorageResults;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
-import io.quiesce.stacks.vxvm.steps.state.RejoinPreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
 import io.quiesce.steps.finalcheck.AbsentHosts;
 import java.util.ArrayList;
@@ -56,7 +55,8 @@ record CheckMembers(
                         isAnySilent,
                         notPutBack,
                         draining(cluster, notPutBack),
-                        LeaveChanges.awaitsRestart(run)).all());
+                        LeaveChanges.awaitsRestart(run))
+                .all());
         found.addAll(new StorageResults(cluster, readings, ASSESS_RECOVERY).all());
         run.memory().checks().save(found, run.now());
         clearGabCautions(run, readings);

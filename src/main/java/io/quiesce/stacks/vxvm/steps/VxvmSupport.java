@@ -1,8 +1,5 @@
 package io.quiesce.stacks.vxvm.steps;
 
-import io.quiesce.stacks.vxvm.steps.state.ClusterShutdown;
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
-import java.util.Set;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
 
 import io.quiesce.core.command.CommandResult.Exited;
@@ -18,10 +15,12 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.RemainingFindings;
 import io.quiesce.stacks.vxvm.steps.leave.RebootVeto;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.ClusterShutdown;
 import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StopObstacles;
@@ -29,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
@@ -67,11 +67,14 @@ public final class VxvmSupport implements StackSupport {
             return Optional.of(Failures.onNodes(STILL_MEMBER, "Shut down hosts", members, "The nodes stay on."));
         }
         Set<String> told = run.transcript().powerOffRequests().keySet();
-        
-        return new ClusterMembers(run).probeEach(run.clusterName(), Target.names(going)).entrySet().stream()
-                .filter(node -> !told.contains(node.getKey()) || node.getValue() instanceof Reading.Read<Member>)
-                .flatMap(node -> veto(run, new Target(run.clusterName(), node.getKey()), node.getValue()).stream())
-                .findFirst();
+
+        return new ClusterMembers(run)
+                .probeEach(run.clusterName(), Target.names(going)).entrySet().stream()
+                        .filter(node ->
+                                !told.contains(node.getKey()) || node.getValue() instanceof Reading.Read<Member>)
+                        .flatMap(node ->
+                                veto(run, new Target(run.clusterName(), node.getKey()), node.getValue()).stream())
+                        .findFirst();
     }
 
     /** A shutdown goes on after a leave that was not seen to end, and then relies on the veto. */
@@ -79,8 +82,6 @@ public final class VxvmSupport implements StackSupport {
         LeaveRecord record = LeaveRecords.own(run, node);
         return record.leave() == LeaveProgress.OUT || (record.isPastReturn() && Leaves.isWholeCluster(run));
     }
-
-
 
     private static Optional<Failure> veto(Run run, Target node, Reading<Member> member) {
         member.asOptional().ifPresent(now -> LeaveChanges.closeIfJoined(run, node.node(), now.membership()));

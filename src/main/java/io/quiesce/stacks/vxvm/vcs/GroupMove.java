@@ -1,7 +1,7 @@
 package io.quiesce.stacks.vxvm.vcs;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +27,9 @@ public record GroupMove(
         List<String> waitsFor,
         List<String> points,
         GroupContents contents,
-        boolean stays, String home, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int turn) {
+        boolean stays,
+        String home,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int turn) {
 
     public GroupMove {
         from = from == null ? "" : from;
@@ -80,7 +82,8 @@ public record GroupMove(
 
     /** Whether nothing is left to put back. A failover group of another node, or of a shutdown, needs only to run somewhere. */
     public boolean isUndone(ServiceGroup now, String host) {
-        return isOfOtherNode(now) || (turn > 0 && !now.parallel()) ? now.systems().stream().anyMatch(system -> runsOn(now, system))
+        return isOfOtherNode(now) || (turn > 0 && !now.parallel())
+                ? now.systems().stream().anyMatch(system -> runsOn(now, system))
                 : runsOn(now, origin(host));
     }
 

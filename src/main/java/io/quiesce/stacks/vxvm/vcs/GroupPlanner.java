@@ -1,15 +1,15 @@
 package io.quiesce.stacks.vxvm.vcs;
 
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.quiesce.stacks.vxvm.vcs.GroupStops.Instance;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +31,7 @@ public final class GroupPlanner {
 
     private GroupPlanner(
             Vcs vcs, List<String> hosts, Collection<String> members, boolean switchGroups, Set<String> usingOthers) {
- this.vcs = vcs;
+        this.vcs = vcs;
         this.members = members;
         this.switchGroups = switchGroups;
         this.stops = new GroupStops(vcs, hosts, usingOthers);
@@ -59,14 +59,20 @@ public final class GroupPlanner {
         GroupPlanner planner = new GroupPlanner(vcs, hosts, List.of(), false, usingOthers);
         List<Instance> stops = planner.stops.inOrder();
         List<String> turns = Stream.concat(stops.stream().map(Instance::group), vcs.cvm().stream())
-                .map(ServiceGroup::name).distinct().toList();
-        return hosts.stream().collect(Collectors.toMap(host -> host, host -> Stream.concat(
-                        stops.stream().filter(stop -> stop.system().equals(host))
-                                .map(stop -> planner.move(stop, Optional.empty(), List.of())),
-                        ofCvm(vcs, host))
-                .map(move -> move.atTurn(turns.indexOf(move.group()) + 1))
-                .sorted(Comparator.comparing(GroupMove::turn))
-                .toList()));
+                .map(ServiceGroup::name)
+                .distinct()
+                .toList();
+        return hosts.stream()
+                .collect(Collectors.toMap(
+                        host -> host,
+                        host -> Stream.concat(
+                                        stops.stream()
+                                                .filter(stop -> stop.system().equals(host))
+                                                .map(stop -> planner.move(stop, Optional.empty(), List.of())),
+                                        ofCvm(vcs, host))
+                                .map(move -> move.atTurn(turns.indexOf(move.group()) + 1))
+                                .sorted(Comparator.comparing(GroupMove::turn))
+                                .toList()));
     }
 
     private static Stream<GroupMove> ofCvm(Vcs vcs, String host) {
@@ -184,7 +190,9 @@ public final class GroupPlanner {
                 waits ? awaited(instance.group(), target.orElse(instance.system()), ofChildren) : List.of(),
                 isOnHost ? pointsOf(instance.group()) : List.of(),
                 GroupContents.of(instance.group(), instance.system(), stops.programOrder(instance), List.of()),
-                false, "", 0);
+                false,
+                "",
+                0);
     }
 
     /** Returns the groups of the leaving node whose moves take a child away from the parent, directly or not. */

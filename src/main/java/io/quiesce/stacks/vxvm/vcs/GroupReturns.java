@@ -39,7 +39,8 @@ public final class GroupReturns {
      *
      * @param isNeededHere whether the node needs the group's file systems, so that the group must return all the same
      */
-    public static List<GroupMove> inPlace(List<GroupMove> moves, Vcs vcs, String host, Predicate<GroupMove> isNeededHere) {
+    public static List<GroupMove> inPlace(
+            List<GroupMove> moves, Vcs vcs, String host, Predicate<GroupMove> isNeededHere) {
         return refresh(moves, vcs, host).stream()
                 .map(move -> vcs.group(move.group())
                         .filter(group -> !group.parallel() && !isNeededHere.test(move))

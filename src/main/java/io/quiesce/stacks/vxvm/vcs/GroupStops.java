@@ -1,8 +1,8 @@
 package io.quiesce.stacks.vxvm.vcs;
 
-import java.util.Collection;
 import io.quiesce.stacks.vxvm.vcs.GroupContents.ProgramOrder;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.volumes;
 
-import java.util.stream.Stream;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Where the data of the shared volumes lies, as one node sees it.

@@ -26,8 +26,8 @@ class VxvmResultsTest {
     private Set<String> draining = Set.of();
 
     private ClusterState state() {
-        List<CheckResult> checks = new ArrayList<>(
-                new MembershipResults("vx", cvm.all(), isAnySilent, notPutBack, draining, false).all());
+        List<CheckResult> checks =
+                new ArrayList<>(new MembershipResults("vx", cvm.all(), isAnySilent, notPutBack, draining, false).all());
         checks.addAll(new StorageResults("vx", cvm.all(), "assess").all());
         return new ClusterState("vx", "run", Instant.EPOCH, checks);
     }

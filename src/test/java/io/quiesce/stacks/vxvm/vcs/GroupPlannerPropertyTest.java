@@ -2,7 +2,6 @@ package io.quiesce.stacks.vxvm.vcs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.vcs.VendorRules.Group;
 import io.quiesce.stacks.vxvm.vcs.VendorRules.Link;
 import java.util.ArrayList;

@@ -1,27 +1,34 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.run.step.VariableRole;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
-import java.util.List;
-import io.quiesce.run.step.Run;
-import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.core.facts.Naming;
-import org.springframework.stereotype.Component;
-import io.quiesce.run.step.Outcome;
-import io.quiesce.stacks.vxvm.steps.state.ClusterShutdown;
-import io.quiesce.run.step.Step;
-import java.util.Map;
 import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.Step;
+import io.quiesce.run.step.VariableRole;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.ClusterShutdown;
+import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
 /** Ends the leave at hand in the shutdown of a cluster, so that the next node may go. Asks no host. */
 @Described(
         name = "Count leaves",
-        text = "In the shutdown of a cluster, finds out whether a member is left, and whether all nodes have left cleanly.",
+        text =
+                "In the shutdown of a cluster, finds out whether a member is left, and whether all nodes have left cleanly.",
         sets = {
-            @Described.Sets(name = "membersLeft", roles = VariableRole.REQUESTS_ROUND, text = "true if a node is still to leave"),
+            @Described.Sets(
+                    name = "membersLeft",
+                    roles = VariableRole.REQUESTS_ROUND,
+                    text = "true if a node is still to leave"),
             @Described.Sets(name = "anyNodeLeft", text = "true if this run has made a node leave"),
-            @Described.Sets(name = "allLeftCleanly", text = "true if each node that was a member is proved to have left cleanly")
+            @Described.Sets(
+                    name = "allLeftCleanly",
+                    text = "true if each node that was a member is proved to have left cleanly")
         },
         raisesStepFailed = false,
         plan = true)
@@ -43,8 +50,10 @@ final class CountLeaves implements Step {
                 .toList();
         boolean membersLeft = !Leaves.remaining(run).isEmpty();
         if (!membersLeft && !others.isEmpty()) {
-            run.note("Not proved to have left cleanly: %s. The restart may resynchronise volumes.".formatted(Naming.all(others)));
+            run.note("Not proved to have left cleanly: %s. The restart may resynchronise volumes."
+                    .formatted(Naming.all(others)));
         }
-        return Outcome.done(Map.of("membersLeft", membersLeft, "anyNodeLeft", !asked.isEmpty(), "allLeftCleanly", others.isEmpty()));
+        return Outcome.done(Map.of(
+                "membersLeft", membersLeft, "anyNodeLeft", !asked.isEmpty(), "allLeftCleanly", others.isEmpty()));
     }
 }

@@ -1,15 +1,13 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.stacks.vxvm.plan.Turns;
-import io.quiesce.inventory.Application;
-import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.core.facts.NodeScope;
+import io.quiesce.inventory.Application;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
+import io.quiesce.stacks.vxvm.plan.Turns;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
@@ -34,10 +32,19 @@ record HaltOtherApplications(NodeRounds rounds) implements Step {
         List<Leave> leaves = rounds.leaves(this, run);
         // mark the nodes as drained first: even if this step is skipped halfway, the applications that it has stopped
         // must be stopped again after a patch
-        run.memory().add(NodeMemos.DRAINED, leaves.stream().map(leave -> leave.plan().node()).toList());
+        run.memory()
+                .add(
+                        NodeMemos.DRAINED,
+                        leaves.stream().map(leave -> leave.plan().node()).toList());
         List<Application> applications = run.cluster().applications();
-        return Turns.merge(leaves, leave -> leave.plan().applications(), name -> Turns.ofApplication(name, applications))
-                .flatMap(turn -> turn.node().round().skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED).haltApplications(List.of(turn.work())).stream())
+        return Turns.merge(
+                        leaves, leave -> leave.plan().applications(), name -> Turns.ofApplication(name, applications))
+                .flatMap(turn -> turn
+                        .node()
+                        .round()
+                        .skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED)
+                        .haltApplications(List.of(turn.work()))
+                        .stream())
                 .findFirst()
                 .orElseGet(() -> NodeRound.done(run));
     }

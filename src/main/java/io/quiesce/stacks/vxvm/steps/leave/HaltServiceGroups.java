@@ -1,23 +1,20 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import java.util.Optional;
-import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
-import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.PeerApplications;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Carries out the part of the plan for service groups that comes before the drain. */
@@ -36,7 +33,8 @@ record HaltServiceGroups(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        return Leave.inTurn(rounds.leaves(this, run), false, HaltServiceGroups::halt).orElseGet(() -> GroupRound.done(run));
+        return Leave.inTurn(rounds.leaves(this, run), false, HaltServiceGroups::halt)
+                .orElseGet(() -> GroupRound.done(run));
     }
 
     private static Optional<Outcome> halt(Leave leave) {

@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
 import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
@@ -28,6 +27,7 @@ import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
@@ -62,7 +62,9 @@ record LeaveCluster(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        return Leaves.remaining(run).stream().findFirst().map(plan -> leave(run, plan))
+        return Leaves.remaining(run).stream()
+                .findFirst()
+                .map(plan -> leave(run, plan))
                 .orElseGet(() -> Outcome.done(Map.of("leftCleanly", false)));
     }
 
@@ -218,7 +220,8 @@ record LeaveCluster(NodeRounds rounds) implements Step {
             // nobody else can say what has become of the last member
             return round.unanswered(silent);
         }
-        if (NodeRounds.isOffTheNetwork(member) && LeaveProof.judge(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
+        if (NodeRounds.isOffTheNetwork(member)
+                && LeaveProof.judge(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
             round.note("%s cannot be reached, and the remaining members say that it is gone".formatted(plan.node()));
             return Outcome.done(Map.of("leftCleanly", false));
         }

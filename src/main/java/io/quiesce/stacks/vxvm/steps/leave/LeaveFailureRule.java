@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import java.util.Optional;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.DecisionScope;
 import io.quiesce.run.plan.SharedSteps;
@@ -10,6 +9,7 @@ import io.quiesce.stacks.vxvm.steps.rejoin.SampleRecovery;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
@@ -45,13 +45,17 @@ public final class LeaveFailureRule implements DecisionRule {
         Optional<LeaveRecord> leaving = records.findLeaving(runId);
         boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
         if (choice.equals("abandon") && leaving.isPresent() && !watchFailed) {
-            throw RequestRefused.wrong(leaving.get().node() + " may be leaving, or has left: the run can no longer be abandoned."
-                    + " Retry, or skip the verification.");
+            throw RequestRefused.wrong(
+                    leaving.get().node() + " may be leaving, or has left: the run can no longer be abandoned."
+                            + " Retry, or skip the verification.");
         }
-        Optional<LeaveRecord> back = records.findByRun(runId).stream().filter(record -> record.leave() == LeaveProgress.BACK).findFirst();
+        Optional<LeaveRecord> back = records.findByRun(runId).stream()
+                .filter(record -> record.leave() == LeaveProgress.BACK)
+                .findFirst();
         if (choice.equals("retry") && NEED_NODE_OUT.contains(scope.step()) && back.isPresent()) {
-            throw RequestRefused.wrong(back.get().node() + " has joined the cluster again, and a run takes a node out only once."
-                    + " Put the node back into service, and start a new run.");
+            throw RequestRefused.wrong(
+                    back.get().node() + " has joined the cluster again, and a run takes a node out only once."
+                            + " Put the node back into service, and start a new run.");
         }
         boolean leaveFailed = scope.step().equals(Step.beanOf(LeaveCluster.class));
         if (choice.equals("skip") && leaveFailed && leaving.isEmpty()) {

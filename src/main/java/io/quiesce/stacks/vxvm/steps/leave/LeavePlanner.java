@@ -1,9 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
 import io.quiesce.core.command.Reading;
-import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.lock.ClusterLock;
@@ -12,15 +10,12 @@ import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
-import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeaveFindings;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.LeaveReadings;
 import io.quiesce.stacks.vxvm.plan.RebootFindings;
-import io.quiesce.stacks.vxvm.probes.GroupPrograms;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
-import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
@@ -31,7 +26,6 @@ import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.steps.state.PeerPreflight;
 import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
-import io.quiesce.stacks.vxvm.vcs.ResourceClaims;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.machines.HostCheck;
@@ -40,10 +34,7 @@ import io.quiesce.steps.planning.ShownPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -71,7 +62,8 @@ record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, Undone
         PeerPreflight peers = new PeerPreflight(run, preflight.readings(), found.host());
         LeaveRecord earlier = switch (sequel) {
             case NOTHING -> LeaveRecord.EMPTY;
-            case POWER_OFF -> LeaveRecord.EMPTY.withLeave(isOut(preflight) ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
+            case POWER_OFF ->
+                LeaveRecord.EMPTY.withLeave(isOut(preflight) ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
             case REBOOT -> peers.returning(takenEarlier(cluster, preflight), mayStay);
         };
         List<GroupMove> moves = peers.leaving(found, changes.homesElsewhere(cluster.name(), node, ChangeKind.GROUP));
@@ -87,11 +79,12 @@ record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, Undone
                 .map(Member::node)
                 .toList();
         boolean hasLeft = earlier.leave() == LeaveProgress.OUT;
-        List<Finding> ofStack = new ArrayList<>(switch (sequel) {
-            case NOTHING -> LeaveFindings.find(cluster, preflight, plan);
-            case POWER_OFF -> RebootFindings.ofStop(cluster, preflight, plan, hasLeft);
-            case REBOOT -> RebootFindings.find(cluster, preflight, plan, hasLeft);
-        });
+        List<Finding> ofStack = new ArrayList<>(
+                switch (sequel) {
+                    case NOTHING -> LeaveFindings.find(cluster, preflight, plan);
+                    case POWER_OFF -> RebootFindings.ofStop(cluster, preflight, plan, hasLeft);
+                    case REBOOT -> RebootFindings.find(cluster, preflight, plan, hasLeft);
+                });
         ofStack.addAll(peers.findings());
         if (mayStay && plan.actor() == Actor.VCS) {
             ofStack.add(Finding.informs(node, VcsCode.GROUPS_STAY));
@@ -104,7 +97,8 @@ record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, Undone
         lines.putAll(peers.commandLines());
         List<Finding> findings =
                 hosts.addTo(ofStack, run, answering, List.of(plan.target().node()), lines);
-        LeavePreflightResult preflightResult = new LeavePreflightResult(plan, findings, reboots, earlier, sequel == Sequel.POWER_OFF);
+        LeavePreflightResult preflightResult =
+                new LeavePreflightResult(plan, findings, reboots, earlier, sequel == Sequel.POWER_OFF);
         ShownPlan shown = plans.save(
                 run.id(),
                 preflightResult,
@@ -127,6 +121,4 @@ record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, Undone
     private static boolean isOut(LeaveReadings preflight) {
         return LeaveProof.isOut(preflight.leaving().map(Member::membership)).orElse(false);
     }
-
-
 }

@@ -1,10 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import java.util.Optional;
-import io.quiesce.stacks.vxvm.steps.state.Leave;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
-import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Naming;
 import io.quiesce.record.results.ResultColumn;
 import io.quiesce.record.results.ResultRow;
@@ -14,10 +11,9 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.ForcedLeaveConsent;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
-import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
@@ -30,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
@@ -68,15 +65,23 @@ record ProveVolumesClosed(NodeRounds rounds, StepResults results) implements Ste
     }
 
     private Outcome judge(Run run, List<Seen> nodes) {
-        Optional<Outcome> open = nodes.stream().flatMap(seen -> requireConsent(seen).stream()).findFirst();
+        Optional<Outcome> open =
+                nodes.stream().flatMap(seen -> requireConsent(seen).stream()).findFirst();
         results.save(run.origin(), ClosedVolumesTable.from(nodes, open.isEmpty(), run.now()));
         if (open.isPresent()) {
             return open.get();
         }
         for (Seen seen : nodes) {
-            run.note(seen.usage().allClosed()
-                    ? VxvmStepSentences.allClosed(seen.node(), seen.usage(), seen.ofCvmGroup())
-                    : VxvmStepSentences.leavesAnyway(seen.node(), seen.round().forcedLeaveConsent().confirmedBy().orElseThrow(), seen.holders()));
+            run.note(
+                    seen.usage().allClosed()
+                            ? VxvmStepSentences.allClosed(seen.node(), seen.usage(), seen.ofCvmGroup())
+                            : VxvmStepSentences.leavesAnyway(
+                                    seen.node(),
+                                    seen.round()
+                                            .forcedLeaveConsent()
+                                            .confirmedBy()
+                                            .orElseThrow(),
+                                    seen.holders()));
         }
         results.close(run.origin(), ClosedVolumesTable.KIND);
         return Outcome.done();
@@ -90,8 +95,11 @@ record ProveVolumesClosed(NodeRounds rounds, StepResults results) implements Ste
         List<DrainRow> unagreed = agreed.uncovered(seen.holders());
         return agreed.isForced() && unagreed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(seen.round().againUntilTimeout(
-                        LINGERING, VOLUMES_OPEN, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed))));
+                : Optional.of(seen.round()
+                        .againUntilTimeout(
+                                LINGERING,
+                                VOLUMES_OPEN,
+                                "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed))));
     }
 
     /** Builds the result that says of each shared volume whether it was closed on the leaving node. Pure. */
@@ -99,7 +107,7 @@ record ProveVolumesClosed(NodeRounds rounds, StepResults results) implements Ste
 
         static final String KIND = "closed-volumes";
 
- private static final int MAX_NAMED = 5;
+        private static final int MAX_NAMED = 5;
 
         private static final List<ResultColumn> COLUMNS = List.of(
                 ResultColumn.text("diskGroup", "Disk group"),
@@ -113,16 +121,18 @@ record ProveVolumesClosed(NodeRounds rounds, StepResults results) implements Ste
             List<ResultRow> rows = nodes.stream()
                     .flatMap(seen -> seen.usage().volumes().stream().map(volume -> row(seen, volume, isForced, now)))
                     .toList();
-            String summary = "%d of %s closed%s on %s".formatted(
-                    rows.stream().filter(ResultRow::ok).count(),
-                    Naming.counted(rows.size(), "volume"),
-                    nodes.stream().allMatch(seen -> seen.ofCvmGroup().isEmpty()) ? "" : " or unused",
-                    Naming.firstFew(nodes.stream().map(Seen::node).toList(), MAX_NAMED));
+            String summary = "%d of %s closed%s on %s"
+                    .formatted(
+                            rows.stream().filter(ResultRow::ok).count(),
+                            Naming.counted(rows.size(), "volume"),
+                            nodes.stream().allMatch(seen -> seen.ofCvmGroup().isEmpty()) ? "" : " or unused",
+                            Naming.firstFew(nodes.stream().map(Seen::node).toList(), MAX_NAMED));
             return new ResultTable(KIND, "Shared volumes", summary, COLUMNS, rows);
         }
 
         private static ResultRow row(Seen seen, SharedVolume volume, boolean isForced, Instant now) {
-            String unused = seen.ofCvmGroup().contains(volume.key()) ? "Unused; VCS unmounts it as the node leaves" : "Closed";
+            String unused =
+                    seen.ofCvmGroup().contains(volume.key()) ? "Unused; VCS unmounts it as the node leaves" : "Closed";
             String status = volume.open() ? "Open" + (isForced ? " (forced)" : "") : unused;
             Map<String, String> cells = Map.of(
                     "diskGroup", volume.group(),

@@ -1,18 +1,18 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.stacks.vxvm.Vxvm;
-import java.util.stream.Stream;
-import io.quiesce.record.transcript.Question;
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.record.transcript.Decision;
 import io.quiesce.record.transcript.DecisionScope;
+import io.quiesce.record.transcript.Question;
 import io.quiesce.run.lock.NodeReboot;
 import io.quiesce.run.lock.NodeReboots;
 import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
@@ -32,7 +32,8 @@ record RebootFailureRule(LeaveFailureRule leave, NodeReboots reboots) implements
     @Override
     public boolean isFor(Question question, String runbook) {
         return DecisionRule.super.isFor(question, runbook)
-                && Stream.of(LeavePreflightResult.REBOOT, Vxvm.STOP_NODE, Vxvm.STACK.shutdownRunbook()).anyMatch(runbook::startsWith);
+                && Stream.of(LeavePreflightResult.REBOOT, Vxvm.STOP_NODE, Vxvm.STACK.shutdownRunbook())
+                        .anyMatch(runbook::startsWith);
     }
 
     @Override

@@ -1,26 +1,19 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import java.util.ArrayList;
-import java.util.Optional;
-import io.quiesce.stacks.vxvm.steps.state.Leave;
-import io.quiesce.core.command.Reading;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
-import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.stacks.vxvm.steps.state.MountDrain;
-import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
-import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Mounts do not count as holders here, because the run unmounts them after the drain. */

@@ -1,7 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
-import io.quiesce.stacks.vxvm.steps.state.Leave;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.core.command.Reading;
@@ -18,8 +16,9 @@ import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.Leave;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.PeerApplications;
@@ -62,7 +61,8 @@ record UnmountFileSystems(NodeRounds rounds) implements Step {
         return leaves.stream()
                 .map(Leave::round)
                 .flatMap(round -> round.record().mounts().stream()
-                        .flatMap(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()).stream()))
+                        .flatMap(mount ->
+                                round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()).stream()))
                 .findFirst()
                 .or(() -> Leave.inTurn(leaves, true, leave -> unmountNext(leave.round(), leave.plan())))
                 .orElseGet(() -> GroupRound.done(run));
@@ -88,7 +88,8 @@ record UnmountFileSystems(NodeRounds rounds) implements Step {
     }
 
     /** While groups still run their programs, each unmount has a drain of its own instead of one check for all. */
-    private Optional<Outcome> unmountNext(NodeRound round, LeavePlan plan, VolumeUsage open, Optional<GroupRound> byVcs) {
+    private Optional<Outcome> unmountNext(
+            NodeRound round, LeavePlan plan, VolumeUsage open, Optional<GroupRound> byVcs) {
         List<DrainRow> notAgreed = plan.drainsInStages()
                 ? List.of()
                 : round.forcedLeaveConsent().uncovered(HeldVolumes.users(plan.node(), open));

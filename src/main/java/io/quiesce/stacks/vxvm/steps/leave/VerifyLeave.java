@@ -1,7 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.CommandResult.Exited;
 import io.quiesce.core.command.Reading;
@@ -24,6 +22,8 @@ import io.quiesce.stacks.vxvm.plan.LeaveProof.LeaveVerdict;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
 import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmSettings;
@@ -69,7 +69,8 @@ record VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, 
         // a shutdown has nothing to verify if its nodes were out already, or if it has lost the one that was leaving
         return Leaves.remaining(run).stream()
                 .findFirst()
-                .filter(plan -> !Leaves.isWholeCluster(run) || LeaveRecords.own(run, plan.node()).isPastReturn())
+                .filter(plan -> !Leaves.isWholeCluster(run)
+                        || LeaveRecords.own(run, plan.node()).isPastReturn())
                 .map(plan -> verify(run, plan))
                 .orElseGet(() -> Outcome.done(Map.of("leftCleanly", true)));
     }
@@ -117,7 +118,9 @@ record VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, 
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples of this attempt. */
     private List<Sample> recordVerdict(Run run, LeavePlan plan, LeaveVerdict verdict) {
         Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
-        return Drains.saveSample(run, "proof", "doubts", row.stream().toList()).stream().filter(sample -> !sample.at().isBefore(run.since())).toList();
+        return Drains.saveSample(run, "proof", "doubts", row.stream().toList()).stream()
+                .filter(sample -> !sample.at().isBefore(run.since()))
+                .toList();
     }
 
     private static Optional<String> doubt(LeaveVerdict verdict) {
@@ -165,7 +168,8 @@ record VerifyLeave(NodeRounds rounds, VxvmSettings settings, Cautions cautions, 
         if (cleanly) {
             round.run().memory().add(Leaves.CLEAN, List.of(round.node().node()));
         }
-        boolean closesPorts = Leaves.isWholeCluster(round.run()) || (cleanly && Leaves.isOfOneNode(round.run(), LeavePreflightResult::closesPorts));
+        boolean closesPorts = Leaves.isWholeCluster(round.run())
+                || (cleanly && Leaves.isOfOneNode(round.run(), LeavePreflightResult::closesPorts));
         member.filter(any -> !closesPorts).flatMap(GabPortCheck::warning).ifPresent(warning -> {
             round.note(warning);
             Target node = round.node();

@@ -1,11 +1,9 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.stacks.vxvm.plan.ShutdownFindings;
-import io.quiesce.core.facts.Finding;
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
 
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
@@ -17,7 +15,8 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.LeaveProof;
 import io.quiesce.stacks.vxvm.plan.RemainingFindings;
-import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
+import io.quiesce.stacks.vxvm.plan.ShutdownFindings;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
@@ -46,7 +45,10 @@ record WaitUntilNodeMayLeave(NodeRounds rounds) implements Step {
 
     @Override
     public Outcome run(Run run) {
-        return Leaves.remaining(run).stream().findFirst().map(plan -> await(run, plan)).orElseGet(Outcome::done);
+        return Leaves.remaining(run).stream()
+                .findFirst()
+                .map(plan -> await(run, plan))
+                .orElseGet(Outcome::done);
     }
 
     private Outcome await(Run run, LeavePlan plan) {

@@ -1,8 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import io.quiesce.stacks.vxvm.steps.state.ReturnActions;
-import java.util.function.Function;
-import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 
 import io.quiesce.core.facts.NodeScope;
@@ -13,13 +10,14 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
-import io.quiesce.stacks.vxvm.steps.state.GroupWork;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.stacks.vxvm.steps.state.PeerApplications;
+import io.quiesce.stacks.vxvm.steps.state.ReturnActions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /** Restores the groups, then the applications, each in the reverse of the order in which they were halted. */
@@ -43,21 +41,35 @@ record BringGroupsBack(NodeRounds rounds) implements Step {
     @Override
     public Outcome run(Run run) {
         List<NodeToRestore> nodes = RestoreLookup.find(run);
-        Function<NodeToRestore, NodeRound> roundOf = taken -> rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
-        return RestoreLookup.inTurn(nodes, roundOf, false, taken -> GroupRound.advance(roundOf.apply(taken), taken.groupWork(), taken.groupWork().requests(false)))
-                .or(() -> ReturnActions.applicationStarts(withLateHalts(run, nodes), run.findCluster().map(Cluster::applications).orElse(List.of()))
+        Function<NodeToRestore, NodeRound> roundOf =
+                taken -> rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
+        return RestoreLookup.inTurn(
+                        nodes,
+                        roundOf,
+                        false,
+                        taken -> GroupRound.advance(
+                                roundOf.apply(taken),
+                                taken.groupWork(),
+                                taken.groupWork().requests(false)))
+                .or(() -> ReturnActions.applicationStarts(
+                                withLateHalts(run, nodes),
+                                run.findCluster().map(Cluster::applications).orElse(List.of()))
                         .filter(turn -> !run.participants().leftOut().contains(turn.work()))
                         .flatMap(turn -> start(roundOf.apply(turn.node()), turn.work()).stream())
                         .findFirst())
                 .or(() -> nodes.stream()
-                        .flatMap(taken -> new PeerApplications(roundOf.apply(taken)).start(taken.groupWork().peerApplications()).stream())
+                        .flatMap(taken -> new PeerApplications(roundOf.apply(taken))
+                                .start(taken.groupWork().peerApplications()).stream())
                         .findFirst())
                 .orElseGet(() -> GroupRound.done(run));
     }
 
     private List<NodeToRestore> withLateHalts(Run run, List<NodeToRestore> nodes) {
         return nodes.stream()
-                .map(taken -> new NodeToRestore(taken.node(), taken.host(), rounds.nodeChanges().withLateHalts(run.clusterName(), run.id(), taken.record())))
+                .map(taken -> new NodeToRestore(
+                        taken.node(),
+                        taken.host(),
+                        rounds.nodeChanges().withLateHalts(run.clusterName(), run.id(), taken.record())))
                 .toList();
     }
 

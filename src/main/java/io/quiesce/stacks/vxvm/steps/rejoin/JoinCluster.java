@@ -1,14 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import java.util.stream.Stream;
-import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
-import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
-import java.util.TreeMap;
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
-import java.util.Set;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
-import io.quiesce.run.step.Absence;
-import io.quiesce.stacks.vxvm.plan.JoinCode;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STALE_RECOVERY_MARK;
 
@@ -16,6 +7,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Sample;
+import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
 import io.quiesce.run.step.Outcome;
@@ -29,12 +21,16 @@ import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.cluster.MembershipState;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
 import io.quiesce.stacks.vxvm.cluster.Witnesses;
+import io.quiesce.stacks.vxvm.plan.JoinCode;
 import io.quiesce.stacks.vxvm.plan.JoinProof;
 import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict;
 import io.quiesce.stacks.vxvm.plan.JoinProof.JoinVerdict.NotJoined;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
@@ -48,6 +44,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** The step waits out a temporary refusal. Any other refusal fails the step, so that the operator decides. */
@@ -81,19 +80,25 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
     public Outcome run(Run run) {
         List<Joining> nodes = probe(run, RejoinPlan.approved(run));
         // every node is asked before the step waits for any
-        return NodeRounds.together(nodes.stream().flatMap(node -> advance(run, node).stream()).toList())
+        return NodeRounds.together(nodes.stream()
+                        .flatMap(node -> advance(run, node).stream())
+                        .toList())
                 .orElseGet(() -> finish(run, nodes));
     }
 
     /** A restart goes on without a silent node that a person has skipped, and takes the other nodes as its witnesses. */
     private static List<Joining> probe(Run run, List<RejoinPlan> plans) {
         boolean isWhole = Leaves.isWholeCluster(run);
-        Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(run).probeEach(
-                run.clusterName(),
-                plans.stream().flatMap(plan -> Stream.concat(Stream.of(plan.node()), plan.members().stream())).toList()));
+        Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(run)
+                .probeEach(
+                        run.clusterName(),
+                        plans.stream()
+                                .flatMap(plan -> Stream.concat(Stream.of(plan.node()), plan.members().stream()))
+                                .toList()));
         if (isWhole && !Member.answeredAmong(readings).isEmpty()) {
             Set<String> skipped = run.participants().absentFor(Absence.SKIPPED_AT_POWER_ON);
-            readings.entrySet().removeIf(node -> skipped.contains(node.getKey()) && NodeRounds.isOffTheNetwork(node.getValue()));
+            readings.entrySet()
+                    .removeIf(node -> skipped.contains(node.getKey()) && NodeRounds.isOffTheNetwork(node.getValue()));
         }
         return plans.stream()
                 .flatMap(plan -> Stream.ofNullable(readings.get(plan.node())).map(own -> {
@@ -107,7 +112,8 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
     /** Empty once the node has joined. */
     private Optional<Outcome> advance(Run run, Joining node) {
         RejoinPlan plan = node.plan();
-        JoinVerdict verdict = JoinProof.judge(plan.host(), node.own(), node.others(), plan.reasonBefore(), Leaves.isWholeCluster(run));
+        JoinVerdict verdict = JoinProof.judge(
+                plan.host(), node.own(), node.others(), plan.reasonBefore(), Leaves.isWholeCluster(run));
         return verdict instanceof NotJoined notJoined
                 ? Optional.of(advance(rounds.round(this, run, plan.target()), node, notJoined))
                 : Optional.empty();
@@ -118,7 +124,8 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
             return round.unanswered(silent);
         }
         Optional<Outcome> unreadable = round.ifAnyUnreadable(node.others());
-        if (unreadable.isPresent() && !Witnesses.of(node.others()).suffice(node.others().size())) {
+        if (unreadable.isPresent()
+                && !Witnesses.of(node.others()).suffice(node.others().size())) {
             return unreadable.get();
         }
         Membership membership = node.own().orElseThrow().membership();
@@ -126,7 +133,9 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
             new Clustering(round.runner()).forgetJoin(round.node());
             return joinAfterRecovery(round, node.plan(), verdict, Recovery.of(node.others()));
         }
-        return membership.state() == MembershipState.OUT ? join(round, node.plan(), verdict) : awaitJoin(round, verdict);
+        return membership.state() == MembershipState.OUT
+                ? join(round, node.plan(), verdict)
+                : awaitJoin(round, verdict);
     }
 
     private Outcome finish(Run run, List<Joining> nodes) {
@@ -140,7 +149,8 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
             run.memory().put(RestoreLookup.JOINED, node, each.plan().host());
             run.note(node + " is a member: " + VxvmStepSentences.agreementClause(each.others()));
             // the record of a reboot stays open until all is back, so that a rejoin can finish the work
-            LeaveRecords.change(run, node, record -> record.isPastReturn() ? record : record.withLeave(LeaveProgress.BACK));
+            LeaveRecords.change(
+                    run, node, record -> record.isPastReturn() ? record : record.withLeave(LeaveProgress.BACK));
         }
         return Outcome.done();
     }
@@ -161,7 +171,8 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
         if (plan.actor() == Actor.SERVICEGUARD) {
             return round.failed(REQUEST_REFUSED, JoinCode.SERVICEGUARD.text());
         }
-        if (plan.actor() == Actor.UNCLEAR || (plan.actor() == Actor.VCS && plan.cvmGroup().isEmpty())) {
+        if (plan.actor() == Actor.UNCLEAR
+                || (plan.actor() == Actor.VCS && plan.cvmGroup().isEmpty())) {
             return round.disturbed(REQUEST_REFUSED, JoinCode.ACTOR_UNCLEAR.text());
         }
         Optional<String> refusal = NodeRounds.refusal(

@@ -1,11 +1,10 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import io.quiesce.run.lock.ClusterLock;
-import io.quiesce.inventory.NodeSelector;
-import java.util.Comparator;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.record.transcript.Transcript;
+import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
@@ -13,6 +12,7 @@ import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -57,7 +57,8 @@ public final class ListWhatWasTaken implements JavaDelegate {
         List<TakenThing> rows = records.findByRun(runId).stream()
                 .sorted(Comparator.comparing(LeaveRecord::node))
                 .flatMap(record -> rows(record, changes.effectsOfGroups(lock.cluster(), record.node())).stream()
-                        .map(row -> node == null ? new TakenThing(row.what() + " on " + record.node(), row.state()) : row))
+                        .map(row ->
+                                node == null ? new TakenThing(row.what() + " on " + record.node(), row.state()) : row))
                 .toList();
         transcript.note(runId, sentence(node == null ? "No node has left" : node + " has not left", rows));
         String taken = Json.write(Map.of("rows", rows));
@@ -66,7 +67,10 @@ public final class ListWhatWasTaken implements JavaDelegate {
 
     /** This step runs only after an abandoned leave, so no node has left. */
     private static String sentence(String state, List<TakenThing> rows) {
-        return state + (rows.isEmpty() ? ", and nothing was stopped or moved" : "; stopped or moved so far: " + summary(rows));
+        return state
+                + (rows.isEmpty()
+                        ? ", and nothing was stopped or moved"
+                        : "; stopped or moved so far: " + summary(rows));
     }
 
     /** @param effects what is true of some groups now, by the label of their move */

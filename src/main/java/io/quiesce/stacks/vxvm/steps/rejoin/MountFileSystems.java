@@ -1,7 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import java.util.function.Function;
-import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.facts.NodeScope;
@@ -14,16 +12,17 @@ import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.plan.MountStep;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.GroupRound;
-import io.quiesce.stacks.vxvm.steps.state.GroupWork;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
@@ -39,7 +38,8 @@ import org.springframework.util.function.SingletonSupplier;
         pausesWith = "groupMoving",
         changes = NodeScope.CLUSTER,
         plan = true,
-        needs = "joinCluster or surveyMember or surveyMemberForReboot or surveyMemberForStop or surveyMembersForShutdown",
+        needs =
+                "joinCluster or surveyMember or surveyMemberForReboot or surveyMemberForStop or surveyMembersForShutdown",
         owes = "bringGroupsBack")
 @Component
 record MountFileSystems(NodeRounds rounds) implements Step {
@@ -50,10 +50,15 @@ record MountFileSystems(NodeRounds rounds) implements Step {
     @Override
     public Outcome run(Run run) {
         List<NodeToRestore> nodes = RestoreLookup.find(run);
-        Function<NodeToRestore, NodeRound> roundOf = taken -> rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
+        Function<NodeToRestore, NodeRound> roundOf =
+                taken -> rounds.round(this, run, taken.node()).skippedBy(SKIPPING);
         return nodes.stream()
                 .flatMap(taken -> taken.record().mounts().stream()
-                        .flatMap(mount -> roundOf.apply(taken).awaitEnd(Mounts.mount(mount), "The mount of " + mount.point()).stream()))
+                        .flatMap(mount ->
+                                roundOf
+                                        .apply(taken)
+                                        .awaitEnd(Mounts.mount(mount), "The mount of " + mount.point())
+                                        .stream()))
                 .findFirst()
                 .or(() -> RestoreLookup.inTurn(nodes, roundOf, true, taken -> mountNext(roundOf.apply(taken), taken)))
                 .orElseGet(() -> GroupRound.done(run));
@@ -65,8 +70,7 @@ record MountFileSystems(NodeRounds rounds) implements Step {
         Supplier<Reading<VolumeUsage>> volumeUsage = SingletonSupplier.of(round::readVolumeUsage);
         for (MountStep step : MountOrder.returning(record.groups(), record.mounts(), taken.host())) {
             Optional<Outcome> unfinished = step instanceof MountStep.ByVcs group
-                    ? GroupRound.advance(
-                            round, vcs.get(), taken.groupWork(), List.of(group.request()))
+                    ? GroupRound.advance(round, vcs.get(), taken.groupWork(), List.of(group.request()))
                     : mountIfMissing(round, volumeUsage.get(), ((MountStep.Direct) step).mount());
             if (unfinished.isPresent()) {
                 return unfinished;

@@ -1,10 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import io.quiesce.stacks.vxvm.cluster.Member;
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
-import io.quiesce.stacks.vxvm.steps.state.ClusterRestart;
-import java.util.Optional;
-import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.facts.NodeScope;
@@ -12,10 +7,14 @@ import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
+import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
+import io.quiesce.stacks.vxvm.steps.state.ClusterRestart;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
@@ -23,6 +22,7 @@ import io.quiesce.stacks.vxvm.volumes.Mounts;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** As the last step that restores the node, this one also closes the record and notes everything that is back. */
@@ -58,10 +58,13 @@ record MovePrimariesBack(NodeRounds rounds) implements Step {
                     .mountAt(mountPoint)
                     .filter(mount -> mount.primary().isEmpty())
                     .isPresent()) {
-                return Optional.of(round.disturbed(StepFailureReason.UNREADABLE_ANSWER, "fsclustadm -v showprimary names no primary of %s.".formatted(mountPoint)));
+                return Optional.of(round.disturbed(
+                        StepFailureReason.UNREADABLE_ANSWER,
+                        "fsclustadm -v showprimary names no primary of %s.".formatted(mountPoint)));
             }
             if (!primary(volumeUsage.orElseThrow(), mountPoint).equals(taken.host())) {
-                return Optional.of(round.afterRequest(new Mounts(round.requests()).makePrimary(round.node(), mountPoint),
+                return Optional.of(round.afterRequest(
+                        new Mounts(round.requests()).makePrimary(round.node(), mountPoint),
                         "The node could not become CFS primary of " + mountPoint,
                         "The node is not the CFS primary of %s.".formatted(mountPoint)));
             }
@@ -79,11 +82,15 @@ record MovePrimariesBack(NodeRounds rounds) implements Step {
             if (!things.isEmpty()) {
                 run.note("%s has its services back: %s".formatted(taken.node().node(), String.join(", ", things)));
             } else if (!isWhole) {
-                run.note("Nothing was restored on %s: no stopped or moved service is on record%s".formatted(taken.node().node(), offlineGroupsClause(round, taken)));
+                run.note("Nothing was restored on %s: no stopped or moved service is on record%s"
+                        .formatted(taken.node().node(), offlineGroupsClause(round, taken)));
             }
         }
         if (run.approvedPlan() instanceof ClusterRestart restart && !nodes.isEmpty()) {
-            rounds.round(this, run, nodes.getFirst().node()).readMember().asOptional().flatMap(Member::vcs)
+            rounds.round(this, run, nodes.getFirst().node())
+                    .readMember()
+                    .asOptional()
+                    .flatMap(Member::vcs)
                     .ifPresent(vcs -> restart.describeOtherGroups(vcs).forEach(run::note));
         }
         return NodeRound.done(run);

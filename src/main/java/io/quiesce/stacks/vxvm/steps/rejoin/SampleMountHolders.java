@@ -1,10 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import java.util.Comparator;
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
-import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
-import java.util.Optional;
-import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.core.command.Reading;
 import io.quiesce.run.execution.CallActivityInputs;
 import io.quiesce.run.step.Described;
@@ -13,17 +8,20 @@ import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
 import io.quiesce.stacks.vxvm.steps.state.GroupWork;
-import io.quiesce.stacks.vxvm.steps.state.LeavePreflightResult;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.MountDrain;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
+import io.quiesce.stacks.vxvm.steps.state.NodeToRestore;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.vcs.Vcs;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Only watches. The step that has asked for the wait runs again afterwards, and checks the holders itself. */
@@ -54,8 +52,11 @@ record SampleMountHolders(NodeRounds rounds, Drains drains) implements Step {
 
     private Outcome sample(Run run, MountDrain drain) {
         Optional<NodeToRestore> owner = RestoreLookup.find(run).stream()
-                .filter(taken -> drain.isReturn() || !Leaves.isWholeCluster(run) || taken.node().node().equals(drain.node()))
-                .min(Comparator.comparing(taken -> taken.record().groups().stream().noneMatch(move -> move.group().equals(drain.group()))));
+                .filter(taken -> drain.isReturn()
+                        || !Leaves.isWholeCluster(run)
+                        || taken.node().node().equals(drain.node()))
+                .min(Comparator.comparing(taken -> taken.record().groups().stream()
+                        .noneMatch(move -> move.group().equals(drain.group()))));
         return owner.map(taken -> sample(run, drain, taken)).orElseGet(() -> record(run, List.of(), ""));
     }
 
@@ -75,12 +76,17 @@ record SampleMountHolders(NodeRounds rounds, Drains drains) implements Step {
         }
         GroupWork work = drain.isReturn()
                 ? (Leaves.isWholeCluster(run) ? taken.withGroupsInPlace(vcs.orElseThrow()) : taken).groupWork()
-                : rounds.leaves(this, run).stream().filter(leave -> leave.plan().target().equals(taken.node())).findFirst().orElseThrow().groupWork();
+                : rounds.leaves(this, run).stream()
+                        .filter(leave -> leave.plan().target().equals(taken.node()))
+                        .findFirst()
+                        .orElseThrow()
+                        .groupWork();
         List<DrainRow> holders = drain.holders(round, work, vcs.orElseThrow(), usage.orElseThrow());
         return record(run, holders, holders.isEmpty() ? "" : VxvmStepSentences.awaited(drain));
     }
 
     private Outcome record(Run run, List<DrainRow> holders, String sentence) {
-        return drains.recordSample(run, CallActivityInputs.phaseOf(run), "holders", HeldVolumes.shown(run, holders), sentence);
+        return drains.recordSample(
+                run, CallActivityInputs.phaseOf(run), "holders", HeldVolumes.shown(run, holders), sentence);
     }
 }

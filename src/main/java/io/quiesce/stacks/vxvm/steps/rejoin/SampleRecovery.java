@@ -1,14 +1,12 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import io.quiesce.steps.support.RunScope;
-import io.quiesce.stacks.vxvm.steps.state.ClusterShutdown;
-import io.quiesce.inventory.NodeSelector;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Failure;
 import io.quiesce.run.step.Outcome;
@@ -18,6 +16,7 @@ import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
 import io.quiesce.stacks.vxvm.steps.state.ChangeKind;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.ClusterShutdown;
 import io.quiesce.stacks.vxvm.steps.state.LeaveChanges;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
@@ -26,6 +25,7 @@ import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,12 +87,16 @@ public final class SampleRecovery implements Step {
         for (LeaveRecord own : taken) {
             if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
                 return rounds.round(this, run, new Target(cluster.name(), own.node()))
-                        .disturbed(NO_ANSWER, "The node had rejoined, but is not responding or out of the cluster now.");
+                        .disturbed(
+                                NO_ANSWER, "The node had rejoined, but is not responding or out of the cluster now.");
             }
         }
         List<DrainRow> rows = new ArrayList<>(RecoveryRows.volumeRows(recovery));
         // while a node is out, the mirrors on its disks cannot return
-        List<String> back = taken.stream().map(LeaveRecord::node).filter(members::containsKey).toList();
+        List<String> back = taken.stream()
+                .map(LeaveRecord::node)
+                .filter(members::containsKey)
+                .toList();
         if (!back.isEmpty()) {
             rows.addAll(RecoveryRows.mirrorRows(members.values(), awaitedMirrors(run, members.keySet())));
         }
@@ -108,7 +112,9 @@ public final class SampleRecovery implements Step {
      * mirrors current than this node's, and its own rejoin waits for all of those.
      */
     private List<String> awaitedMirrors(Run run, Set<String> members) {
-        List<String> own = RestoreLookup.find(run).stream().flatMap(taken -> taken.record().mirrors().stream()).toList();
+        List<String> own = RestoreLookup.find(run).stream()
+                .flatMap(taken -> taken.record().mirrors().stream())
+                .toList();
         List<String> awaited = new ArrayList<>(own);
         run.cluster().nodeNames().stream()
                 .filter(node -> !members.contains(node))

@@ -1,11 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import io.quiesce.run.plan.SharedSteps;
-import org.jspecify.annotations.Nullable;
-import io.quiesce.steps.support.Sighting;
-import io.quiesce.stacks.vxvm.steps.state.EarlierLeaves;
-import io.quiesce.stacks.vxvm.cluster.Membership;
-import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
@@ -14,15 +8,19 @@ import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.run.plan.SharedSteps;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunPurpose;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.JoinFindings;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
+import io.quiesce.stacks.vxvm.steps.state.EarlierLeaves;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
@@ -36,6 +34,7 @@ import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
+import io.quiesce.steps.support.Sighting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -56,7 +56,13 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans plans, HostCheck hosts, EarlierLeaves earlier, DeployedDiagram diagrams)
+record SurveyBeforeRejoin(
+        NodeChanges changes,
+        UndoneChanges undone,
+        NewPlans plans,
+        HostCheck hosts,
+        EarlierLeaves earlier,
+        DeployedDiagram diagrams)
         implements PreflightStep {
 
     @Override
@@ -83,17 +89,16 @@ record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans pl
                 .or(() -> pending.flatMap(last -> earlier.findHost(last.run(), node)))
                 .orElse("");
         PeerPreflight peers = new PeerPreflight(run, readings, host);
-        Optional<DatedLeaveRecord> lastLeave = pending
-                .map(last -> new DatedLeaveRecord(
-                        last.run(), last.at(), peers.returning(last.record(), MovedGroups.stay(lock))));
+        Optional<DatedLeaveRecord> lastLeave = pending.map(last ->
+                new DatedLeaveRecord(last.run(), last.at(), peers.returning(last.record(), MovedGroups.stay(lock))));
         RejoinPlan plan = plan(cluster, node, host, readings, lastLeave);
         // such as a hook that has run before a leave which never took place
         boolean hasDrawnChange =
                 run.openChanges().onNodes(List.of(node)).stream().anyMatch(change -> change.is(OpenChange.DRAWN));
-        List<Finding> findings =
-                new ArrayList<>(switchesOn(run, readings.get(node))
-                ? JoinFindings.findWhileOff(cluster, node, host, readings)
-                : JoinFindings.find(cluster, node, readings, lastLeave.isPresent() || hasDrawnChange));
+        List<Finding> findings = new ArrayList<>(
+                switchesOn(run, readings.get(node))
+                        ? JoinFindings.findWhileOff(cluster, node, host, readings)
+                        : JoinFindings.find(cluster, node, readings, lastLeave.isPresent() || hasDrawnChange));
         lastLeave.ifPresent(last ->
                 findings.addAll(JoinFindings.findGroupRestarts(last.record().groups())));
         findings.addAll(peers.findings());
@@ -119,10 +124,16 @@ record SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, NewPlans pl
     private boolean switchesOn(Run run, @Nullable Reading<Member> node) {
         return node instanceof Reading.NotRead<Member> silent
                 && Sighting.mayBeOff(silent.result())
-                && diagrams.readForRun(run.id()).actions().stream().anyMatch(action -> action.bean().equals(SharedSteps.SWITCH_ON_HOSTS));
+                && diagrams.readForRun(run.id()).actions().stream()
+                        .anyMatch(action -> action.bean().equals(SharedSteps.SWITCH_ON_HOSTS));
     }
 
-    private static RejoinPlan plan(Cluster cluster, String node, String host, Map<String, Reading<Member>> readings, Optional<DatedLeaveRecord> lastLeave) {
+    private static RejoinPlan plan(
+            Cluster cluster,
+            String node,
+            String host,
+            Map<String, Reading<Member>> readings,
+            Optional<DatedLeaveRecord> lastLeave) {
         Optional<Member> own = Optional.ofNullable(readings.get(node)).flatMap(Reading::asOptional);
         List<Member> others = Member.joinedAmong(readings).values().stream()
                 .filter(member -> !member.node().equals(node))

@@ -1,56 +1,64 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import io.quiesce.stacks.vxvm.cluster.Member;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.cluster.Membership;
-import java.util.TreeSet;
-import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
-import io.quiesce.stacks.vxvm.cluster.Actor;
-import io.quiesce.core.facts.Naming;
-import io.quiesce.steps.support.RunScope;
-import io.quiesce.remote.hosts.Applications;
-import io.quiesce.inventory.NodeSelector;
-import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
-import io.quiesce.stacks.vxvm.vcs.GroupMove;
-import io.quiesce.steps.planning.NewPlans;
-import io.quiesce.run.step.Run;
-import java.util.TreeMap;
-import org.springframework.stereotype.Component;
-import io.quiesce.core.facts.Finding;
-import java.util.ArrayList;
 import io.quiesce.core.command.Reading;
-import io.quiesce.steps.planning.ShownPlan;
-import java.util.Map;
-import io.quiesce.steps.support.LeaveOut;
-import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
-import java.util.List;
-import java.util.Set;
 import io.quiesce.core.command.Target;
-import io.quiesce.run.step.RunPurpose;
-import io.quiesce.run.step.Outcome;
-import io.quiesce.steps.machines.HostCheck;
-import java.util.Optional;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.Naming;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.remote.hosts.Applications;
 import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.PreflightStep;
+import io.quiesce.run.step.Run;
+import io.quiesce.run.step.RunPurpose;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Member;
+import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.RestartFindings;
-import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
-import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
-import io.quiesce.inventory.Application;
+import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
 import io.quiesce.stacks.vxvm.steps.state.ClusterRestart;
 import io.quiesce.stacks.vxvm.steps.state.EarlierLeaves;
-import io.quiesce.run.step.PreflightStep;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
+import io.quiesce.stacks.vxvm.steps.state.LeaveWording;
+import io.quiesce.stacks.vxvm.steps.state.NodeChanges;
+import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
+import io.quiesce.stacks.vxvm.steps.state.UndoneChanges;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import io.quiesce.steps.machines.HostCheck;
+import io.quiesce.steps.planning.NewPlans;
+import io.quiesce.steps.planning.ShownPlan;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RunScope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
 @Described(
         name = "Run pre-flight checks for restart of members",
         keywords = {"survey", "plan"},
-        text = "Checks the nodes that answer without changing anything, and makes the plan from what the shutdown found running.",
+        text =
+                "Checks the nodes that answer without changing anything, and makes the plan from what the shutdown found running.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
             @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
         },
         raisesStepFailed = false)
 @Component
-record SurveyMembersForRestart(NewPlans plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone, EarlierLeaves earlier, ClusterLocks locks)
+record SurveyMembersForRestart(
+        NewPlans plans,
+        HostCheck hosts,
+        NodeChanges changes,
+        UndoneChanges undone,
+        EarlierLeaves earlier,
+        ClusterLocks locks)
         implements PreflightStep {
 
     @Override
@@ -75,17 +83,36 @@ record SurveyMembersForRestart(NewPlans plans, HostCheck hosts, NodeChanges chan
         Map<String, Member> answers = Member.answeredAmong(readings);
         List<String> members = List.copyOf(Member.joinedAmong(readings).keySet());
         List<LeaveRecord> taken = nodes.stream()
-                .map(node -> earlier.takenByShutdowns(cluster, node, leaves.getOrDefault(node, List.of()), members.contains(node)))
+                .map(node -> earlier.takenByShutdowns(
+                        cluster, node, leaves.getOrDefault(node, List.of()), members.contains(node)))
                 .toList();
         List<RejoinPlan> joins = nodes.stream()
-                .map(node -> join(new Target(cluster, node), answers, leaves.getOrDefault(node, List.of()), LeaveRecord.ofNode(node, taken)))
+                .map(node -> join(
+                        new Target(cluster, node),
+                        answers,
+                        leaves.getOrDefault(node, List.of()),
+                        LeaveRecord.ofNode(node, taken)))
                 .toList();
-        List<String> applications = taken.stream().flatMap(record -> record.applications().stream()).distinct().toList();
-        List<Finding> findings = new ArrayList<>(hosts.checkAllNodes(run, true, Applications.lines(run.cluster(), applications, Application::start)));
-        findings.addAll(RestartFindings.find(cluster, readings, changes.findTakenOut(cluster), !leaves.isEmpty(),
+        List<String> applications = taken.stream()
+                .flatMap(record -> record.applications().stream())
+                .distinct()
+                .toList();
+        List<Finding> findings = new ArrayList<>(
+                hosts.checkAllNodes(run, true, Applications.lines(run.cluster(), applications, Application::start)));
+        findings.addAll(RestartFindings.find(
+                cluster,
+                readings,
+                changes.findTakenOut(cluster),
+                !leaves.isEmpty(),
                 taken.stream().anyMatch(record -> !record.groups().isEmpty())));
         findings.sort(null);
-        List<String> ranBefore = leaves.values().stream().flatMap(List::stream).flatMap(leave -> leave.moves().stream()).map(GroupMove::group).distinct().sorted().toList();
+        List<String> ranBefore = leaves.values().stream()
+                .flatMap(List::stream)
+                .flatMap(leave -> leave.moves().stream())
+                .map(GroupMove::group)
+                .distinct()
+                .sorted()
+                .toList();
         ClusterRestart plan = new ClusterRestart(cluster, joins, members, taken, ranBefore, findings);
         ShownPlan shown = plans.save(run.id(), plan, this, LeaveWording.view(run.lock(), run.cluster(), plan));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
@@ -94,14 +121,18 @@ record SurveyMembersForRestart(NewPlans plans, HostCheck hosts, NodeChanges chan
     /** Somebody may be working on a node that was taken out by itself, and that no shutdown has powered off since. */
     private void leaveOutWhatStaysOut(Run run, Set<String> ofShutdowns) {
         Set<String> names = new TreeSet<>(LeaveOut.of(run.lock()).names());
-        List<String> away = changes.findTakenOut(run.clusterName()).stream().filter(node -> !ofShutdowns.contains(node)).toList();
+        List<String> away = changes.findTakenOut(run.clusterName()).stream()
+                .filter(node -> !ofShutdowns.contains(node))
+                .toList();
         if (names.addAll(away) && !names.containsAll(run.cluster().nodeNames())) {
-            run.note("Left out, because an earlier run has taken them out: %s. Bring them back with vxvm-rejoin.".formatted(Naming.all(away)));
+            run.note("Left out, because an earlier run has taken them out: %s. Bring them back with vxvm-rejoin."
+                    .formatted(Naming.all(away)));
             locks.leaveOut(run.lock(), names);
         }
     }
 
-    private static RejoinPlan join(Target node, Map<String, Member> answers, List<LeavePlan> leaves, LeaveRecord taken) {
+    private static RejoinPlan join(
+            Target node, Map<String, Member> answers, List<LeavePlan> leaves, LeaveRecord taken) {
         Optional<Member> own = Optional.ofNullable(answers.get(node.node()));
         Optional<LeavePlan> leave = leaves.stream().findFirst();
         return new RejoinPlan(

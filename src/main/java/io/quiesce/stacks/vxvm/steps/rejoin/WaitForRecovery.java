@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.RECOVERY_IN_PROGRESS;
 
 import io.quiesce.core.command.Reading;
@@ -11,6 +10,7 @@ import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Recovery;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.RejoinPlan;
@@ -41,22 +41,25 @@ record WaitForRecovery(NodeRounds rounds) implements Step {
     public Outcome run(Run run) {
         List<RejoinPlan> joins = RejoinPlan.approved(run);
         boolean isWhole = Leaves.isWholeCluster(run);
-        List<String> asked = isWhole ? joins.stream().map(RejoinPlan::node).toList() : joins.getFirst().members();
+        List<String> asked = isWhole
+                ? joins.stream().map(RejoinPlan::node).toList()
+                : joins.getFirst().members();
         NodeRound round = rounds.round(this, run, joins.getFirst().target()).forNode(asked.getFirst());
         Map<String, Reading<Member>> readings = round.members().probeEach(run.clusterName(), asked);
         if (Member.answeredAmong(readings).isEmpty()) {
             Reading<Member> first = readings.values().iterator().next();
             return round.unanswered((Reading.NotRead<Member>) first);
         }
-        boolean haveAllJoined = isWhole && Member.joinedAmong(readings).size() == Member.answeredAmong(readings).size();
+        boolean haveAllJoined = isWhole
+                && Member.joinedAmong(readings).size()
+                        == Member.answeredAmong(readings).size();
         List<DrainRow> rows = haveAllJoined ? List.of() : reasonsToWait(readings);
         Drains.saveSample(run, "join", "reasons", rows);
         if (rows.isEmpty()) {
             return Outcome.done();
         }
-        return round
-                .againUntilTimeout(
-                        NodeRounds.drainLimit(run), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
+        return round.againUntilTimeout(
+                NodeRounds.drainLimit(run), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
     }
 
     private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> readings) {

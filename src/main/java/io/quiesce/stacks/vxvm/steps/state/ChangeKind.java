@@ -1,8 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
+import io.quiesce.stacks.vxvm.Vxvm;
 
 /** The open changes that a leave makes on a node. A rejoin puts each of them back. */
 public enum ChangeKind {

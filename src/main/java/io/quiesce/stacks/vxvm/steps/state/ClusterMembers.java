@@ -1,20 +1,20 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.steps.support.RunScope;
-import io.quiesce.inventory.NodeSelector;
-import io.quiesce.stacks.vxvm.probes.StartProbe;
-import io.quiesce.stacks.vxvm.cluster.StartState;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
+import io.quiesce.stacks.vxvm.cluster.StartState;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.OpenVolumes;
 import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
+import io.quiesce.stacks.vxvm.probes.StartProbe;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
+import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,21 +1,22 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import io.quiesce.stacks.vxvm.cluster.Clustering;
-import io.quiesce.stacks.vxvm.vcs.GroupSequence;
-import io.quiesce.stacks.vxvm.plan.LeaveActions;
-import io.quiesce.core.facts.PlannedAction;
-import io.quiesce.inventory.Application;
-import io.quiesce.stacks.vxvm.vcs.Vcs;
-import io.quiesce.core.facts.Finding;
-import java.util.ArrayList;
-import io.quiesce.core.facts.PreflightResult;
-import java.util.Map;
 import io.quiesce.core.facts.Canonical;
-import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.Naming;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
+import io.quiesce.inventory.Application;
+import io.quiesce.stacks.vxvm.cluster.Actor;
+import io.quiesce.stacks.vxvm.cluster.Clustering;
+import io.quiesce.stacks.vxvm.plan.LeaveActions;
+import io.quiesce.stacks.vxvm.vcs.GroupSequence;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
+import io.quiesce.stacks.vxvm.vcs.Vcs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /**
  * The result of the pre-flight checks before the restart of a whole cluster.
  *
@@ -24,16 +25,20 @@ import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
  * @param taken what the run puts back on the nodes
  * @param ranBefore the service groups that the shutdown found running; empty without a shutdown
  */
-public record ClusterRestart(String cluster, List<RejoinPlan> joins, List<String> members, List<LeaveRecord> taken, List<String> ranBefore, List<Finding> findings)
+public record ClusterRestart(
+        String cluster,
+        List<RejoinPlan> joins,
+        List<String> members,
+        List<LeaveRecord> taken,
+        List<String> ranBefore,
+        List<Finding> findings)
         implements PreflightResult {
-
-    
 
     public ClusterRestart {
         joins = List.copyOf(joins);
         members = List.copyOf(members);
         taken = List.copyOf(taken);
- ranBefore = List.copyOf(ranBefore);
+        ranBefore = List.copyOf(ranBefore);
         findings = List.copyOf(findings);
     }
 
@@ -53,20 +58,28 @@ public record ClusterRestart(String cluster, List<RejoinPlan> joins, List<String
 
     List<PlannedAction> actions(List<Application> applications) {
         String all = joins.stream().map(RejoinPlan::node).collect(Collectors.joining(", "));
-        List<RejoinPlan> joining = joins.stream().filter(plan -> !members.contains(plan.node())).toList();
+        List<RejoinPlan> joining =
+                joins.stream().filter(plan -> !members.contains(plan.node())).toList();
         boolean mayHaveVcs = joins.stream().anyMatch(plan -> plan.actor() != Actor.NONE);
         List<PlannedAction> actions = new ArrayList<>();
-        actions.add(LeaveActions.waiting(all, "wait until GAB has seeded, and any I/O fencing has started").doneBy("formCluster"));
+        actions.add(LeaveActions.waiting(all, "wait until GAB has seeded, and any I/O fencing has started")
+                .doneBy("formCluster"));
         if (mayHaveVcs && !joining.isEmpty()) {
-            actions.add(new PlannedAction(joining.stream().map(RejoinPlan::node).collect(Collectors.joining(", ")), "start VCS, which brings online what its AutoStartLists name")
+            actions.add(new PlannedAction(
+                            joining.stream().map(RejoinPlan::node).collect(Collectors.joining(", ")),
+                            "start VCS, which brings online what its AutoStartLists name")
                     .withCommand(() -> Clustering.START_VCS));
         }
         joining.forEach(plan -> actions.add(plan.joinAction()));
         if (mayHaveVcs) {
-            actions.add(LeaveActions.waiting(all, "wait until no service group is starting").doneBy("sampleServiceGroups"));
+            actions.add(LeaveActions.waiting(all, "wait until no service group is starting")
+                    .doneBy("sampleServiceGroups"));
         }
         actions.addAll(ReturnActions.list(
-                joins.stream().map(plan -> new NodeToRestore(plan.target(), plan.host(), LeaveRecord.ofNode(plan.node(), taken))).toList(),
+                joins.stream()
+                        .map(plan ->
+                                new NodeToRestore(plan.target(), plan.host(), LeaveRecord.ofNode(plan.node(), taken)))
+                        .toList(),
                 applications,
                 GroupSequence::returning));
         actions.add(ReturnActions.awaitingRecovery(all));
@@ -77,7 +90,9 @@ public record ClusterRestart(String cluster, List<RejoinPlan> joins, List<String
     public List<String> describeOtherGroups(Vcs vcs) {
         Map<Boolean, List<String>> byRunning = vcs.groups().stream()
                 .filter(group -> !group.isCvm())
-                .collect(Collectors.partitioningBy(group -> !group.activeSystems().isEmpty(), Collectors.mapping(ServiceGroup::name, Collectors.toList())));
+                .collect(Collectors.partitioningBy(
+                        group -> !group.activeSystems().isEmpty(),
+                        Collectors.mapping(ServiceGroup::name, Collectors.toList())));
         List<String> down = byRunning.getOrDefault(false, List.of());
         List<String> added = byRunning.getOrDefault(true, List.of()).stream()
                 .filter(name -> !ranBefore.isEmpty() && !ranBefore.contains(name))
@@ -87,7 +102,8 @@ public record ClusterRestart(String cluster, List<RejoinPlan> joins, List<String
             sentences.add("These service groups run nowhere: %s.".formatted(Naming.all(down)));
         }
         if (!added.isEmpty()) {
-            sentences.add("These service groups run now, but were offline before the shutdown: %s.".formatted(Naming.all(added)));
+            sentences.add("These service groups run now, but were offline before the shutdown: %s."
+                    .formatted(Naming.all(added)));
         }
         return sentences;
     }

@@ -1,15 +1,16 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import java.util.stream.Stream;
-import java.util.List;
+import io.quiesce.core.facts.Canonical;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.core.facts.NodeScope;
+import io.quiesce.core.facts.PlannedAction;
+import io.quiesce.core.facts.PreflightResult;
 import io.quiesce.inventory.Application;
 import io.quiesce.stacks.vxvm.plan.LeaveActions;
-import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.PreflightResult;
-import io.quiesce.core.facts.Canonical;
-import io.quiesce.core.facts.NodeScope;
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * The result of the pre-flight checks before the shutdown of a whole cluster.
  *
@@ -18,8 +19,6 @@ import io.quiesce.core.facts.NodeScope;
  */
 public record ClusterShutdown(String cluster, List<LeavePlan> leaves, List<String> out, List<Finding> findings)
         implements PreflightResult {
-
-    
 
     public ClusterShutdown {
         leaves = List.copyOf(leaves);
@@ -42,7 +41,9 @@ public record ClusterShutdown(String cluster, List<LeavePlan> leaves, List<Strin
     }
 
     List<PlannedAction> actions(List<Application> applications) {
-        return Stream.concat(LeaveActions.list(leaves, out, applications).stream(), LeaveActions.closingPorts(leaves).stream())
+        return Stream.concat(
+                        LeaveActions.list(leaves, out, applications).stream(),
+                        LeaveActions.closingPorts(leaves).stream())
                 .toList();
     }
 

@@ -1,16 +1,17 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.PlanTypes;
-import java.util.stream.Stream;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import org.springframework.stereotype.Component;
 import java.util.Map;
 import java.util.Optional;
-import io.quiesce.run.plan.Plans;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
 /** Reads the plans by which earlier runs took nodes out. They tell what a node that is off cannot. Thread-safe. */
 @Component
 public final class EarlierLeaves {
@@ -27,12 +28,17 @@ public final class EarlierLeaves {
 
     /** Returns the name by which the cluster knew the node in that run; empty if the run planned no leave for it. */
     public Optional<String> findHost(String runId, String node) {
-        return leavesOf(runId).filter(leave -> leave.node().equals(node)).map(LeavePlan::host).findFirst();
+        return leavesOf(runId)
+                .filter(leave -> leave.node().equals(node))
+                .map(LeavePlan::host)
+                .findFirst();
     }
 
     /** Returns the leaves of the shutdowns that still await their restart, by node and the earliest first. */
     public Map<String, List<LeavePlan>> ofShutdowns(String cluster) {
-        return changes.findShutdowns(cluster).stream().flatMap(this::leavesOf).collect(Collectors.groupingBy(LeavePlan::node));
+        return changes.findShutdowns(cluster).stream()
+                .flatMap(this::leavesOf)
+                .collect(Collectors.groupingBy(LeavePlan::node));
     }
 
     /**
@@ -48,13 +54,16 @@ public final class EarlierLeaves {
         for (String shutdown : changes.findShutdowns(cluster)) {
             all = changes.withLateHalts(cluster, shutdown, all);
         }
-        all = all.withGroups(all.groups().stream().sorted(Comparator.comparing(GroupMove::turn)).toList());
+        all = all.withGroups(all.groups().stream()
+                .sorted(Comparator.comparing(GroupMove::turn))
+                .toList());
         return isMember ? changes.stillOpen(cluster, all) : all;
     }
 
     private Stream<LeavePlan> leavesOf(String runId) {
         return plans.find(runId).stream()
-                .flatMap(stored -> types.typeOf(stored).map(type -> stored.document().stackPlan(type)).stream())
+                .flatMap(stored ->
+                        types.typeOf(stored).map(type -> stored.document().stackPlan(type)).stream())
                 .flatMap(plan -> switch (plan) {
                     case ClusterShutdown shutdown -> shutdown.leaves().stream();
                     case LeavePreflightResult leave -> Stream.of(leave.plan());

@@ -14,16 +14,14 @@ import java.util.Set;
  */
 public record ForcedLeaveConsent(Optional<String> confirmedBy, Set<String> holders, boolean namesNodes) {
 
-    
-
     /** A retry of these steps starts the drain again, and cancels the earlier consent. */
     private static final Set<String> CLOSING =
             Set.of("sampleOpenVolumes", "sampleMountHolders", "unmountFileSystems", "proveVolumesClosed");
 
     /** @param decisions the decisions of the run, oldest first */
     static ForcedLeaveConsent of(List<Decision> decisions, boolean namesNodes) {
- ForcedLeaveConsent none = new ForcedLeaveConsent(Optional.empty(), Set.of(), namesNodes);
- ForcedLeaveConsent agreed = none;
+        ForcedLeaveConsent none = new ForcedLeaveConsent(Optional.empty(), Set.of(), namesNodes);
+        ForcedLeaveConsent agreed = none;
         for (Decision decision : decisions) {
             if (decision.isConfirmed("offline-anyway")) {
                 agreed = new ForcedLeaveConsent(decision.confirmedBy(), decision.objects(), namesNodes);
@@ -40,6 +38,8 @@ public record ForcedLeaveConsent(Optional<String> confirmedBy, Set<String> holde
 
     /** Returns the current holders that the consent does not cover. */
     public List<DrainRow> uncovered(List<DrainRow> current) {
-        return current.stream().filter(row -> !holders.contains((namesNodes ? HeldVolumes.withNode(row) : row).key())).toList();
+        return current.stream()
+                .filter(row -> !holders.contains((namesNodes ? HeldVolumes.withNode(row) : row).key()))
+                .toList();
     }
 }

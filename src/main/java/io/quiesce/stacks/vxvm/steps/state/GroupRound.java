@@ -107,7 +107,7 @@ public final class GroupRound {
 
     /** Ends a step whose requests are all done. */
     public static Outcome done(Run run) {
- NodeRound.endWait(run);
+        NodeRound.endWait(run);
         return NOTHING_AWAITED;
     }
 
@@ -242,7 +242,8 @@ public final class GroupRound {
 
     private String stateAndAlternatives(GroupRequest request, ServiceGroup group) {
         return VxvmStepSentences.stateOf(group)
-                + VxvmStepSentences.alternatives(request, request.alternatives(vcs, group)) + VxvmStepSentences.ifAutoDisabled(request, group);
+                + VxvmStepSentences.alternatives(request, request.alternatives(vcs, group))
+                + VxvmStepSentences.ifAutoDisabled(request, group);
     }
 
     private Outcome send(GroupRequest request, ServiceGroup group) {

@@ -1,8 +1,8 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.plan.Turns;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.StoppedPrograms;
+import io.quiesce.stacks.vxvm.plan.Turns;
 import io.quiesce.stacks.vxvm.vcs.GroupContents.PeerApplication;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;

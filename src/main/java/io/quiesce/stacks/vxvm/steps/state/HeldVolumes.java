@@ -1,7 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.run.step.Run;
-import java.util.Objects;
 import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
@@ -11,6 +10,7 @@ import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import io.quiesce.steps.drain.DrainRow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -40,14 +40,17 @@ public final class HeldVolumes {
 
     /** Returns the rows as a question shows them. If the run drains several nodes, each row names its own. */
     public static List<DrainRow> shown(Run run, List<DrainRow> rows) {
-        return Leaves.isWholeCluster(run) ? rows.stream().map(HeldVolumes::withNode).toList() : rows;
+        return Leaves.isWholeCluster(run)
+                ? rows.stream().map(HeldVolumes::withNode).toList()
+                : rows;
     }
 
     static DrainRow withNode(DrainRow row) {
         String suffix = " on " + row.node();
         return row.what().endsWith(suffix)
                 ? row
-                : DrainRow.ofUser(row.what() + suffix, row.node(), row.state(), row.left(), Objects.requireNonNull(row.usedBy()));
+                : DrainRow.ofUser(
+                        row.what() + suffix, row.node(), row.state(), row.left(), Objects.requireNonNull(row.usedBy()));
     }
 
     /** Keeps what is in the way of taking the group offline. */

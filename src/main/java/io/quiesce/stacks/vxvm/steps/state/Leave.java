@@ -1,19 +1,20 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import java.util.function.BiFunction;
-import java.util.Objects;
-import java.util.stream.Stream;
+import io.quiesce.core.command.Reading;
+import io.quiesce.run.step.Outcome;
+import io.quiesce.run.step.Run;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
-import io.quiesce.run.step.Run;
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.run.step.Outcome;
-import io.quiesce.core.command.Reading;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The plan of one node's leave, and the round in which a step works on that node. */
 public record Leave(LeavePlan plan, NodeRound round) {
 
@@ -27,21 +28,28 @@ public record Leave(LeavePlan plan, NodeRound round) {
      *
      * @param mounts whether the step stops the groups with mounts, or the others
      */
-    public static Optional<Outcome> inTurn(List<Leave> leaves, boolean mounts, Function<Leave, Optional<Outcome>> work) {
-        Function<Stream<Leave>, Optional<Outcome>> each = ordered -> ordered.flatMap(leave -> work.apply(leave).stream()).findFirst();
-        List<Leave> withGroups = leaves.stream().filter(leave -> !leave.plan.groupSequence().leaving(mounts).isEmpty()).toList();
+    public static Optional<Outcome> inTurn(
+            List<Leave> leaves, boolean mounts, Function<Leave, Optional<Outcome>> work) {
+        Function<Stream<Leave>, Optional<Outcome>> each =
+                ordered -> ordered.flatMap(leave -> work.apply(leave).stream()).findFirst();
+        List<Leave> withGroups = leaves.stream()
+                .filter(leave -> !leave.plan.groupSequence().leaving(mounts).isEmpty())
+                .toList();
         if (withGroups.size() < 2) {
             return each.apply(leaves.stream());
         }
         return withGroups.getFirst().round.withServiceGroups(vcs -> {
             Map<String, Integer> turns = leaves.stream()
-                    .collect(Collectors.toMap(leave -> leave.plan.node(), leave -> leave.groupWork().nextTurn(vcs, mounts)));
+                    .collect(Collectors.toMap(
+                            leave -> leave.plan.node(),
+                            leave -> leave.groupWork().nextTurn(vcs, mounts)));
             return each.apply(leaves.stream().sorted(Comparator.comparing(leave -> turns.get(leave.plan.node()))));
         });
     }
 
     /** Reads the open volumes of all nodes at once, and then works on the nodes until one is not finished. */
-    public static Optional<Outcome> withVolumeUsage(Run run, List<Leave> leaves, BiFunction<Leave, VolumeUsage, Optional<Outcome>> work) {
+    public static Optional<Outcome> withVolumeUsage(
+            Run run, List<Leave> leaves, BiFunction<Leave, VolumeUsage, Optional<Outcome>> work) {
         Map<String, Reading<VolumeUsage>> readings = new ClusterMembers(run)
                 .readVolumeUsage(leaves.stream().map(leave -> leave.plan.node()).toList());
         return leaves.stream()

@@ -1,7 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.Vxvm;
-import io.quiesce.core.facts.Remedy;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.APPLICATION;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.GROUP;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MEMBERSHIP;
@@ -10,7 +8,9 @@ import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MOUNT;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
 
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.step.Run;
+import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import java.util.ArrayList;
@@ -71,7 +71,8 @@ public final class LeaveChanges {
                 .filter(LeaveRecord::isPastReturn)
                 .flatMap(record -> record.groups().stream())
                 .filter(move -> move.isVisitor() && !move.to().isEmpty() && !move.stays())
-                .forEach(move -> run.openChanges().replace(GROUP.id(), move.label(), toOpenChange(move.home(), arrived(move))));
+                .forEach(move ->
+                        run.openChanges().replace(GROUP.id(), move.label(), toOpenChange(move.home(), arrived(move))));
     }
 
     private static GroupMove arrived(GroupMove move) {

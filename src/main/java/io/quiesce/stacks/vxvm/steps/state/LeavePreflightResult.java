@@ -6,10 +6,7 @@ import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.PreflightResult;
-import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Application;
-import io.quiesce.stacks.vxvm.cluster.Actor;
-import io.quiesce.stacks.vxvm.cluster.GabClients;
 import io.quiesce.stacks.vxvm.plan.LeaveActions;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.plan.RemainingCode;
@@ -17,7 +14,6 @@ import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.vcs.VcsCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The result of the pre-flight checks before a leave.
@@ -27,11 +23,15 @@ import java.util.stream.Stream;
  *     {@code OUT} if the node has left already
  * @param powersOff whether the run goes on to power the node off
  */
-public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boolean reboots, LeaveRecord earlier, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean powersOff)
+public record LeavePreflightResult(
+        LeavePlan plan,
+        List<Finding> findings,
+        boolean reboots,
+        LeaveRecord earlier,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean powersOff)
         implements PreflightResult.WithPlan {
 
     public static final String REBOOT = "vxvm-reboot-node";
- 
 
     public LeavePreflightResult {
         findings = List.copyOf(findings);
@@ -70,12 +70,14 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
 
     /** @param applications the inventory's applications, whose commands the rows show */
     List<PlannedAction> actions(List<Application> applications) {
-        List<PlannedAction> actions = new ArrayList<>(LeaveActions.list(List.of(plan), resumes() ? List.of(plan.node()) : List.of(), applications));
+        List<PlannedAction> actions = new ArrayList<>(
+                LeaveActions.list(List.of(plan), resumes() ? List.of(plan.node()) : List.of(), applications));
         if (closesPorts()) {
             actions.addAll(LeaveActions.closingPorts(List.of(plan)));
         }
         if (reboots) {
-            actions.addAll(RejoinPlan.afterReboot(plan, earlier).actions(RejoinPlan.takenBy(plan, earlier), applications));
+            actions.addAll(
+                    RejoinPlan.afterReboot(plan, earlier).actions(RejoinPlan.takenBy(plan, earlier), applications));
         }
         return actions;
     }
@@ -111,6 +113,4 @@ public record LeavePreflightResult(LeavePlan plan, List<Finding> findings, boole
         return scope == NodeScope.CLUSTER
                 || (scope == NodeScope.LEAVING_NODE && plan.node().equals(node));
     }
-
-
 }

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import io.quiesce.run.lock.Memo;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +49,10 @@ public record LeaveRecord(
 
     /** Picks the record of a node, which is empty if there is none. */
     public static LeaveRecord ofNode(String node, List<LeaveRecord> records) {
-        return records.stream().filter(record -> record.node.equals(node)).findFirst().orElseGet(() -> EMPTY.withNode(node));
+        return records.stream()
+                .filter(record -> record.node.equals(node))
+                .findFirst()
+                .orElseGet(() -> EMPTY.withNode(node));
     }
 
     public LeaveRecord withNode(String name) {
@@ -140,6 +141,4 @@ public record LeaveRecord(
                 ? list
                 : Stream.concat(list.stream(), Stream.of(one)).toList();
     }
-
-
 }

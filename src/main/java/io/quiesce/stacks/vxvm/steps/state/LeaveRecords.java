@@ -1,19 +1,17 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import io.quiesce.record.transcript.NeededRuns;
 import io.quiesce.run.lock.Memos;
 import io.quiesce.run.step.Run;
-import io.quiesce.runbooks.rules.model.Originals;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Reads the {@link LeaveRecord}s of any run. */
@@ -47,16 +45,22 @@ public final class LeaveRecords implements NeededRuns {
 
     /** Changes the record alone. For anything that is taken from the node, use {@link LeaveChanges#recordAndOpen}. */
     public static void change(Run run, String node, UnaryOperator<LeaveRecord> change) {
-        run.memory().change(LeaveRecord.MEMO, all -> Stream.concat(
-                        all.stream().filter(record -> !record.node().equals(node)),
-                        Stream.of(change.apply(LeaveRecord.ofNode(node, all))))
-                .toList());
+        run.memory()
+                .change(
+                        LeaveRecord.MEMO,
+                        all -> Stream.concat(
+                                        all.stream()
+                                                .filter(record -> !record.node().equals(node)),
+                                        Stream.of(change.apply(LeaveRecord.ofNode(node, all))))
+                                .toList());
     }
 
     /** Returns the record of the node that the run has last asked to leave, unless the run has gone on from it. */
     public Optional<LeaveRecord> findLeaving(String runId) {
         List<String> over = memos.forRun(runId).get(Leaves.OVER);
-        return findByRun(runId).stream().filter(record -> record.isPastReturn() && !over.contains(record.node())).findFirst();
+        return findByRun(runId).stream()
+                .filter(record -> record.isPastReturn() && !over.contains(record.node()))
+                .findFirst();
     }
 
     /** The record of the last run by which a node left, or may have left; empty if it has come back since. */
@@ -76,7 +80,8 @@ public final class LeaveRecords implements NeededRuns {
 
     private List<DatedLeaveRecord> latest(String cluster) {
         return memos.findLatest(LeaveRecord.MEMO, cluster, MAX_READ).stream()
-                .flatMap(row -> row.value().stream().map(record -> new DatedLeaveRecord(row.runId(), row.madeAt(), record)))
+                .flatMap(row ->
+                        row.value().stream().map(record -> new DatedLeaveRecord(row.runId(), row.madeAt(), record)))
                 .toList();
     }
 

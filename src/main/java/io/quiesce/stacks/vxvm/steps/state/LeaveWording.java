@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.plan.LeaveReadings;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.inventory.Cluster;
@@ -9,6 +8,7 @@ import io.quiesce.run.plan.PlanRow;
 import io.quiesce.run.plan.PlanView;
 import io.quiesce.run.plan.PlanView.HeldVolume;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.plan.LeaveReadings;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,8 @@ public final class LeaveWording {
             ClusterLock lock, Cluster cluster, LeavePreflightResult preflightResult, Reading<VolumeUsage> volumeUsage) {
         LeavePlan plan = preflightResult.plan();
         String goingDown = preflightResult.reboots() ? "reboot %s of %s" : "stop %s of %s";
-        String title = (preflightResult.closesPorts() ? goingDown : "take %s out of %s").formatted(plan.node(), plan.cluster());
+        String title = (preflightResult.closesPorts() ? goingDown : "take %s out of %s")
+                .formatted(plan.node(), plan.cluster());
         return PlanView.of(
                         lock,
                         title,
@@ -46,15 +47,27 @@ public final class LeaveWording {
                                 : "Restores what the run of %s stopped or moved.".formatted(plan.leftAt()));
     }
 
-    public static PlanView view(ClusterLock lock, Cluster cluster, ClusterShutdown shutdown, List<LeaveReadings> nodes) {
-        return PlanView.of(lock, "shut down " + cluster.name(), PlanRow.numbered(shutdown.actions(cluster.applications())), shutdown.findings())
+    public static PlanView view(
+            ClusterLock lock, Cluster cluster, ClusterShutdown shutdown, List<LeaveReadings> nodes) {
+        return PlanView.of(
+                        lock,
+                        "shut down " + cluster.name(),
+                        PlanRow.numbered(shutdown.actions(cluster.applications())),
+                        shutdown.findings())
                 .withOthers("No node leaves until the shared volumes are closed on all of them.")
-                .withVolumes(nodes.stream().flatMap(node -> volumes(node.volumeUsage(), " on " + node.node()).stream()).toList());
+                .withVolumes(nodes.stream()
+                        .flatMap(node -> volumes(node.volumeUsage(), " on " + node.node()).stream())
+                        .toList());
     }
 
     public static PlanView view(ClusterLock lock, Cluster cluster, ClusterRestart restart) {
-        return PlanView.of(lock, "restart " + cluster.name(), PlanRow.numbered(restart.actions(cluster.applications())), restart.findings())
-                .withOthers("If the cluster does not form by itself, the run asks. It never seeds GAB, clears keys or forces a configuration.");
+        return PlanView.of(
+                        lock,
+                        "restart " + cluster.name(),
+                        PlanRow.numbered(restart.actions(cluster.applications())),
+                        restart.findings())
+                .withOthers(
+                        "If the cluster does not form by itself, the run asks. It never seeds GAB, clears keys or forces a configuration.");
     }
 
     private static List<HeldVolume> volumes(Reading<VolumeUsage> volumeUsage, String where) {

@@ -2,11 +2,12 @@ package io.quiesce.stacks.vxvm.steps.state;
 
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.lock.Memo;
-import java.util.List;
 import io.quiesce.run.step.Run;
-import java.util.Set;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+
 /** Finds the leaves of a run's approved plan: one, or one for each node if the run shuts the cluster down. */
 public final class Leaves {
 
@@ -32,8 +33,12 @@ public final class Leaves {
         return run.approvedPlan(ClusterShutdown.class).leaves().stream()
                 .filter(plan -> !lost.contains(plan.node()))
                 .map(plan -> plan.followedBy(
-                        plan.survivors().stream().filter(node -> !lost.contains(node)).toList(),
-                        plan.primaries().stream().filter(primary -> !lost.contains(primary.toNode())).toList()))
+                        plan.survivors().stream()
+                                .filter(node -> !lost.contains(node))
+                                .toList(),
+                        plan.primaries().stream()
+                                .filter(primary -> !lost.contains(primary.toNode()))
+                                .toList()))
                 .toList();
     }
 
@@ -44,7 +49,9 @@ public final class Leaves {
         }
         List<String> over = run.memory().get(OVER);
         List<String> out = run.approvedPlan(ClusterShutdown.class).out();
-        return approved(run).stream().filter(plan -> !over.contains(plan.node()) && !out.contains(plan.node())).toList();
+        return approved(run).stream()
+                .filter(plan -> !over.contains(plan.node()) && !out.contains(plan.node()))
+                .toList();
     }
 
     /** Whether the run is about one node, and its plan passes the test. */

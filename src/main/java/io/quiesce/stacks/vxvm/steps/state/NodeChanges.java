@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.Vxvm;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.APPLICATION;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.GROUP;
 import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.MEMBERSHIP;
@@ -10,6 +9,7 @@ import static io.quiesce.stacks.vxvm.steps.state.ChangeKind.PRIMARY;
 import io.quiesce.core.facts.OpenChange;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.run.step.OpenChanges;
+import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
@@ -94,7 +94,7 @@ public final class NodeChanges {
         boolean isOut = !names(cluster, node, MEMBERSHIP).isEmpty();
         for (Map.Entry<String, Instant> earlier : runs.entrySet()) {
             LeaveRecord record = records.find(earlier.getKey(), node);
- if (!record.equals(LeaveRecord.EMPTY.withNode(node))) {
+            if (!record.equals(LeaveRecord.EMPTY.withNode(node))) {
                 taken = taken.followedBy(stillOpen(cluster, withLateHalts(cluster, earlier.getKey(), record)))
                         .withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
                 all = Optional.of(new DatedLeaveRecord(earlier.getKey(), earlier.getValue(), taken));

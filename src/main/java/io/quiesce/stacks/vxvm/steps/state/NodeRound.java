@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import java.util.function.Function;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
@@ -13,7 +12,6 @@ import io.quiesce.core.command.CommandRunner;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
 import io.quiesce.core.command.Target;
-import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.step.Failure;
@@ -37,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +51,9 @@ public record NodeRound(
         NodeRounds rounds,
         String step,
         Run run,
-        Target node, String owner, @Nullable String whatSkipMeans) {
+        Target node,
+        String owner,
+        @Nullable String whatSkipMeans) {
 
     private static final String CHANGES = "changes";
     private static final Duration MIN_PAUSE = Duration.ofMillis(500);
@@ -111,7 +112,9 @@ public record NodeRound(
     /** Reads the service groups, and goes on with them. Ends the round if they cannot be read. */
     public Optional<Outcome> withServiceGroups(Function<Vcs, Optional<Outcome>> work) {
         Reading<Vcs> reading = readServiceGroups();
-        return reading instanceof NotRead<Vcs> silent ? Optional.of(unanswered(silent)) : work.apply(reading.orElseThrow());
+        return reading instanceof NotRead<Vcs> silent
+                ? Optional.of(unanswered(silent))
+                : work.apply(reading.orElseThrow());
     }
 
     public Reading<VolumeUsage> readVolumeUsage() {
@@ -182,8 +185,7 @@ public record NodeRound(
     private Optional<Outcome> halt(Application application) {
         return change(ApplicationChange.Verb.HALT, application, this::checkMayStop, () -> {
             recordAndOpenChange(record -> record.withApplication(application.name()));
-            StoppedApplications.recordStop(
-                    run, application, node.node(), LeaveChanges.remedy(run, node.node()));
+            StoppedApplications.recordStop(run, application, node.node(), LeaveChanges.remedy(run, node.node()));
             return Optional.empty();
         });
     }
@@ -237,10 +239,10 @@ public record NodeRound(
     }
 
     public void endWait() {
- endWait(run);
-}
+        endWait(run);
+    }
 
- public static void endWait(Run run) {
+    public static void endWait(Run run) {
         Waits.show(run, CHANGES, List.of());
     }
 

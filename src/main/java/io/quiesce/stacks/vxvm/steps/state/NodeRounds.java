@@ -1,7 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.run.step.Outcome;
-import java.util.Comparator;
 import io.quiesce.core.command.CommandResult;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Reading.NotRead;
@@ -10,6 +8,7 @@ import io.quiesce.inventory.Application;
 import io.quiesce.record.transcript.Decision;
 import io.quiesce.remote.hosts.ChangeReceipt;
 import io.quiesce.run.execution.SentChanges;
+import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
@@ -18,6 +17,7 @@ import io.quiesce.steps.applications.SecondCopyGuard;
 import io.quiesce.steps.support.MayStop;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +55,9 @@ public final class NodeRounds {
 
     /** Returns the leaves of the run, each with the round of its node. */
     public List<Leave> leaves(Step step, Run run) {
-        return Leaves.approved(run).stream().map(plan -> new Leave(plan, round(step, run, plan.target()))).toList();
+        return Leaves.approved(run).stream()
+                .map(plan -> new Leave(plan, round(step, run, plan.target())))
+                .toList();
     }
 
     /** Returns the outcome of a round that has worked on several nodes at once. Empty if all of them are finished. */
@@ -70,7 +72,8 @@ public final class NodeRounds {
     /** Returns the groups that the run has stopped to run them elsewhere; none once a person has skipped a move. */
     public static List<String> movedGroups(Run run) {
         return run.decisions().skipped(MOVING_STEPS).isEmpty()
-                ? run.memory().get(LeaveRecord.MEMO).stream().flatMap(record -> record.groups().stream())
+                ? run.memory().get(LeaveRecord.MEMO).stream()
+                        .flatMap(record -> record.groups().stream())
                         .filter(move -> !move.to().isEmpty())
                         .map(GroupMove::group)
                         .distinct()

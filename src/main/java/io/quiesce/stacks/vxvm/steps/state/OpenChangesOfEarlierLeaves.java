@@ -1,9 +1,9 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.Vxvm;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.facts.OpenChange;
+import io.quiesce.stacks.vxvm.Vxvm;
 import java.time.OffsetDateTime;
 import java.util.HashSet;
 import java.util.List;

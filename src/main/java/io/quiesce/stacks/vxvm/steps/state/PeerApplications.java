@@ -1,9 +1,9 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.step.Outcome;
+import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.vcs.GroupContents.PeerApplication;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.stacks.vxvm.volumes.Holder;
@@ -32,8 +32,7 @@ public record PeerApplications(NodeRound round) {
     private Optional<Outcome> halt(GroupMove move, Application application, String node) {
         return round.forNode(node).change(Verb.HALT, application, Optional::empty, () -> {
             round.recordAndOpenChange(record -> record.withGroup(move));
-            Remedy rejoin =
-                    new Remedy(Vxvm.REJOIN, round.node().node());
+            Remedy rejoin = new Remedy(Vxvm.REJOIN, round.node().node());
             StoppedApplications.recordStop(round.run(), application, node, rejoin);
             return Optional.empty();
         });

@@ -1,35 +1,27 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.cluster.Member;
-import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Canonical;
 import io.quiesce.core.facts.PlannedAction;
 import io.quiesce.core.facts.StackPlan;
-import io.quiesce.core.facts.StepKind;
 import io.quiesce.inventory.Application;
 import io.quiesce.run.gate.GateRefusal;
 import io.quiesce.run.step.Run;
-import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Clustering;
+import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
-import io.quiesce.stacks.vxvm.plan.GroupActions;
 import io.quiesce.stacks.vxvm.plan.LeaveActions;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
-import io.quiesce.stacks.vxvm.plan.MountOrder;
-import io.quiesce.stacks.vxvm.plan.MountStep;
 import io.quiesce.stacks.vxvm.plan.PrimaryMove;
 import io.quiesce.stacks.vxvm.vcs.GroupCommand;
 import io.quiesce.stacks.vxvm.vcs.GroupRequest;
 import io.quiesce.stacks.vxvm.vcs.GroupSequence;
-import io.quiesce.stacks.vxvm.volumes.ClusterMount;
-import io.quiesce.stacks.vxvm.volumes.Mounts;
+import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /**
  * The plan for bringing a node back into its cluster.
@@ -73,8 +65,17 @@ public record RejoinPlan(
 
     /** Fills in what the node could not tell while it was off. */
     public RejoinPlan completedBy(Member own) {
-        return new RejoinPlan(cluster, node, host.isEmpty() ? own.host() : host, actor == Actor.UNCLEAR ? own.actor() : actor,
-                cvmGroup.isEmpty() ? own.cvmGroup().map(ServiceGroup::name).orElse("") : cvmGroup, members, reasonBefore, leaveRun, leftAt, back);
+        return new RejoinPlan(
+                cluster,
+                node,
+                host.isEmpty() ? own.host() : host,
+                actor == Actor.UNCLEAR ? own.actor() : actor,
+                cvmGroup.isEmpty() ? own.cvmGroup().map(ServiceGroup::name).orElse("") : cvmGroup,
+                members,
+                reasonBefore,
+                leaveRun,
+                leftAt,
+                back);
     }
 
     /** Returns the plan that undoes this leave and what earlier runs took, once the node has left cleanly. */
@@ -133,12 +134,14 @@ public record RejoinPlan(
 
     /** Like {@link #actions()}, with the commands that put back what was taken. */
     List<PlannedAction> actions(LeaveRecord taken, List<Application> applications) {
-        return withJoinAndWaits(ReturnActions.list(List.of(new NodeToRestore(target(), host, taken)), applications, GroupSequence::returning));
+        return withJoinAndWaits(ReturnActions.list(
+                List.of(new NodeToRestore(target(), host, taken)), applications, GroupSequence::returning));
     }
 
     private List<PlannedAction> withJoinAndWaits(List<PlannedAction> puttingBack) {
         List<PlannedAction> actions = new ArrayList<>();
-        actions.add(LeaveActions.waiting(node, "wait until no recovery is in progress").doneBy("waitForRecovery"));
+        actions.add(LeaveActions.waiting(node, "wait until no recovery is in progress")
+                .doneBy("waitForRecovery"));
         actions.add(joinAction());
         actions.addAll(puttingBack);
         actions.add(ReturnActions.awaitingRecovery(node));
@@ -146,8 +149,11 @@ public record RejoinPlan(
     }
 
     PlannedAction joinAction() {
-        String how = actor == Actor.VCS && !cvmGroup.isEmpty() ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
-        return new PlannedAction(node, "join the cluster" + how).withCommand(this::joinLines).doneBy("joinCluster");
+        String how =
+                actor == Actor.VCS && !cvmGroup.isEmpty() ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
+        return new PlannedAction(node, "join the cluster" + how)
+                .withCommand(this::joinLines)
+                .doneBy("joinCluster");
     }
 
     private String joinLines() {
@@ -157,7 +163,8 @@ public record RejoinPlan(
         String online = host.isEmpty() || cvmGroup.isEmpty()
                 ? "hagrp -online %s -sys ‹host name›".formatted(cvmGroup.isEmpty() ? "‹CVM group›" : cvmGroup)
                 : GroupCommand.online(cvmGroup, host).line();
-        return Clustering.START_VCS + "\n" + online + (actor == Actor.VCS ? "" : "\n" + Clustering.START_NODE + "  # instead, without VCS");
+        return Clustering.START_VCS + "\n" + online
+                + (actor == Actor.VCS ? "" : "\n" + Clustering.START_NODE + "  # instead, without VCS");
     }
 
     /** Returns the texts for {@link #back}. They are part of the hash. */
@@ -172,12 +179,9 @@ public record RejoinPlan(
 
     private static List<String> texts(
             LeaveRecord record, BiFunction<GroupSequence, Boolean, List<GroupRequest>> order) {
-        return ReturnActions.list(List.of(new NodeToRestore(new Target("any", "any"), "", record)), List.of(), order).stream()
+        return ReturnActions.list(List.of(new NodeToRestore(new Target("any", "any"), "", record)), List.of(), order)
+                .stream()
                 .map(PlannedAction::what)
                 .toList();
     }
-
-
-
-
 }

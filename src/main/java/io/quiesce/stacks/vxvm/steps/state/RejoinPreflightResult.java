@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 public record RejoinPreflightResult(
         RejoinPlan plan, List<Finding> findings, @Nullable LeaveRecord taken) implements PreflightResult.WithPlan {
 
-    
-
     public RejoinPreflightResult {
         findings = List.copyOf(findings);
     }

@@ -41,7 +41,9 @@ public final class VxvmStepSentences {
     /** Returns a clause saying that the node and the members that answered agree. */
     public static String agreementClause(Map<String, Reading<Member>> others) {
         List<String> heard = List.copyOf(Member.joinedAmong(others).keySet());
-        return heard.isEmpty() ? "confirmed by the node, as no other is a member" : "confirmed by the node and by " + Naming.all(heard);
+        return heard.isEmpty()
+                ? "confirmed by the node, as no other is a member"
+                : "confirmed by the node and by " + Naming.all(heard);
     }
 
     public static String stateOf(ServiceGroup group) {

@@ -75,7 +75,8 @@ class MasterHandoverTest {
     @Test
     void noOtherConsentLetsAMasterLeave() {
         List<Finding> other = List.of(Finding.needsConsent("vx3", LeaveCode.ONE_SURVIVOR));
-        LeavePreflightResult approved = new LeavePreflightResult(Leaving.plan(), other, false, LeaveRecord.EMPTY, false);
+        LeavePreflightResult approved =
+                new LeavePreflightResult(Leaving.plan(), other, false, LeaveRecord.EMPTY, false);
 
         assertThat(MasterHandover.asApproved(approved, master, Optional.empty()))
                 .isEqualTo(new NoSuccessor());

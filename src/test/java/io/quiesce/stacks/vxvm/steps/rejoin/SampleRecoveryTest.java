@@ -13,7 +13,6 @@ import io.quiesce.run.step.Run;
 import io.quiesce.run.step.RunsInMemory;
 import io.quiesce.stacks.vxvm.steps.leave.LeaveFailureRule;
 import io.quiesce.stacks.vxvm.steps.state.LeaveProgress;
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecords;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import java.time.Clock;

@@ -53,7 +53,9 @@ class ForcedLeaveConsentTest {
 
     @Test
     void noOtherConfirmationForcesTheLeave() {
-        ForcedLeaveConsent agreed = ForcedLeaveConsent.of(List.of(confirmed(plain(Question.APPROVE_PLAN, "approve", "")), unconfirmed(force(List.of(ORACLE)))), false);
+        ForcedLeaveConsent agreed = ForcedLeaveConsent.of(
+                List.of(confirmed(plain(Question.APPROVE_PLAN, "approve", "")), unconfirmed(force(List.of(ORACLE)))),
+                false);
 
         assertThat(agreed.isForced()).isFalse();
         assertThat(agreed.uncovered(List.of(ORACLE))).containsExactly(ORACLE);
@@ -66,15 +68,21 @@ class ForcedLeaveConsentTest {
         assertThat(ForcedLeaveConsent.of(List.of(forced, atFailure("retry", "unmountFileSystems")), false)
                         .isForced())
                 .isFalse();
-        assertThat(ForcedLeaveConsent.of(List.of(
-                                forced, atFailure("retry", "leaveCluster"), atFailure("skip", "unmountFileSystems")), false)
+        assertThat(ForcedLeaveConsent.of(
+                                List.of(
+                                        forced,
+                                        atFailure("retry", "leaveCluster"),
+                                        atFailure("skip", "unmountFileSystems")),
+                                false)
                         .isForced())
                 .isTrue();
     }
 
     @Test
     void aRetryOfTheDrainOfAGroupEndsTheConsent() {
-        assertThat(ForcedLeaveConsent.of(List.of(confirmed(force(List.of(ORACLE))), atFailure("retry", "sampleMountHolders")), false)
+        assertThat(ForcedLeaveConsent.of(
+                                List.of(confirmed(force(List.of(ORACLE))), atFailure("retry", "sampleMountHolders")),
+                                false)
                         .isForced())
                 .isFalse();
     }
