@@ -119,7 +119,7 @@ quiesce:
           halt: service reportd stop
           start: service reportd start
 
-  # A site goes down tier by tier, and comes up in reverse. VxVM has no shutdown, so vx-east stays on.
+  # A site goes down tier by tier, and comes up in reverse.
   sites:
     - name: east
       tiers:

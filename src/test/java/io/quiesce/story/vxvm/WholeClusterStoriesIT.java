@@ -211,7 +211,15 @@ class WholeClusterStoriesIT extends ThreeNodeStory {
     }
 
     @Test
-    void refusesARunningResynchronisation() {
+void refusesAConfigurationThatIsNotSavedAndWarnsOfADriverThatDoesNotStart() {
+hosts.rewrite("vb-1", "readonly", _ -> "0");
+hosts.rewrite("vb-2", "drivers", _ -> "GAB_START=0");
+
+planShutdown().findings().assertBlocks(ShutdownCode.CONFIGURATION_WRITABLE).assertHas(ShutdownCode.NOT_WITH_HOST, List.of("GAB_START=0"));
+}
+
+@Test
+void refusesARunningResynchronisation() {
         hosts.resyncAfterCrashes(Duration.ofHours(1));
         hosts.rebootByHand("vb-3");
         hosts.joinByHand("vb-3");

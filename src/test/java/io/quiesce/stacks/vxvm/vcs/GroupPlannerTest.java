@@ -39,7 +39,18 @@ class GroupPlannerTest {
     }
 
     @Test
-    void aGroupWithOnlyProgramsOrOnlyMountsIsSwitched() {
+void ifAllSystemsLeaveNoGroupMovesAndAParentStopsBeforeItsChildOnAnotherSystem() {
+vcs.application("child").on("a");
+vcs.application("parent").firm(Location.GLOBAL, "child").on("c");
+
+Map<String, List<GroupMove>> moves = GroupPlanner.planForAll(vcs.build(), SampleVcs.SYSTEMS, Set.of());
+
+assertThat(moves.values().stream().flatMap(List::stream)).hasSize(2).allMatch(move -> move.to().isEmpty());
+assertThat(moves.get("c").getFirst().turn()).isLessThan(moves.get("a").getFirst().turn());
+}
+
+@Test
+void aGroupWithOnlyProgramsOrOnlyMountsIsSwitched() {
         vcs.application("web").on("a");
         vcs.mounts("files", "/files").on("a");
 
