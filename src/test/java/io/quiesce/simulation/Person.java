@@ -337,7 +337,7 @@ final class Person {
      */
     private boolean needsNewRun(String run, String element) {
         return trial.judge.isLeftOut(run)
-                || failure(run, element).matches(".* vxvm\\.(no-successor|gab-ports-open)")
+                || failure(run, element).matches(".* vxvm\\.(no-successor|gab-ports-open|still-member)")
                 || (trial.played.subject() == Subject.SITE
                         && failure(run, element).endsWith(" series.child-not-done")
                         && trial.world.model.nodes().stream().anyMatch(trial.world::isOff))

@@ -167,8 +167,16 @@ final class VeritasModel implements Model {
         return holders.map(HoldersModel::againstStops).orElse(Map.of());
     }
 
-    @Override
-    public boolean takesOut(String verb) {
+    /** The plan of a restart says that a failover group stays where it starts. */
+@Override
+public void runHasEnded(List<String> nodesOfRun) {
+if (hosts.changes("power-on").containsAll(nodes())) {
+groups.ifPresent(GroupsModel::letMovedGroupsStay);
+}
+}
+
+@Override
+public boolean takesOut(String verb) {
         return verb.equals("leave");
     }
 

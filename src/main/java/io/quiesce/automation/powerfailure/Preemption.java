@@ -69,9 +69,9 @@ record Preemption(
 
     private void advance(Yielding each) {
         try {
-            if (locks.runExists(each.run()) && !shutdowns.isAborted(each.run())) {
-                end(each);
-            }
+            if (locks.runExists(each.run()) && (shutdowns.isAborted(each.run()) || end(each))) {
+abandonWhatTakesNoAbort(each);
+}
         } catch (RuntimeException moved) {
             log.warn("the run {} could not be ended for a power failure; retrying: {}", each.run(), moved.toString());
         }
@@ -82,13 +82,14 @@ record Preemption(
                 .forEach(run -> release(run, each));
     }
 
-    private void end(Yielding each) {
+    /** Returns whether it has asked for the abort. */
+private boolean end(Yielding each) {
         List<OpenTask> tasks = runs.findOpenTasks(each.run());
         Optional<OpenTask> plan = tasks.stream()
                 .filter(task -> task.run().equals(each.run()) && task.isPlan())
                 .findFirst();
         if (plan.isPresent() && !shutdowns.isApproved(each.run()) && tryAnswer(plan.get(), "reject", each)) {
-            return;
+return false;
         }
         List<String> working = children.activeIds(each.run());
         boolean isOver = true;
@@ -101,10 +102,21 @@ record Preemption(
         }
         if (isOver) {
             aborts.tryToAbort(each.run(), each.reportedBy(), reason(each.reported(), each.reportedBy()));
-        }
-    }
+}
+return isOver;
+}
 
-    /** Returns false if the question stays open because it does not take this answer. The run is aborted then. */
+/** Past its point of no return, a run ends only at a question. */
+private void abandonWhatTakesNoAbort(Yielding each) {
+for (OpenTask task : runs.findOpenTasks(each.run())) {
+boolean staysOpen = task.run().equals(each.run()) || transcript.forRun(task.run()).pointOfNoReturn().isPresent();
+if (staysOpen && !tryAnswer(task, "abandon", each)) {
+tryAnswer(task, "leave-as-is", each);
+}
+}
+}
+
+/** Returns false if the question stays open because it does not take this answer. The run is aborted then. */
     private boolean tryAnswer(OpenTask task, String choice, Yielding each) {
         try {
             delegatedDecisions.answer(task.id(), choice, each.reportedBy(), reason(each.reported(), each.reportedBy()));

@@ -1,5 +1,6 @@
 package io.quiesce.story.site;
 
+import io.quiesce.story.scripted.Fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.children.SiteCode;
@@ -67,7 +68,21 @@ class VeritasInSiteStoriesIT extends BatteryStory {
     }
 
     @Test
-    void aRefusedLayoutStaysOnAndHoldsUpNobody() {
+void aStopPastItsPointOfNoReturnMakesWayForTheShutdown() {
+ups.approveInAdvance("cluster=campus" + GO_ON);
+hosts.vx.fault("vb-2", Fault.CFS_DOES_NOT_STOP);
+StoryRun stop = startOn("vx", "vxvm-stop-node", Map.of("node", "vb-2")).approve();
+stop.failsAt("Task_CloseGabPorts");
+hosts.vx.fix("vb-2", Fault.CFS_DOES_NOT_STOP);
+
+rideOut().endsAt(OFF);
+
+stop.endsAt("End_StopAbandoned");
+assertThat(hosts.vx.off()).isEqualTo(hosts.vx.nodes());
+}
+
+@Test
+void aRefusedLayoutStaysOnAndHoldsUpNobody() {
         hosts.vx.disks().exportByNodes(Duration.ZERO);
         ups.approveInAdvance("cluster=campus");
 

@@ -1,5 +1,6 @@
 package io.quiesce.story.vxvm;
 
+import io.quiesce.stacks.vxvm.plan.RestartCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.FindingCode;
@@ -185,18 +186,25 @@ class WholeClusterStoriesIT extends ThreeNodeStory {
         assertThat(run.notes()).anyMatch(note -> note.startsWith("Not proved to have left cleanly: vb-2."));
     }
 
-    @Test
-    void leavesANodeOffThatWasStoppedForARepair() {
-        hosts.seedWith(2);
-        plan("vxvm-stop-node", "vb-3").approve().endsAt("End_NodeIsOff");
-        shutDown();
 
-        restart().endsAt(UP);
+@Test
+void aNodeThatIsStoppedForARepairIsSwitchedOnOnlyWithConsent() {
+hosts.seedWith(2);
+plan("vxvm-stop-node", "vb-2").approve().endsAt("End_NodeIsOff");
+shutDown();
 
-        assertThat(hosts.off()).containsExactly("vb-3");
-        bringBack("vb-3");
-        assertIsAsBefore();
-    }
+start("vxvm-restart", Map.of("leaveOut", "vb-2")).approve().endsAt(UP);
+assertThat(hosts.off()).containsExactly("vb-2");
+
+StoryRun run = start("vxvm-restart");
+run.findings().assertHas(RestartCode.WAS_OUT);
+run.approve().endsAt(UP);
+
+assertThat(hosts.nodes()).allMatch(hosts::isMounted);
+assertThat(hosts.runs("batch")).isTrue();
+assertThat(run.openChanges()).isEmpty();
+}
+
 
     @Test
     void refusesFlexibleStorageSharing() {

@@ -11,7 +11,7 @@ public enum RestartCode implements FindingCode {
     GROUPS_STAY(
             "A failover group that VCS starts on another node stays there. It is moved back only if its node's applications or mounts need its file systems."),
     WAS_OUT(
-            "The node was out of the cluster before the shutdown, and joins now. Leave it out if the work on it is not finished. Its own services return with vxvm-rejoin."),
+            "The node was taken out by itself, and is switched on and joins now. Leave it out if the work on it is not finished."),
     RECOVERY("These volumes need a resynchronisation, which the run follows at its end: {volumes}.", "volumes");
 
     private final FindingTemplate template;

@@ -57,8 +57,7 @@ record SurveyMembersForRestart(
         HostCheck hosts,
         NodeChanges changes,
         UndoneChanges undone,
-        EarlierLeaves earlier,
-        ClusterLocks locks)
+        EarlierLeaves earlier)
         implements PreflightStep {
 
     @Override
@@ -77,13 +76,13 @@ record SurveyMembersForRestart(
         Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(run).probeRemaining());
         undone.close(run, readings);
         Map<String, List<LeavePlan>> leaves = earlier.ofShutdowns(cluster);
-        leaveOutWhatStaysOut(run, leaves.keySet());
+        
         List<String> nodes = RunScope.of(run).remainingNodes(NodeSelector.ALL);
         readings.keySet().retainAll(nodes);
         Map<String, Member> answers = Member.answeredAmong(readings);
         List<String> members = List.copyOf(Member.joinedAmong(readings).keySet());
         List<LeaveRecord> taken = nodes.stream()
-                .map(node -> earlier.takenByShutdowns(
+                .map(node -> earlier.takenFrom(
                         cluster, node, leaves.getOrDefault(node, List.of()), members.contains(node)))
                 .toList();
         List<RejoinPlan> joins = nodes.stream()
@@ -118,18 +117,7 @@ record SurveyMembersForRestart(
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
-    /** Somebody may be working on a node that was taken out by itself, and that no shutdown has powered off since. */
-    private void leaveOutWhatStaysOut(Run run, Set<String> ofShutdowns) {
-        Set<String> names = new TreeSet<>(LeaveOut.of(run.lock()).names());
-        List<String> away = changes.findTakenOut(run.clusterName()).stream()
-                .filter(node -> !ofShutdowns.contains(node))
-                .toList();
-        if (names.addAll(away) && !names.containsAll(run.cluster().nodeNames())) {
-            run.note("Left out, because an earlier run has taken them out: %s. Bring them back with vxvm-rejoin."
-                    .formatted(Naming.all(away)));
-            locks.leaveOut(run.lock(), names);
-        }
-    }
+
 
     private static RejoinPlan join(
             Target node, Map<String, Member> answers, List<LeavePlan> leaves, LeaveRecord taken) {

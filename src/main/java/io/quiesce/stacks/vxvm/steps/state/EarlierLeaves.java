@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.PlanTypes;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
@@ -42,17 +43,14 @@ public final class EarlierLeaves {
     }
 
     /**
-     * Returns what a restart puts back on the node. A node that is no member gets all that ran at the plan, because the
+     * Returns what a restart puts back on the node, whichever run took it. A node that is no member gets all that ran at the plan, because the
      * power may have gone before the shutdown had stopped it.
      */
-    public LeaveRecord takenByShutdowns(String cluster, String node, List<LeavePlan> leaves, boolean isMember) {
-        LeaveRecord all = LeaveRecord.EMPTY.withNode(node);
+    public LeaveRecord takenFrom(String cluster, String node, List<LeavePlan> leaves, boolean isMember) {
+        LeaveRecord all = changes.findPending(cluster, node).map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY).withNode(node);
         // the earliest plan has seen the most groups, so its order counts
         for (LeavePlan leave : leaves.reversed()) {
             all = RejoinPlan.takenBy(leave, all);
-        }
-        for (String shutdown : changes.findShutdowns(cluster)) {
-            all = changes.withLateHalts(cluster, shutdown, all);
         }
         all = all.withGroups(all.groups().stream()
                 .sorted(Comparator.comparing(GroupMove::turn))
