@@ -102,7 +102,10 @@ final class Judge {
         step = round;
         services.begins(round);
         plans.observe(blackout::mayLeaveOut);
-        if (round.step().equals("Task_SurveyEnvironment")) {
+        if (round.step().startsWith("Task_Survey")) {
+world.model.runIsPlanned();
+}
+if (round.step().equals("Task_SurveyEnvironment")) {
             world.model.nodes().stream()
                     .filter(node -> !world.isUp(node) && !world.model.wentOffWithItsCluster(node))
                     .forEach(downAtShutdown::add);

@@ -117,7 +117,9 @@ interface Model {
         return false;
     }
 
-    default void runHasEnded(List<String> nodesOfRun) {}
+    default void runIsPlanned() {}
+
+default void runHasEnded(List<String> nodesOfRun) {}
 
     /** Ends an outage by hand, or does nothing if that is impossible now. */
     void restore(Outage outage);

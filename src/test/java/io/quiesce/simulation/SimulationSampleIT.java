@@ -44,6 +44,8 @@ class SimulationSampleIT extends Simulation {
             "vxvm/reboot/Task_LeaveCluster-1/application-starts/vb-2",
             "ceph/stop/Task_ActByCommand-1/peer-dies/ce-2/skip/insist",
             "vcs/seed/14",
+"vcs/stop/Task_ShutDownHosts-1/power-fails/vb-2",
+"vcs/shutdown/Task_LeaveCluster-1/fencing/vb-2",
             "vcs+slow-start+linked-groups/switch",
             "vcs+database-group+clusterware/switch",
             "vcs+database-group/reboot/Task_RebootHosts-1/backup-hangs-elsewhere/vb-2",

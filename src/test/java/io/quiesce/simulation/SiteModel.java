@@ -84,7 +84,12 @@ final class SiteModel implements Model {
     }
 
     @Override
-    public void runHasEnded(List<String> nodesOfRun) {
+public Map<String, List<Hazard>> againstStops() {
+return parts.getLast().againstStops();
+}
+
+@Override
+public void runHasEnded(List<String> nodesOfRun) {
         parts.forEach(part -> part.runHasEnded(nodesOfRun));
     }
 

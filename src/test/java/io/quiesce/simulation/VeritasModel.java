@@ -32,6 +32,7 @@ final class VeritasModel implements Model {
     private final String mount;
     private final Optional<GroupsModel> groups;
     private final Optional<HoldersModel> holders;
+private List<String> membersAtPlan = List.of();
 
     private VeritasModel(ScriptedVxvm hosts, String mount, Optional<HoldersModel> holders) {
         this.holders = holders;
@@ -170,7 +171,7 @@ final class VeritasModel implements Model {
     /** The plan of a restart says that a failover group stays where it starts. */
 @Override
 public void runHasEnded(List<String> nodesOfRun) {
-if (hosts.changes("power-on").containsAll(nodes())) {
+if (nodesOfRun.containsAll(nodes()) && !hosts.changes("join").isEmpty()) {
 groups.ifPresent(GroupsModel::letMovedGroupsStay);
 }
 }
@@ -182,8 +183,14 @@ public boolean takesOut(String verb) {
 
     @Override
     public boolean contradicts(String end, String node) {
-        return end.matches("End_(NodeHasLeftCleanly|ClusterIsOff)") && !hosts.hasLeftCleanly(node);
-    }
+        boolean hasGone = membersAtPlan.contains(node) && !hosts.isMember(node);
+return (end.equals("End_NodeHasLeftCleanly") || (end.equals("End_ClusterIsOff") && hasGone)) && !hosts.hasLeftCleanly(node);
+}
+
+@Override
+public void runIsPlanned() {
+membersAtPlan = nodes().stream().filter(hosts::isMember).toList();
+}
 
     @Override
     public List<String> secondCopies(String change) {
@@ -271,6 +278,7 @@ public boolean takesOut(String verb) {
 
     private void join(String node) {
         if (hosts.isUp(node) && !hosts.isMember(node)) {
+hosts.seedByHand(node);
             if (hosts instanceof ScriptedVcs vcs) {
                 vcs.startVcsByHand(node);
             }

@@ -1,5 +1,9 @@
 package io.quiesce.scenario.vxvm;
 
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Command;
+import java.time.Duration;
+import io.quiesce.core.command.Target;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Run;
@@ -42,7 +46,7 @@ class PowerCycleIT extends LayoutScenarioIT {
         awaitUntil(() -> hosts.off().size() == hosts.nodes().size());
 
         Run restart = approved("vxvm-restart");
-        awaitUntil(() -> hosts.journal("vx-1").stream().anyMatch(line -> line.contains("true")));
+        awaitUntil(() -> wire.run(new Target(cluster(), "vx-1"), Command.readOnly("is-up", "true", Duration.ofSeconds(10))) instanceof CommandResult.Exited);
         assertThat(byHand("vx-1", "/sbin/gabconfig -a"))
                 .contains("GAB Port Memberships")
                 .doesNotContain("Port a");

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
+import java.util.ArrayList;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
 import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
@@ -93,7 +94,11 @@ record LeaveCluster(NodeRounds rounds) implements Step {
     }
 
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
-        List<String> obstacles = LeaveObstacles.find(plan, LeaveProbe.read(round, plan, membership));
+        List<String> obstacles = new ArrayList<>(LeaveObstacles.find(plan, LeaveProbe.read(round, plan, membership)));
+if (Leaves.isWholeCluster(round.run())) {
+// a shutdown does not ask whether the others can spare the node, which would show these too
+obstacles.addAll(WaitUntilNodeMayLeave.obstaclesOfOthers(round.run(), plan, round.members().probeRemaining()));
+}
         if (!obstacles.isEmpty()) {
             return round.haltApplications(plan.applications()).orElseGet(() -> heldUp(round, obstacles));
         }

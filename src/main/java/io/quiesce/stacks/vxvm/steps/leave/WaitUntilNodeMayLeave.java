@@ -60,13 +60,7 @@ record WaitUntilNodeMayLeave(NodeRounds rounds) implements Step {
         BeforeLeave before = LeaveProbe.read(round, plan, membership);
         Map<String, Reading<Member>> readings = round.members().probeRemaining();
         List<String> obstacles = new ArrayList<>(LeaveObstacles.find(plan, before));
-        List<Finding> ofOthers = Leaves.isWholeCluster(run)
-                ? new ShutdownFindings(run.cluster(), run.participants().leftOut()).obstacles(plan.node(), readings)
-                : RemainingFindings.obstacles(run.cluster(), List.of(plan.node()), readings);
-        ofOthers.stream()
-                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
-                .forEach(finding ->
-                        obstacles.add(finding.subject() + ": " + finding.text().replaceFirst("\\.$", "")));
+        obstacles.addAll(obstaclesOfOthers(run, plan, readings));
         if (obstacles.isEmpty()) {
             return Outcome.done();
         }
@@ -77,4 +71,14 @@ record WaitUntilNodeMayLeave(NodeRounds rounds) implements Step {
                 .or(() -> round.ifAnyUnreadable(readings))
                 .orElseGet(() -> round.againUntilTimeout(limit, LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles)));
     }
+
+static List<String> obstaclesOfOthers(Run run, LeavePlan plan, Map<String, Reading<Member>> readings) {
+List<Finding> findings = Leaves.isWholeCluster(run)
+? new ShutdownFindings(run.cluster(), run.participants().leftOut()).obstacles(plan.node(), readings)
+: RemainingFindings.obstacles(run.cluster(), List.of(plan.node()), readings);
+return findings.stream()
+.filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+.map(finding -> finding.subject() + ": " + finding.text().replaceFirst("\\.$", ""))
+.toList();
+}
 }

@@ -1,5 +1,6 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
@@ -86,7 +87,7 @@ record SurveyBeforeRejoin(
         String host = Optional.ofNullable(readings.get(node))
                 .flatMap(Reading::asOptional)
                 .map(Member::host)
-                .or(() -> pending.flatMap(last -> earlier.findHost(last.run(), node)))
+                .or(() -> pending.flatMap(last -> earlier.find(last.run(), node)).map(LeavePlan::host))
                 .orElse("");
         PeerPreflight peers = new PeerPreflight(run, readings, host);
         Optional<DatedLeaveRecord> lastLeave = pending.map(last ->

@@ -88,9 +88,7 @@ record SurveyMembersForRestart(
         List<RejoinPlan> joins = nodes.stream()
                 .map(node -> join(
                         new Target(cluster, node),
-                        answers,
-                        leaves.getOrDefault(node, List.of()),
-                        LeaveRecord.ofNode(node, taken)))
+                        answers, changes.findPending(cluster, node).flatMap(last -> earlier.find(last.run(), node)).or(() -> leaves.getOrDefault(node, List.of()).stream().findFirst()), LeaveRecord.ofNode(node, taken)))
                 .toList();
         List<String> applications = taken.stream()
                 .flatMap(record -> record.applications().stream())
@@ -120,9 +118,9 @@ record SurveyMembersForRestart(
 
 
     private static RejoinPlan join(
-            Target node, Map<String, Member> answers, List<LeavePlan> leaves, LeaveRecord taken) {
+            Target node, Map<String, Member> answers, Optional<LeavePlan> leave, LeaveRecord taken) {
         Optional<Member> own = Optional.ofNullable(answers.get(node.node()));
-        Optional<LeavePlan> leave = leaves.stream().findFirst();
+        
         return new RejoinPlan(
                 node.cluster(),
                 node.node(),

@@ -27,13 +27,11 @@ public final class EarlierLeaves {
         this.changes = changes;
     }
 
-    /** Returns the name by which the cluster knew the node in that run; empty if the run planned no leave for it. */
-    public Optional<String> findHost(String runId, String node) {
-        return leavesOf(runId)
-                .filter(leave -> leave.node().equals(node))
-                .map(LeavePlan::host)
-                .findFirst();
-    }
+    /** Returns the leave that the run has planned for the node. */
+public Optional<LeavePlan> find(String runId, String node) {
+return leavesOf(runId).filter(leave -> leave.node().equals(node)).findFirst();
+}
+
 
     /** Returns the leaves of the shutdowns that still await their restart, by node and the earliest first. */
     public Map<String, List<LeavePlan>> ofShutdowns(String cluster) {
@@ -53,7 +51,9 @@ public final class EarlierLeaves {
             all = RejoinPlan.takenBy(leave, all);
         }
         all = all.withGroups(all.groups().stream()
-                .sorted(Comparator.comparing(GroupMove::turn))
+                // a group that a leave has switched away starts where the shutdown found it
+.map(move -> move.staying(move.leavesNode() && !move.to().isEmpty()))
+.sorted(Comparator.comparing(GroupMove::turn))
                 .toList());
         return isMember ? changes.stillOpen(cluster, all) : all;
     }
