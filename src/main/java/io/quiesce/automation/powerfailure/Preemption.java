@@ -51,6 +51,9 @@ record Preemption(
 
     private static final Logger log = LoggerFactory.getLogger(Preemption.class);
 
+/** A leave that has begun cannot be abandoned. After a skip, its node stays on unless it is out. */
+private static final List<String> WAYS_OUT = List.of("abandon", "leave-as-is", Decision.SKIP);
+
     /** Marks the run as yielding, so that it begins no further disruption. Uses the caller's transaction. */
     void begin(String run, PowerFailure failure) {
         runs.addYielding(run, failure);
@@ -110,8 +113,8 @@ return isOver;
 private void abandonWhatTakesNoAbort(Yielding each) {
 for (OpenTask task : runs.findOpenTasks(each.run())) {
 boolean staysOpen = task.run().equals(each.run()) || transcript.forRun(task.run()).pointOfNoReturn().isPresent();
-if (staysOpen && !tryAnswer(task, "abandon", each)) {
-tryAnswer(task, "leave-as-is", each);
+if (staysOpen && WAYS_OUT.stream().noneMatch(choice -> tryAnswer(task, choice, each))) {
+log.info("the run {} waits for a person, because its question has no way out", task.run());
 }
 }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.steps.finalcheck;
 
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Target;
@@ -72,13 +73,16 @@ final class CheckHosts implements Step {
         Cluster cluster = run.cluster();
         Set<String> shutDown = seen.findShutDown(cluster.name());
         List<String> serving = RunScope.of(run).selectedNodes(run.inputs().getOrDefault("serving", ""));
-        HostResults hosts = new HostResults(
+        Remedy restart = new Remedy(RestartRemedy.runbookId(run), null);
+// a host that went off with its cluster returns with it
+boolean awaitsRestart = run.openChanges().onNodes(List.copyOf(shutDown)).stream().anyMatch(change -> restart.equals(change.remedy()));
+HostResults hosts = new HostResults(
                 cluster.name(),
                 sightings(run),
                 shutDown,
                 serving.isEmpty() ? cluster.nodeNames() : serving,
-                RestartRemedy.runbookId(run),
-                run.inputs().getOrDefault("startNode", ""));
+                restart.runbook(),
+awaitsRestart ? "" : run.inputs().getOrDefault("startNode", ""));
         // Answering hosts were stored when they answered. Storing them again could overwrite a shutdown that another
         // run has recorded since.
         Stream.concat(hosts.off().stream(), hosts.silent().stream())
