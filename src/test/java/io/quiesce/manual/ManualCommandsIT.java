@@ -107,12 +107,12 @@ class ManualCommandsIT extends ScenarioIT {
         reader.types("plan vxvm-clean-leave");
         reader.types("run vxvm-clean-leave", fault("vx-lab", "vx-2", "process-holder"));
         reader.typesAndApproves("run vxvm-stop-node");
-reader.types("run vxvm-rejoin");
+        reader.types("run vxvm-rejoin");
         reader.typesAndApproves("run vxvm-reboot-node");
         reader.types("run vxvm-assess-recovery");
-reader.types("run vxvm-shutdown");
-reader.typesAndApproves("run vxvm-restart");
-}
+        reader.types("run vxvm-shutdown");
+        reader.typesAndApproves("run vxvm-restart");
+    }
 
     @Test
     void powerFailure() throws IOException {

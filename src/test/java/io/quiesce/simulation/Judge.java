@@ -103,9 +103,9 @@ final class Judge {
         services.begins(round);
         plans.observe(blackout::mayLeaveOut);
         if (round.step().startsWith("Task_Survey")) {
-world.model.runIsPlanned();
-}
-if (round.step().equals("Task_SurveyEnvironment")) {
+            world.model.runIsPlanned();
+        }
+        if (round.step().equals("Task_SurveyEnvironment")) {
             world.model.nodes().stream()
                     .filter(node -> !world.isUp(node) && !world.model.wentOffWithItsCluster(node))
                     .forEach(downAtShutdown::add);

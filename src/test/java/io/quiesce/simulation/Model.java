@@ -119,7 +119,7 @@ interface Model {
 
     default void runIsPlanned() {}
 
-default void runHasEnded(List<String> nodesOfRun) {}
+    default void runHasEnded(List<String> nodesOfRun) {}
 
     /** Ends an outage by hand, or does nothing if that is impossible now. */
     void restore(Outage outage);

@@ -348,7 +348,9 @@ final class Person {
                 || (failure(run, element).startsWith(" about Task_BeginFlush")
                         && trial.world.model.nodes().stream().anyMatch(trial.world::isOff))
                 || (element.equals("Task_DecideLongWait") && trial.blackout.mayLeaveOut(CephState.CLIENT))
-                || (DRAINS.contains(element) && (trial.played.subject() == Subject.VCS || trial.nodesOfCluster(run).stream().anyMatch(trial.world::wasSwitchedOnByOthers)));
+                || (DRAINS.contains(element)
+                        && (trial.played.subject() == Subject.VCS
+                                || trial.nodesOfCluster(run).stream().anyMatch(trial.world::wasSwitchedOnByOthers)));
     }
 
     /** It matters to the rest of a series whether a node stays out of its load balancer, or only its application is down. */

@@ -84,12 +84,12 @@ final class SiteModel implements Model {
     }
 
     @Override
-public Map<String, List<Hazard>> againstStops() {
-return parts.getLast().againstStops();
-}
+    public Map<String, List<Hazard>> againstStops() {
+        return parts.getLast().againstStops();
+    }
 
-@Override
-public void runHasEnded(List<String> nodesOfRun) {
+    @Override
+    public void runHasEnded(List<String> nodesOfRun) {
         parts.forEach(part -> part.runHasEnded(nodesOfRun));
     }
 

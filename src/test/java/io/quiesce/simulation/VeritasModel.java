@@ -32,7 +32,7 @@ final class VeritasModel implements Model {
     private final String mount;
     private final Optional<GroupsModel> groups;
     private final Optional<HoldersModel> holders;
-private List<String> membersAtPlan = List.of();
+    private List<String> membersAtPlan = List.of();
 
     private VeritasModel(ScriptedVxvm hosts, String mount, Optional<HoldersModel> holders) {
         this.holders = holders;
@@ -169,28 +169,29 @@ private List<String> membersAtPlan = List.of();
     }
 
     /** The plan of a restart says that a failover group stays where it starts. */
-@Override
-public void runHasEnded(List<String> nodesOfRun) {
-if (nodesOfRun.containsAll(nodes()) && !hosts.changes("join").isEmpty()) {
-groups.ifPresent(GroupsModel::letMovedGroupsStay);
-}
-}
+    @Override
+    public void runHasEnded(List<String> nodesOfRun) {
+        if (nodesOfRun.containsAll(nodes()) && !hosts.changes("join").isEmpty()) {
+            groups.ifPresent(GroupsModel::letMovedGroupsStay);
+        }
+    }
 
-@Override
-public boolean takesOut(String verb) {
+    @Override
+    public boolean takesOut(String verb) {
         return verb.equals("leave");
     }
 
     @Override
     public boolean contradicts(String end, String node) {
         boolean hasGone = membersAtPlan.contains(node) && !hosts.isMember(node);
-return (end.equals("End_NodeHasLeftCleanly") || (end.equals("End_ClusterIsOff") && hasGone)) && !hosts.hasLeftCleanly(node);
-}
+        return (end.equals("End_NodeHasLeftCleanly") || (end.equals("End_ClusterIsOff") && hasGone))
+                && !hosts.hasLeftCleanly(node);
+    }
 
-@Override
-public void runIsPlanned() {
-membersAtPlan = nodes().stream().filter(hosts::isMember).toList();
-}
+    @Override
+    public void runIsPlanned() {
+        membersAtPlan = nodes().stream().filter(hosts::isMember).toList();
+    }
 
     @Override
     public List<String> secondCopies(String change) {
@@ -278,7 +279,7 @@ membersAtPlan = nodes().stream().filter(hosts::isMember).toList();
 
     private void join(String node) {
         if (hosts.isUp(node) && !hosts.isMember(node)) {
-hosts.seedByHand(node);
+            hosts.seedByHand(node);
             if (hosts instanceof ScriptedVcs vcs) {
                 vcs.startVcsByHand(node);
             }

@@ -51,8 +51,8 @@ record Preemption(
 
     private static final Logger log = LoggerFactory.getLogger(Preemption.class);
 
-/** A leave that has begun cannot be abandoned. After a skip, its node stays on unless it is out. */
-private static final List<String> WAYS_OUT = List.of("abandon", "leave-as-is", Decision.SKIP);
+    /** A leave that has begun cannot be abandoned. After a skip, its node stays on unless it is out. */
+    private static final List<String> WAYS_OUT = List.of("abandon", "leave-as-is", Decision.SKIP);
 
     /** Marks the run as yielding, so that it begins no further disruption. Uses the caller's transaction. */
     void begin(String run, PowerFailure failure) {
@@ -73,8 +73,8 @@ private static final List<String> WAYS_OUT = List.of("abandon", "leave-as-is", D
     private void advance(Yielding each) {
         try {
             if (locks.runExists(each.run()) && (shutdowns.isAborted(each.run()) || end(each))) {
-abandonWhatTakesNoAbort(each);
-}
+                abandonWhatTakesNoAbort(each);
+            }
         } catch (RuntimeException moved) {
             log.warn("the run {} could not be ended for a power failure; retrying: {}", each.run(), moved.toString());
         }
@@ -86,13 +86,13 @@ abandonWhatTakesNoAbort(each);
     }
 
     /** Returns whether it has asked for the abort. */
-private boolean end(Yielding each) {
+    private boolean end(Yielding each) {
         List<OpenTask> tasks = runs.findOpenTasks(each.run());
         Optional<OpenTask> plan = tasks.stream()
                 .filter(task -> task.run().equals(each.run()) && task.isPlan())
                 .findFirst();
         if (plan.isPresent() && !shutdowns.isApproved(each.run()) && tryAnswer(plan.get(), "reject", each)) {
-return false;
+            return false;
         }
         List<String> working = children.activeIds(each.run());
         boolean isOver = true;
@@ -105,21 +105,22 @@ return false;
         }
         if (isOver) {
             aborts.tryToAbort(each.run(), each.reportedBy(), reason(each.reported(), each.reportedBy()));
-}
-return isOver;
-}
+        }
+        return isOver;
+    }
 
-/** Past its point of no return, a run ends only at a question. */
-private void abandonWhatTakesNoAbort(Yielding each) {
-for (OpenTask task : runs.findOpenTasks(each.run())) {
-boolean staysOpen = task.run().equals(each.run()) || transcript.forRun(task.run()).pointOfNoReturn().isPresent();
-if (staysOpen && WAYS_OUT.stream().noneMatch(choice -> tryAnswer(task, choice, each))) {
-log.info("the run {} waits for a person, because its question has no way out", task.run());
-}
-}
-}
+    /** Past its point of no return, a run ends only at a question. */
+    private void abandonWhatTakesNoAbort(Yielding each) {
+        for (OpenTask task : runs.findOpenTasks(each.run())) {
+            boolean staysOpen = task.run().equals(each.run())
+                    || transcript.forRun(task.run()).pointOfNoReturn().isPresent();
+            if (staysOpen && WAYS_OUT.stream().noneMatch(choice -> tryAnswer(task, choice, each))) {
+                log.info("the run {} waits for a person, because its question has no way out", task.run());
+            }
+        }
+    }
 
-/** Returns false if the question stays open because it does not take this answer. The run is aborted then. */
+    /** Returns false if the question stays open because it does not take this answer. The run is aborted then. */
     private boolean tryAnswer(OpenTask task, String choice, Yielding each) {
         try {
             delegatedDecisions.answer(task.id(), choice, each.reportedBy(), reason(each.reported(), each.reportedBy()));

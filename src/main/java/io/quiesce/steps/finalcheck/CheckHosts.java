@@ -1,9 +1,9 @@
 package io.quiesce.steps.finalcheck;
 
-import io.quiesce.core.facts.Remedy;
 import io.quiesce.core.command.CommandResult.NotStarted;
 import io.quiesce.core.command.FanOut;
 import io.quiesce.core.command.Target;
+import io.quiesce.core.facts.Remedy;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.record.transcript.SeenNodes;
@@ -74,15 +74,16 @@ final class CheckHosts implements Step {
         Set<String> shutDown = seen.findShutDown(cluster.name());
         List<String> serving = RunScope.of(run).selectedNodes(run.inputs().getOrDefault("serving", ""));
         Remedy restart = new Remedy(RestartRemedy.runbookId(run), null);
-// a host that went off with its cluster returns with it
-boolean awaitsRestart = run.openChanges().onNodes(List.copyOf(shutDown)).stream().anyMatch(change -> restart.equals(change.remedy()));
-HostResults hosts = new HostResults(
+        // a host that went off with its cluster returns with it
+        boolean awaitsRestart = run.openChanges().onNodes(List.copyOf(shutDown)).stream()
+                .anyMatch(change -> restart.equals(change.remedy()));
+        HostResults hosts = new HostResults(
                 cluster.name(),
                 sightings(run),
                 shutDown,
                 serving.isEmpty() ? cluster.nodeNames() : serving,
                 restart.runbook(),
-awaitsRestart ? "" : run.inputs().getOrDefault("startNode", ""));
+                awaitsRestart ? "" : run.inputs().getOrDefault("startNode", ""));
         // Answering hosts were stored when they answered. Storing them again could overwrite a shutdown that another
         // run has recorded since.
         Stream.concat(hosts.off().stream(), hosts.silent().stream())

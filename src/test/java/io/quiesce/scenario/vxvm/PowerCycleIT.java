@@ -1,14 +1,14 @@
 package io.quiesce.scenario.vxvm;
 
-import io.quiesce.core.command.CommandResult;
-import io.quiesce.core.command.Command;
-import java.time.Duration;
-import io.quiesce.core.command.Target;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.command.Command;
+import io.quiesce.core.command.CommandResult;
+import io.quiesce.core.command.Target;
 import io.quiesce.scenario.Run;
 import io.quiesce.support.Part;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +46,9 @@ class PowerCycleIT extends LayoutScenarioIT {
         awaitUntil(() -> hosts.off().size() == hosts.nodes().size());
 
         Run restart = approved("vxvm-restart");
-        awaitUntil(() -> wire.run(new Target(cluster(), "vx-1"), Command.readOnly("is-up", "true", Duration.ofSeconds(10))) instanceof CommandResult.Exited);
+        awaitUntil(
+                () -> wire.run(new Target(cluster(), "vx-1"), Command.readOnly("is-up", "true", Duration.ofSeconds(10)))
+                        instanceof CommandResult.Exited);
         assertThat(byHand("vx-1", "/sbin/gabconfig -a"))
                 .contains("GAB Port Memberships")
                 .doesNotContain("Port a");

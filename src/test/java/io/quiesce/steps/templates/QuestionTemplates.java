@@ -48,7 +48,7 @@ final class QuestionTemplates {
             shipped(OPEN_VSTORAGE, "switchOnByHand", 2, "Switch on by hand"),
             shipped(VERITAS, "decideOnBusyMounts", 1, "Decide on busy mounts"),
             shipped(VERITAS, "decideOnClusterStart", 1, "Decide on cluster that does not form"),
-shipped(VERITAS, "decideOnLongRecovery", 1, "Decide on long recovery"),
+            shipped(VERITAS, "decideOnLongRecovery", 1, "Decide on long recovery"),
             shipped(VERITAS, "decideOnOpenVolumes", 2, "Decide on open volumes"),
             shipped(VERITAS, "decideOnPuttingBack", 1, "Decide on putting back"),
             shipped(VERITAS, "decideOnSlowGroup", 1, "Decide on slow service group"),

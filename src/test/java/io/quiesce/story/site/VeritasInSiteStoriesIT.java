@@ -1,11 +1,11 @@
 package io.quiesce.story.site;
 
-import io.quiesce.story.scripted.Fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.children.SiteCode;
 import io.quiesce.story.StoryInventory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.story.scripted.Fault;
 import io.quiesce.story.scripted.ScriptedCeph;
 import io.quiesce.story.scripted.ScriptedVcs;
 import io.quiesce.support.Part;
@@ -68,21 +68,21 @@ class VeritasInSiteStoriesIT extends BatteryStory {
     }
 
     @Test
-void aStopPastItsPointOfNoReturnMakesWayForTheShutdown() {
-ups.approveInAdvance("cluster=campus" + GO_ON);
-hosts.vx.fault("vb-2", Fault.CFS_DOES_NOT_STOP);
-StoryRun stop = startOn("vx", "vxvm-stop-node", Map.of("node", "vb-2")).approve();
-stop.failsAt("Task_CloseGabPorts");
-hosts.vx.fix("vb-2", Fault.CFS_DOES_NOT_STOP);
+    void aStopPastItsPointOfNoReturnMakesWayForTheShutdown() {
+        ups.approveInAdvance("cluster=campus" + GO_ON);
+        hosts.vx.fault("vb-2", Fault.CFS_DOES_NOT_STOP);
+        StoryRun stop = startOn("vx", "vxvm-stop-node", Map.of("node", "vb-2")).approve();
+        stop.failsAt("Task_CloseGabPorts");
+        hosts.vx.fix("vb-2", Fault.CFS_DOES_NOT_STOP);
 
-rideOut().endsAt(OFF);
+        rideOut().endsAt(OFF);
 
-stop.endsAt("End_StopAbandoned");
-assertThat(hosts.vx.off()).isEqualTo(hosts.vx.nodes());
-}
+        stop.endsAt("End_StopAbandoned");
+        assertThat(hosts.vx.off()).isEqualTo(hosts.vx.nodes());
+    }
 
-@Test
-void aRefusedLayoutStaysOnAndHoldsUpNobody() {
+    @Test
+    void aRefusedLayoutStaysOnAndHoldsUpNobody() {
         hosts.vx.disks().exportByNodes(Duration.ZERO);
         ups.approveInAdvance("cluster=campus");
 

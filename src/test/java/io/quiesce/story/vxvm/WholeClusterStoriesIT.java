@@ -1,10 +1,10 @@
 package io.quiesce.story.vxvm;
 
-import io.quiesce.stacks.vxvm.plan.RestartCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.facts.FindingCode;
 import io.quiesce.stacks.vxvm.plan.CvmCode;
+import io.quiesce.stacks.vxvm.plan.RestartCode;
 import io.quiesce.stacks.vxvm.plan.ShutdownCode;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.Dependency;
@@ -186,25 +186,23 @@ class WholeClusterStoriesIT extends ThreeNodeStory {
         assertThat(run.notes()).anyMatch(note -> note.startsWith("Not proved to have left cleanly: vb-2."));
     }
 
+    @Test
+    void aNodeThatIsStoppedForARepairIsSwitchedOnOnlyWithConsent() {
+        hosts.seedWith(2);
+        plan("vxvm-stop-node", "vb-2").approve().endsAt("End_NodeIsOff");
+        shutDown();
 
-@Test
-void aNodeThatIsStoppedForARepairIsSwitchedOnOnlyWithConsent() {
-hosts.seedWith(2);
-plan("vxvm-stop-node", "vb-2").approve().endsAt("End_NodeIsOff");
-shutDown();
+        start("vxvm-restart", Map.of("leaveOut", "vb-2")).approve().endsAt(UP);
+        assertThat(hosts.off()).containsExactly("vb-2");
 
-start("vxvm-restart", Map.of("leaveOut", "vb-2")).approve().endsAt(UP);
-assertThat(hosts.off()).containsExactly("vb-2");
+        StoryRun run = start("vxvm-restart");
+        run.findings().assertHas(RestartCode.WAS_OUT);
+        run.approve().endsAt(UP);
 
-StoryRun run = start("vxvm-restart");
-run.findings().assertHas(RestartCode.WAS_OUT);
-run.approve().endsAt(UP);
-
-assertThat(hosts.nodes()).allMatch(hosts::isMounted);
-assertThat(hosts.runs("batch")).isTrue();
-assertThat(run.openChanges()).isEmpty();
-}
-
+        assertThat(hosts.nodes()).allMatch(hosts::isMounted);
+        assertThat(hosts.runs("batch")).isTrue();
+        assertThat(run.openChanges()).isEmpty();
+    }
 
     @Test
     void refusesFlexibleStorageSharing() {
@@ -219,15 +217,18 @@ assertThat(run.openChanges()).isEmpty();
     }
 
     @Test
-void refusesAConfigurationThatIsNotSavedAndWarnsOfADriverThatDoesNotStart() {
-hosts.rewrite("vb-1", "readonly", _ -> "0");
-hosts.rewrite("vb-2", "drivers", _ -> "GAB_START=0");
+    void refusesAConfigurationThatIsNotSavedAndWarnsOfADriverThatDoesNotStart() {
+        hosts.rewrite("vb-1", "readonly", _ -> "0");
+        hosts.rewrite("vb-2", "drivers", _ -> "GAB_START=0");
 
-planShutdown().findings().assertBlocks(ShutdownCode.CONFIGURATION_WRITABLE).assertHas(ShutdownCode.NOT_WITH_HOST, List.of("GAB_START=0"));
-}
+        planShutdown()
+                .findings()
+                .assertBlocks(ShutdownCode.CONFIGURATION_WRITABLE)
+                .assertHas(ShutdownCode.NOT_WITH_HOST, List.of("GAB_START=0"));
+    }
 
-@Test
-void refusesARunningResynchronisation() {
+    @Test
+    void refusesARunningResynchronisation() {
         hosts.resyncAfterCrashes(Duration.ofHours(1));
         hosts.rebootByHand("vb-3");
         hosts.joinByHand("vb-3");

@@ -47,7 +47,7 @@ public final class GroupReturns {
                         .flatMap(group -> placeOf(group, vcs))
                         .filter(system -> !system.equals(host))
                         .map(system -> move.runningOn(system).staying(true))
-.orElse(move.staying(false)))
+                        .orElse(move.staying(false)))
                 .toList();
     }
 

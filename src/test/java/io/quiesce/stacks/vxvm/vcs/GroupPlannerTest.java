@@ -39,18 +39,21 @@ class GroupPlannerTest {
     }
 
     @Test
-void ifAllSystemsLeaveNoGroupMovesAndAParentStopsBeforeItsChildOnAnotherSystem() {
-vcs.application("child").on("a");
-vcs.application("parent").firm(Location.GLOBAL, "child").on("c");
+    void ifAllSystemsLeaveNoGroupMovesAndAParentStopsBeforeItsChildOnAnotherSystem() {
+        vcs.application("child").on("a");
+        vcs.application("parent").firm(Location.GLOBAL, "child").on("c");
 
-Map<String, List<GroupMove>> moves = GroupPlanner.planForAll(vcs.build(), SampleVcs.SYSTEMS, Set.of());
+        Map<String, List<GroupMove>> moves = GroupPlanner.planForAll(vcs.build(), SampleVcs.SYSTEMS, Set.of());
 
-assertThat(moves.values().stream().flatMap(List::stream)).hasSize(2).allMatch(move -> move.to().isEmpty());
-assertThat(moves.get("c").getFirst().turn()).isLessThan(moves.get("a").getFirst().turn());
-}
+        assertThat(moves.values().stream().flatMap(List::stream))
+                .hasSize(2)
+                .allMatch(move -> move.to().isEmpty());
+        assertThat(moves.get("c").getFirst().turn())
+                .isLessThan(moves.get("a").getFirst().turn());
+    }
 
-@Test
-void aGroupWithOnlyProgramsOrOnlyMountsIsSwitched() {
+    @Test
+    void aGroupWithOnlyProgramsOrOnlyMountsIsSwitched() {
         vcs.application("web").on("a");
         vcs.mounts("files", "/files").on("a");
 

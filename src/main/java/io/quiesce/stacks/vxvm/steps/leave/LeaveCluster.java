@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import java.util.ArrayList;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
 import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
@@ -33,6 +32,7 @@ import io.quiesce.stacks.vxvm.steps.state.NodeRound;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.steps.state.VxvmStepSentences;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,10 +95,11 @@ record LeaveCluster(NodeRounds rounds) implements Step {
 
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
         List<String> obstacles = new ArrayList<>(LeaveObstacles.find(plan, LeaveProbe.read(round, plan, membership)));
-if (Leaves.isWholeCluster(round.run())) {
-// a shutdown does not ask whether the others can spare the node, which would show these too
-obstacles.addAll(WaitUntilNodeMayLeave.obstaclesOfOthers(round.run(), plan, round.members().probeRemaining()));
-}
+        if (Leaves.isWholeCluster(round.run())) {
+            // a shutdown does not ask whether the others can spare the node, which would show these too
+            obstacles.addAll(WaitUntilNodeMayLeave.obstaclesOfOthers(
+                    round.run(), plan, round.members().probeRemaining()));
+        }
         if (!obstacles.isEmpty()) {
             return round.haltApplications(plan.applications()).orElseGet(() -> heldUp(round, obstacles));
         }

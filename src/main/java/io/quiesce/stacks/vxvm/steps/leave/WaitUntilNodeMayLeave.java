@@ -72,13 +72,13 @@ record WaitUntilNodeMayLeave(NodeRounds rounds) implements Step {
                 .orElseGet(() -> round.againUntilTimeout(limit, LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles)));
     }
 
-static List<String> obstaclesOfOthers(Run run, LeavePlan plan, Map<String, Reading<Member>> readings) {
-List<Finding> findings = Leaves.isWholeCluster(run)
-? new ShutdownFindings(run.cluster(), run.participants().leftOut()).obstacles(plan.node(), readings)
-: RemainingFindings.obstacles(run.cluster(), List.of(plan.node()), readings);
-return findings.stream()
-.filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
-.map(finding -> finding.subject() + ": " + finding.text().replaceFirst("\\.$", ""))
-.toList();
-}
+    static List<String> obstaclesOfOthers(Run run, LeavePlan plan, Map<String, Reading<Member>> readings) {
+        List<Finding> findings = Leaves.isWholeCluster(run)
+                ? new ShutdownFindings(run.cluster(), run.participants().leftOut()).obstacles(plan.node(), readings)
+                : RemainingFindings.obstacles(run.cluster(), List.of(plan.node()), readings);
+        return findings.stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .map(finding -> finding.subject() + ": " + finding.text().replaceFirst("\\.$", ""))
+                .toList();
+    }
 }

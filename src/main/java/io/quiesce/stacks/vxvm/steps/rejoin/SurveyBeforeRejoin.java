@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.rejoin;
 
-import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.OpenChange;
@@ -20,6 +19,7 @@ import io.quiesce.stacks.vxvm.cluster.Actor;
 import io.quiesce.stacks.vxvm.cluster.Member;
 import io.quiesce.stacks.vxvm.cluster.Membership;
 import io.quiesce.stacks.vxvm.plan.JoinFindings;
+import io.quiesce.stacks.vxvm.plan.LeavePlan;
 import io.quiesce.stacks.vxvm.steps.state.ClusterMembers;
 import io.quiesce.stacks.vxvm.steps.state.EarlierLeaves;
 import io.quiesce.stacks.vxvm.steps.state.LeaveRecord;
@@ -87,7 +87,8 @@ record SurveyBeforeRejoin(
         String host = Optional.ofNullable(readings.get(node))
                 .flatMap(Reading::asOptional)
                 .map(Member::host)
-                .or(() -> pending.flatMap(last -> earlier.find(last.run(), node)).map(LeavePlan::host))
+                .or(() ->
+                        pending.flatMap(last -> earlier.find(last.run(), node)).map(LeavePlan::host))
                 .orElse("");
         PeerPreflight peers = new PeerPreflight(run, readings, host);
         Optional<DatedLeaveRecord> lastLeave = pending.map(last ->

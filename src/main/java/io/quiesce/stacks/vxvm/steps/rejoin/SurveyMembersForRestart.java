@@ -3,11 +3,9 @@ package io.quiesce.stacks.vxvm.steps.rejoin;
 import io.quiesce.core.command.Reading;
 import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.Finding;
-import io.quiesce.core.facts.Naming;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.remote.hosts.Applications;
-import io.quiesce.run.lock.ClusterLocks;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.PreflightStep;
@@ -30,15 +28,12 @@ import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import io.quiesce.steps.machines.HostCheck;
 import io.quiesce.steps.planning.NewPlans;
 import io.quiesce.steps.planning.ShownPlan;
-import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -53,11 +48,7 @@ import org.springframework.stereotype.Component;
         raisesStepFailed = false)
 @Component
 record SurveyMembersForRestart(
-        NewPlans plans,
-        HostCheck hosts,
-        NodeChanges changes,
-        UndoneChanges undone,
-        EarlierLeaves earlier)
+        NewPlans plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone, EarlierLeaves earlier)
         implements PreflightStep {
 
     @Override
@@ -76,19 +67,24 @@ record SurveyMembersForRestart(
         Map<String, Reading<Member>> readings = new TreeMap<>(new ClusterMembers(run).probeRemaining());
         undone.close(run, readings);
         Map<String, List<LeavePlan>> leaves = earlier.ofShutdowns(cluster);
-        
+
         List<String> nodes = RunScope.of(run).remainingNodes(NodeSelector.ALL);
         readings.keySet().retainAll(nodes);
         Map<String, Member> answers = Member.answeredAmong(readings);
         List<String> members = List.copyOf(Member.joinedAmong(readings).keySet());
         List<LeaveRecord> taken = nodes.stream()
-                .map(node -> earlier.takenFrom(
-                        cluster, node, leaves.getOrDefault(node, List.of()), members.contains(node)))
+                .map(node ->
+                        earlier.takenFrom(cluster, node, leaves.getOrDefault(node, List.of()), members.contains(node)))
                 .toList();
         List<RejoinPlan> joins = nodes.stream()
                 .map(node -> join(
                         new Target(cluster, node),
-                        answers, changes.findPending(cluster, node).flatMap(last -> earlier.find(last.run(), node)).or(() -> leaves.getOrDefault(node, List.of()).stream().findFirst()), LeaveRecord.ofNode(node, taken)))
+                        answers,
+                        changes.findPending(cluster, node)
+                                .flatMap(last -> earlier.find(last.run(), node))
+                                .or(() -> leaves.getOrDefault(node, List.of()).stream()
+                                        .findFirst()),
+                        LeaveRecord.ofNode(node, taken)))
                 .toList();
         List<String> applications = taken.stream()
                 .flatMap(record -> record.applications().stream())
@@ -115,12 +111,10 @@ record SurveyMembersForRestart(
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
-
-
     private static RejoinPlan join(
             Target node, Map<String, Member> answers, Optional<LeavePlan> leave, LeaveRecord taken) {
         Optional<Member> own = Optional.ofNullable(answers.get(node.node()));
-        
+
         return new RejoinPlan(
                 node.cluster(),
                 node.node(),

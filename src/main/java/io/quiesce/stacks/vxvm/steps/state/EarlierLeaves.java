@@ -1,9 +1,9 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.PlanTypes;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.stacks.vxvm.vcs.GroupMove;
 import java.util.Comparator;
 import java.util.List;
@@ -28,10 +28,9 @@ public final class EarlierLeaves {
     }
 
     /** Returns the leave that the run has planned for the node. */
-public Optional<LeavePlan> find(String runId, String node) {
-return leavesOf(runId).filter(leave -> leave.node().equals(node)).findFirst();
-}
-
+    public Optional<LeavePlan> find(String runId, String node) {
+        return leavesOf(runId).filter(leave -> leave.node().equals(node)).findFirst();
+    }
 
     /** Returns the leaves of the shutdowns that still await their restart, by node and the earliest first. */
     public Map<String, List<LeavePlan>> ofShutdowns(String cluster) {
@@ -45,15 +44,18 @@ return leavesOf(runId).filter(leave -> leave.node().equals(node)).findFirst();
      * power may have gone before the shutdown had stopped it.
      */
     public LeaveRecord takenFrom(String cluster, String node, List<LeavePlan> leaves, boolean isMember) {
-        LeaveRecord all = changes.findPending(cluster, node).map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY).withNode(node);
+        LeaveRecord all = changes.findPending(cluster, node)
+                .map(DatedLeaveRecord::record)
+                .orElse(LeaveRecord.EMPTY)
+                .withNode(node);
         // the earliest plan has seen the most groups, so its order counts
         for (LeavePlan leave : leaves.reversed()) {
             all = RejoinPlan.takenBy(leave, all);
         }
         all = all.withGroups(all.groups().stream()
                 // a group that a leave has switched away starts where the shutdown found it
-.map(move -> move.staying(move.leavesNode() && !move.to().isEmpty()))
-.sorted(Comparator.comparing(GroupMove::turn))
+                .map(move -> move.staying(move.leavesNode() && !move.to().isEmpty()))
+                .sorted(Comparator.comparing(GroupMove::turn))
                 .toList());
         return isMember ? changes.stillOpen(cluster, all) : all;
     }

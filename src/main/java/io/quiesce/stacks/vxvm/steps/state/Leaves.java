@@ -1,17 +1,17 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import java.util.stream.Stream;
-import java.util.LinkedHashMap;
-import io.quiesce.stacks.vxvm.vcs.GroupMove;
-import java.util.Comparator;
-import java.util.Map;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.run.lock.Memo;
 import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.plan.LeavePlan;
+import io.quiesce.stacks.vxvm.vcs.GroupMove;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the leaves of a run's approved plan: one, or one for each node if the run shuts the cluster down. */
 public final class Leaves {
@@ -36,10 +36,14 @@ public final class Leaves {
         }
         Set<String> lost = run.participants().leftOut();
         List<LeavePlan> all = run.approvedPlan(ClusterShutdown.class).leaves();
-List<GroupMove> displaced = all.stream().filter(plan -> lost.contains(plan.node())).flatMap(plan -> plan.moves().stream()).filter(move -> !move.isOfCvm()).toList();
-return all.stream()
-.filter(plan -> !lost.contains(plan.node()))
-.map(plan -> plan.withMoves(withDisplaced(plan.moves(), displaced)))
+        List<GroupMove> displaced = all.stream()
+                .filter(plan -> lost.contains(plan.node()))
+                .flatMap(plan -> plan.moves().stream())
+                .filter(move -> !move.isOfCvm())
+                .toList();
+        return all.stream()
+                .filter(plan -> !lost.contains(plan.node()))
+                .map(plan -> plan.withMoves(withDisplaced(plan.moves(), displaced)))
                 .map(plan -> plan.followedBy(
                         plan.survivors().stream()
                                 .filter(node -> !lost.contains(node))
@@ -51,13 +55,15 @@ return all.stream()
     }
 
     /** VCS may have failed the groups of a lost node over to any other. */
-private static List<GroupMove> withDisplaced(List<GroupMove> own, List<GroupMove> displaced) {
-Map<String, GroupMove> byGroup = new LinkedHashMap<>();
-Stream.concat(own.stream(), displaced.stream()).forEach(move -> byGroup.putIfAbsent(move.group(), move));
-return byGroup.values().stream().sorted(Comparator.comparing(GroupMove::turn)).toList();
-}
+    private static List<GroupMove> withDisplaced(List<GroupMove> own, List<GroupMove> displaced) {
+        Map<String, GroupMove> byGroup = new LinkedHashMap<>();
+        Stream.concat(own.stream(), displaced.stream()).forEach(move -> byGroup.putIfAbsent(move.group(), move));
+        return byGroup.values().stream()
+                .sorted(Comparator.comparing(GroupMove::turn))
+                .toList();
+    }
 
-/** Returns the leaves that are not over. The first is the one at hand. */
+    /** Returns the leaves that are not over. The first is the one at hand. */
     public static List<LeavePlan> remaining(Run run) {
         if (!isWholeCluster(run)) {
             return approved(run);
