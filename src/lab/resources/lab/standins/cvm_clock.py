@@ -5,7 +5,7 @@ There is one reconfiguration at a time. A leave that waits for volumes to close 
 """
 import cvm
 import cvm_faults
-import gab
+import gab_ports
 import inferred_vxvm
 import node_state
 import vcs
@@ -82,7 +82,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         known["last"] = max(known["last"], moment)
         if not known["up"]:
             return
-        ports = gab.open_ports(self, node)
+        ports = gab_ports.open_ports(self, node)
         if ports:
             self.tell("panic", ports, node)
         known["up"] = False
@@ -106,7 +106,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
             known["engine"] = cvm.EXITED
             if node_state.cluster().get("autoStart"):
                 known["engineStartsAt"] = self.in_a_while(ENGINE_SECONDS)
-        if self.seeded() or sum(map(self.is_up, node_state.nodes())) >= gab.nodes_to_seed(node):
+        if self.seeded() or sum(map(self.is_up, node_state.nodes())) >= gab_ports.nodes_to_seed(node):
             self.seed("seeded", node)
 
     def seed(self, effect: str, node: str) -> None:

@@ -3,40 +3,12 @@
 A membership is positional: a node that is missing leaves a blank. A port that this node has not opened is not shown. Port f, that of CFS,
 stays open when a node leaves CVM: only `fsclustadm cfsdeinit` closes it. A node that has booted opens no port until GAB is seeded.
 """
-import os
-
 import cvm
+import gab_ports
 import inferred_vxvm
 import node_state
 import vx_programs
 from exits import fail
-
-
-def ports(found):
-    """For each port the nodes that have it open."""
-    up = found.seeded()
-    members = found.members()
-    vcs = cvm.has_vcs()
-    opened = {"a": up}
-    if vcs:
-        opened["b"] = up
-    opened["d"] = up
-    opened["f"] = [name for name in up if found.node(name).get("cfs", True)]
-    if vcs:
-        opened["h"] = [name for name in up if found.engine(name) in (cvm.RUNNING, cvm.LEAVING)]
-    for port in "muvwy":
-        opened[port] = members
-    return opened
-
-
-def open_ports(found: cvm.Cvm, node: str) -> str:
-    """Returns the ports with which a node must not go off."""
-    return "".join(port for port, nodes in ports(found).items() if port in "fhuvw" and node in nodes)
-
-
-def nodes_to_seed(node: str) -> int:
-    with open(os.path.join(node_state.node_dir(node), "root/etc/gabtab"), encoding="utf-8") as gabtab:
-        return int(gabtab.read().rpartition("-n")[2])
 
 
 def gabconfig(arguments):
@@ -48,7 +20,7 @@ def gabconfig(arguments):
     found = vx_programs.here()
     print("GAB Port Memberships")
     print("=" * 63)
-    for port, nodes in ports(found).items():
+    for port, nodes in gab_ports.ports(found).items():
         if node_state.NODE not in nodes:
             continue
         numbers = {cvm.llt_id(name) for name in nodes}

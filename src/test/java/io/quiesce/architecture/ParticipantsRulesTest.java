@@ -17,7 +17,7 @@ class ParticipantsRulesTest {
     BatteryCode.STAYS_ON   | StoredAbsences BatteryPlans
     LeftOutRows.findByRun  | LeftOutHosts
     # RunScope resolves selectors. The others check a start form, or read the clusters that a site leaves out
-    LeaveOut.of            | StoredAbsences RunScope StartCheck SiteStart SiteClusters SiteTurns ShutdownRuns
+    LeaveOut.of            | StoredAbsences RunScope StartCheck SiteStart SiteClusters SiteTurns ShutdownRuns ApprovalInAdvance
     ShutdownRecord.leftOut | PowerOffPreconditions
     """)
     void onlyTheseClassesReadAStore(String store, String readers) {

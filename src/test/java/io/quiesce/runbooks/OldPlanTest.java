@@ -26,7 +26,7 @@ class OldPlanTest {
         "open-vstorage-stop-server, askVirtualMachinesToStop",
         "open-vstorage-restart, switchOnNodes",
         "vxvm-clean-leave, haltServiceGroups",
-        "vxvm-rejoin, joinCluster"
+        "vxvm-rejoin, switchOnHosts"
     })
     void isShownAgainBeforeAnythingIsDone(String runbook, String firstAct) {
         try (DryRun run = of(runbook)) {

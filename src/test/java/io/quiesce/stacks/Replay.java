@@ -32,6 +32,7 @@ import io.quiesce.stacks.vxvm.probes.GroupPrograms;
 import io.quiesce.stacks.vxvm.probes.MemberProbe;
 import io.quiesce.stacks.vxvm.probes.OpenVolumes;
 import io.quiesce.stacks.vxvm.probes.RecoveredBlocks;
+import io.quiesce.stacks.vxvm.probes.StartProbe;
 import io.quiesce.stacks.vxvm.volumes.Mounts;
 import java.time.Clock;
 import java.time.Duration;
@@ -74,6 +75,7 @@ public final class Replay {
 
     static {
         PROBES.put("member-look", replay -> new MemberProbe(replay.host()).read(NODE));
+        PROBES.put("cluster-start", replay -> new StartProbe(replay.host()).read(NODE));
         PROBES.put("membership", replay -> new MemberProbe(replay.host()).membership(NODE));
         PROBES.put("service-groups", replay -> new MemberProbe(replay.host()).groups(NODE));
         PROBES.put("time-since-boot", replay -> new MemberProbe(replay.host()).hasBeenUpFor(NODE, Duration.ZERO));

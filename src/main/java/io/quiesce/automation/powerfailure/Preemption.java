@@ -115,7 +115,7 @@ record Preemption(
             boolean staysOpen = task.run().equals(each.run())
                     || transcript.forRun(task.run()).pointOfNoReturn().isPresent();
             if (staysOpen && WAYS_OUT.stream().noneMatch(choice -> tryAnswer(task, choice, each))) {
-                log.info("the run {} waits for a person, because its question has no way out", task.run());
+                log.info("the question of the run {} has no way out, and stays open", task.run());
             }
         }
     }

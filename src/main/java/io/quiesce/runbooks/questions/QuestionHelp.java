@@ -11,7 +11,7 @@ public final class QuestionHelp {
     /** By the id of the form, or of the task where it has the general form. */
     private static final Map<String, String> SECTIONS = Map.ofEntries(
             entry("decide-busy-mounts", "decide-on-busy-mounts"),
-            entry("decide-cluster-start", "decide-on-cluster-that-does-not-form"),
+            entry("decide-unformed-cluster", "decide-on-cluster-that-does-not-form"),
             entry("decide-long-drain", "decide-on-long-drain-shared-volumes"),
             entry("decide-long-flush", "decide-on-long-flush"),
             entry("decide-long-move", "decide-on-slow-service-group"),

@@ -60,6 +60,7 @@ public final class Shipped {
                 "open-vstorage-stop-server",
                 "open-vstorage-reboot-node",
                 "vxvm-clean-leave",
+                "vxvm-stop-node",
                 "vxvm-reboot-node",
                 "vxvm-rejoin");
         return RUNBOOKS.stream().map(Runbook::id).collect(Collectors.toMap(id -> id, id -> {

@@ -113,6 +113,7 @@ class StartVariablesTest {
                         "open-vstorage-stop-server",
                         "open-vstorage-reboot-node",
                         "vxvm-clean-leave",
+                        "vxvm-stop-node",
                         "vxvm-reboot-node",
                         "vxvm-rejoin");
     }

@@ -33,10 +33,10 @@ class UserCommandFilterTest {
             openvstorage.shutdown.rabbitmq-stopped openvstorage.shutdown.rabbitmq-unread openvstorage.shutdown.vms-unread
             openvstorage.vpool.clients-unread openvstorage.vpool.nfs-unread openvstorage.vpool.node-unlisted
             openvstorage.vpool.pool-fault
-            patch.auto-command patch.not-tried patch.packages-unknown series.invalid-nodes
+            patch.auto-command patch.not-tried patch.packages-unknown series.invalid-nodes site.layout-stays-on
             vxvm.cvm.member-is-silent vxvm.cvm.node-is-silent vxvm.cvm.outsider-is-silent
             vxvm.cvm.possible-member-is-silent vxvm.cvm.probe-unread vxvm.join.last-reason
-            vxvm.leave.second-probe-failed vxvm.vcs.target-refused vxvm.volume.unreadable""";
+            vxvm.leave.second-probe-failed vxvm.shutdown.start-unread vxvm.vcs.target-refused vxvm.volume.unreadable""";
 
     private final UserCommandFilter own = new UserCommandFilter(false);
 

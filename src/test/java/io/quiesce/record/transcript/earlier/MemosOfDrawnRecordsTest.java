@@ -53,6 +53,7 @@ class MemosOfDrawnRecordsTest {
                 .dataSource(database)
                 .javaMigrations(new MemosOfDrawnRecords())
                 .ignoreMigrationPatterns("*:missing")
+                .target("87")
                 .load()
                 .migrate();
     }

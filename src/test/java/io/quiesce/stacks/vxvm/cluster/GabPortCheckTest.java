@@ -16,8 +16,7 @@ class GabPortCheckTest {
 
         assertThat(GabPortCheck.warning(cvm.member("vx2")))
                 .contains(
-                        "Do not reboot or power off vx2 yet. First close its GAB ports (open: f, h), or another node may"
-                                + " panic. 'hastop -local -noautodisable' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
+                        "Do not reboot or power off vx2 by hand: its GAB ports are open (f, h), so another node may panic. Use vxvm-stop-node or vxvm-reboot-node.");
     }
 
     @Test

@@ -107,10 +107,12 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
     }
 
     @Test
-    void aNodeThatHasLeftMustBeAbleToJoinAgain() {
+    void aNodeThatHasLeftMustBeAbleToJoinAgainUnlessItIsOnlyStopped() {
         cvm.left("vx2").groups.get("cvm").frozen = true;
 
-        assertThat(LeaveFindings.afterLeave(cvm.cluster(), cvm.survey(), cvm.plan()))
+        assertThat(RebootFindings.ofStop(cvm.cluster(), cvm.survey(), cvm.plan(), true))
+                .containsExactly(informs("vx2", LeaveCode.HAS_LEFT));
+        assertThat(RebootFindings.find(cvm.cluster(), cvm.survey(), cvm.plan(), true))
                 .containsExactly(blocks("cvm", JoinCode.CVM_FROZEN), informs("vx2", LeaveCode.HAS_LEFT));
     }
 

@@ -269,19 +269,6 @@ class LeaveProofTest {
             assertThat(((LeaveUnproven) verdict()).why()).contains("vx1 shows no GAB port");
         }
 
-        @Test
-        void whenThereIsNoSurvivor() {
-            cvm = new Cvm(1);
-            cvm.leaving = "vx1";
-            planAgain();
-            cvm.left("vx1");
-
-            assertThat(LeaveProof.judge(plan, cvm.look("vx1"), cvm.others()))
-                    .isEqualTo(new LeaveUnproven(
-                            "The node says that it is out of the cluster, and 0 of the 1 required members can confirm"
-                                    + " it"));
-        }
-
         /** Mask and node map are read a moment apart, so the map may be ahead of the mask. */
         @ParameterizedTest
         @ValueSource(strings = {"Joined: Slave", "Out of Cluster"})
@@ -508,5 +495,15 @@ class LeaveProofTest {
         cvm.left("vx2");
         assertThat(LeaveProof.isOut(read(cvm.node("vx2").membership()))).isEqualTo(Optional.of(true));
         assertThat(LeaveProof.isOut(silent())).isEmpty();
+    }
+
+    @Test
+    void theLastMemberIsItsOwnWitness() {
+        cvm = new Cvm(1);
+        cvm.leaving = "vx1";
+        planAgain();
+        cvm.left("vx1");
+
+        assertThat(LeaveProof.judge(plan, cvm.look("vx1"), cvm.others())).isEqualTo(new LeftCleanly());
     }
 }

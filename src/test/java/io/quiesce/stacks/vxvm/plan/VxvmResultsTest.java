@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.core.facts.CheckResult;
 import io.quiesce.core.facts.ClusterState;
 import io.quiesce.core.facts.Remedy;
+import io.quiesce.stacks.vxvm.Vxvm;
 import io.quiesce.stacks.vxvm.cluster.Fixtures;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.stacks.vxvm.volumes.VolumeLog;
@@ -39,14 +40,14 @@ class VxvmResultsTest {
         cvm.left("vx3");
 
         assertThat(state().service()).isEqualTo(DEGRADED);
-        assertThat(state().remedies()).startsWith(new Remedy("rejoin", "vx3"));
+        assertThat(state().remedies()).startsWith(new Remedy(Vxvm.REJOIN, "vx3"));
     }
 
     @Test
     void offersTheRejoinOfANodeThatJoinedByItself() {
         notPutBack = Set.of("vx2");
 
-        assertThat(state().remedies()).startsWith(new Remedy("rejoin", "vx2"));
+        assertThat(state().remedies()).startsWith(new Remedy(Vxvm.REJOIN, "vx2"));
     }
 
     @Test
@@ -65,7 +66,7 @@ class VxvmResultsTest {
     void noMemberMeansNoDataUnlessANodeIsSilent() {
         cvm.nodes.values().forEach(node -> node.isOut("user initiated stop"));
         assertThat(state().service()).isEqualTo(SERVES_NO_DATA);
-        assertThat(state().remedies()).isEmpty();
+        assertThat(state().remedies()).containsExactly(new Remedy(Vxvm.RESTART, null));
 
         isAnySilent = true;
         assertThat(state().service()).isEqualTo(UNKNOWN);

@@ -1,6 +1,7 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
 import io.quiesce.core.facts.Naming;
+import io.quiesce.run.plan.Plans;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
@@ -30,10 +31,9 @@ import org.springframework.stereotype.Component;
                     name = "allLeftCleanly",
                     text = "true if each node that was a member is proved to have left cleanly")
         },
-        raisesStepFailed = false,
-        plan = true)
+        raisesStepFailed = false)
 @Component
-final class CountLeaves implements Step {
+record CountLeaves(Plans plans) implements Step {
 
     @Override
     public Outcome run(Run run) {
@@ -42,13 +42,15 @@ final class CountLeaves implements Step {
                 .map(LeaveRecord::node)
                 .toList();
         run.memory().add(Leaves.OVER, asked);
-        ClusterShutdown plan = run.approvedPlan(ClusterShutdown.class);
+        ClusterShutdown plan = plans.find(run.id()).orElseThrow().document().stackPlan(ClusterShutdown.class);
         List<String> clean = run.memory().get(Leaves.CLEAN);
         List<String> others = plan.leaves().stream()
                 .map(LeavePlan::node)
                 .filter(node -> !plan.out().contains(node) && !clean.contains(node))
                 .toList();
-        boolean membersLeft = !Leaves.remaining(run).isEmpty();
+        boolean membersLeft = others.stream()
+                .anyMatch(node ->
+                        !asked.contains(node) && !run.participants().leftOut().contains(node));
         if (!membersLeft && !others.isEmpty()) {
             run.note("Not proved to have left cleanly: %s. The restart may resynchronise volumes."
                     .formatted(Naming.all(others)));

@@ -54,7 +54,7 @@ record LeavePlanner(NewPlans plans, HostCheck hosts, NodeChanges changes, Undone
         ClusterLock lock = run.lock();
         Cluster cluster = run.cluster();
         String node = lock.setting("node");
-        LeaveReadings preflight = LeaveSurvey.read(run, List.of(node)).getFirst();
+        LeaveReadings preflight = LeavePreflight.read(run, List.of(node)).getFirst();
         undone.close(run, preflight.readings());
         boolean mayStay = reboots && MovedGroups.stay(lock);
         LeavePlan found =

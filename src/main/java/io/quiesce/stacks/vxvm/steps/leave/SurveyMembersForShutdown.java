@@ -63,7 +63,7 @@ record SurveyMembersForShutdown(
             findings = new ArrayList<>(checkHosts(run));
         }
         RunScope scope = RunScope.of(run);
-        List<LeaveReadings> nodes = LeaveSurvey.read(run, scope.remainingNodes(NodeSelector.ALL));
+        List<LeaveReadings> nodes = LeavePreflight.read(run, scope.remainingNodes(NodeSelector.ALL));
         Map<String, Reading<Member>> readings = nodes.getFirst().readings();
         undone.close(run, readings);
         Set<String> answering = Member.answeredAmong(readings).keySet();

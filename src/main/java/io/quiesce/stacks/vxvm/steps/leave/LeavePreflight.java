@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Collects the probe results before nodes leave. Reads the membership twice, to tell whether the cluster is quiet. */
-final class LeaveSurvey {
+final class LeavePreflight {
 
     private record OwnProbes(
             Reading<VolumeUsage> usage, Set<String> running, Map<String, String> unknown, ResourceClaims claims) {}
 
-    private LeaveSurvey() {}
+    private LeavePreflight() {}
 
     /** Returns the results for each of these nodes, in their order. */
     static List<LeaveReadings> read(Run run, List<String> leaving) {
