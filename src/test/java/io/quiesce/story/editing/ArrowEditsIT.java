@@ -62,12 +62,20 @@ class ArrowEditsIT extends SeriesStory<ScriptedHosts> {
 
     /** The runbook that each way back undoes. */
     private static final Map<String, String> UNDOES = Map.of(
-            "hosts-restart", "hosts-shutdown",
-            "ceph-restart", "ceph-shutdown",
-            "ceph-start-host", "ceph-stop-host",
-            "open-vstorage-restart", "open-vstorage-shutdown",
-            "site-restart", "site-shutdown",
-            "vxvm-rejoin", "vxvm-clean-leave");
+            "hosts-restart",
+            "hosts-shutdown",
+            "ceph-restart",
+            "ceph-shutdown",
+            "ceph-start-host",
+            "ceph-stop-host",
+            "open-vstorage-restart",
+            "open-vstorage-shutdown",
+            "site-restart",
+            "site-shutdown",
+            "vxvm-restart",
+            "vxvm-shutdown",
+            "vxvm-rejoin",
+            "vxvm-clean-leave");
 
     private RedrawnRunbooks runbooks;
     private ScriptedVxvm veritas;
@@ -217,7 +225,7 @@ class ArrowEditsIT extends SeriesStory<ScriptedHosts> {
             return;
         }
         String cluster = clusterOf(edit.runbook());
-        List<ScriptedCluster> own = cluster.equals("campus") ? clusters.subList(0, 3) : List.of(cluster(cluster));
+        List<ScriptedCluster> own = cluster.equals("campus") ? clusters : List.of(cluster(cluster));
         List<String> off = own.stream().flatMap(each -> each.off().stream()).toList();
         List<String> nodes = isForOneNode(edit.runbook())
                 ? List.of(NODES.get(cluster))

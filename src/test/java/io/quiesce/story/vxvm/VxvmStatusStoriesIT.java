@@ -52,14 +52,14 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
     }
 
     @Test
-    void aPulledPlugDegradesTheClusterAndOffersNoRunbookThatDoesNotExist() {
+    void aPulledPlugDegradesTheClusterAndOffersTheRejoin() {
         hosts.cutPower("vb-1");
 
         ClusterState state = checkNow();
 
         assertThat(state.service()).isEqualTo(DEGRADED);
         assertThat(cells(state)).containsExactly("vb-1: off");
-        assertThat(state.remedies()).isEmpty();
+        assertThat(state.remedies()).containsExactly(new Remedy("vxvm-rejoin", "vb-1"));
 
         hosts.cutPower("vb-2");
         assertThat(checkNow().service()).isEqualTo(SERVES_NO_DATA);
