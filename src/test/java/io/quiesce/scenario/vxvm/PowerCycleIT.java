@@ -49,7 +49,7 @@ class PowerCycleIT extends LayoutScenarioIT {
         awaitUntil(
                 () -> wire.run(new Target(cluster(), "vx-1"), Command.readOnly("is-up", "true", Duration.ofSeconds(10)))
                         instanceof CommandResult.Exited);
-        assertThat(byHand("vx-1", "/sbin/gabconfig -a"))
+        assertThat(byHand("vx-1", "gabconfig -a"))
                 .contains("GAB Port Memberships")
                 .doesNotContain("Port a");
         hosts.fix("vx-4", "does-not-boot");
