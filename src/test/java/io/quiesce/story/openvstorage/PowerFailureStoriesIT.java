@@ -60,7 +60,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         aborted.abort();
         assertThat(statesAfter(REPORT)).as("while the run cleans up").containsExactly("ignored");
         aborted.endsAt("End_ShutdownWasAborted");
-        assertThat(statesAfter(REPORT + "&cluster=vx")).containsExactly("ignored", "refused");
+        assertThat(statesAfter(REPORT)).containsExactly("ignored");
 
         ups().delete(REPORT);
         StoryRun rejected = reportPowerFailure();
@@ -71,6 +71,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(repeated.status()).isEqualTo(200);
         assertThat(repeated.body().at("/0/run").asText()).isEqualTo(rejected.id());
         assertThat(lockingRuns()).isEmpty();
+        assertThat(statesAfter(REPORT + "&cluster=vx")).containsExactly("ignored", "started");
     }
 
     @Test

@@ -270,7 +270,7 @@ public class ScriptedVxvm extends ScriptedCluster {
         seed();
     }
 
-    private CommandResult stopCfs(String node) {
+    public CommandResult stopCfs(String node) {
         if (has(node, Fault.CFS_DOES_NOT_STOP)) {
             return exits(1, "UX:vxfs fsclustadm: ERROR: V-3-25608: cfsdeinit failed");
         }

@@ -1,5 +1,6 @@
 package io.quiesce.story.vxvm;
 
+import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,7 +80,7 @@ class VxvmHostStoriesIT extends Story<ScriptedVxvm> {
     }
 
     @Test
-    void aNodeIsShutDownAfterItsLeave(@Autowired RepositoryService repository) throws IOException {
+    void aDrawnShutdownAfterALeaveWaitsUntilTheGabPortsAreClosed(@Autowired RepositoryService repository) throws IOException {
         String id = "vxvm-clean-leave-off";
         String diagram = Files.readString(Path.of("processes/vxvm-clean-leave.bpmn"))
                 .replaceAll("(?s)<bpmndi:BPMNDiagram.*</bpmndi:BPMNDiagram>", "")
@@ -91,8 +92,14 @@ class VxvmHostStoriesIT extends Story<ScriptedVxvm> {
         WholeRunbook.of(id, diagram).forEach(files::addString);
         String deployment = files.deploy().getId();
         try {
-            start(id, Map.of("node", "vb-2")).approve().endsAt("End_NodeHasLeftCleanly");
+            StoryRun run = start(id, Map.of("node", "vb-2")).approve();
+            StoryRun.Question question = run.asks("Task_ResolveFailure").because(VxvmFailureReason.GAB_PORTS_OPEN);
+            assertThat(hosts.off()).isEmpty();
 
+            hosts.stopCfs("vb-2");
+            question.answer("retry");
+
+            run.endsAt("End_NodeHasLeftCleanly");
             assertThat(hosts.off()).containsExactly("vb-2");
         } finally {
             repository.deleteDeployment(deployment, true, true);

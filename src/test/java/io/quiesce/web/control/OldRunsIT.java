@@ -258,8 +258,8 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
                 {"machines": [], "roles": {"m1": "master"}, "services": {}, "known": [], "flushed": false, "failed": [],
                 "leftOut": [], "stopped": []}""";
         String leave = """
-                {"node": "vx-1", "groups": [], "applications": [], "mounts": [], "primaries": [], "force": "",
-                "leave": "OUT", "failed": "", "recovered": {}}""";
+                [{"node": "vx-1", "groups": [], "applications": [], "mounts": [], "primaries": [], "force": "",
+                "leave": "OUT", "failed": "", "recovered": {}}]""";
         for (int i = 0; i < 4; i++) {
             execute(
                     "insert into memo (root_id, name, cluster, made_at, body) values (?, ?, 'needed', ?, ?)",
