@@ -132,6 +132,15 @@ final class ChangeRules {
         return change.nodes().stream().anyMatch(node -> effect.matches(verb + "( .*)? " + node));
     }
 
+    /** Whether the change would start a failover group that runs on some node. */
+    boolean startsWhatRunsElsewhere(PlannedChange change) {
+        String[] words = change.command().split(" ");
+        String node = change.nodes().getFirst();
+        return change.command().startsWith("hagrp -online ")
+                && !vcs(node).group(words[2]).isParallel()
+                && vcs(node).nodes().stream().anyMatch(other -> runs(words[2], other));
+    }
+
     boolean needsReboot(String node) {
         return succeeds(node, "needs-reboot");
     }

@@ -173,6 +173,9 @@ interface Model {
         return Optional.empty();
     }
 
+    /** Stops the program that the page of a forced leave names. That leave waits without a question. */
+    default void closeWhatHoldsALeave() {}
+
     /** Whether a whole shutdown leaves this node on. */
     default boolean staysOn(String node) {
         return false;

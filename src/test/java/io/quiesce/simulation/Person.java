@@ -180,6 +180,7 @@ final class Person {
                 atTask.accept(tasks().get(0));
             } else if (!runs().isEmpty()) {
                 repair();
+                trial.world.byOthers(trial.world.model::closeWhatHoldsALeave);
             } else if (!afterRuns.getAsBoolean()) {
                 return;
             }

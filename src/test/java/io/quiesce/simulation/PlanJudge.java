@@ -1,5 +1,6 @@
 package io.quiesce.simulation;
 
+import io.quiesce.stacks.vxvm.plan.RestartCode;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +32,9 @@ final class PlanJudge {
     /** The runs that spare a node which needs no reboot. They still owe it a planned patch. */
     private final Set<String> onlyIfNeeded = new HashSet<>();
 
+    /** The runs whose plan says that a failover group stays where it starts. */
+    private final Set<String> anywhere = new HashSet<>();
+
     /** @param parents gives the series of a run, or the run itself */
     PlanJudge(World world, UnaryOperator<String> parents, Consumer<Violation> verdicts) {
         this.rules = new ChangeRules(world);
@@ -54,6 +58,9 @@ final class PlanJudge {
             } else {
                 verdicts.accept(new Violation("the judge has no rule for a change of the plan", change.toString()));
             }
+        }
+        if (view.findValuesAsText("code").contains(RestartCode.GROUPS_STAY.id())) {
+            anywhere.add(run);
         }
         outstanding.put(run, changes);
     }
@@ -89,6 +96,7 @@ final class PlanJudge {
         return Stream.ofNullable(outstanding.remove(run))
                 .flatMap(List::stream)
                 .filter(change -> !decided.contains(run))
+                .filter(change -> !anywhere.contains(run) || !rules.startsWhatRunsElsewhere(change))
                 .filter(change -> !onlyIfNeeded.contains(run)
                         || change.command().startsWith("patch: ")
                         || change.nodes().stream().anyMatch(rules::needsReboot))

@@ -158,6 +158,13 @@ final class VeritasModel implements Model {
         return hosts.isMember(node) ? hazards : List.of();
     }
 
+    @Override
+    public void closeWhatHoldsALeave() {
+        if (hosts.isLeaving(HOME)) {
+            hosts.stopWorkload(BATCH);
+        }
+    }
+
     /** VCS unmounts them as the node leaves, so only their holders count. */
     private List<String> mountsOfCvm() {
         return hosts instanceof ScriptedVcs vcs ? vcs.group(ScriptedVcs.CVM).mountPoints() : List.of();
@@ -174,6 +181,12 @@ final class VeritasModel implements Model {
         if (nodesOfRun.containsAll(nodes()) && !hosts.changes("join").isEmpty()) {
             groups.ifPresent(GroupsModel::letMovedGroupsStay);
         }
+    }
+
+    /** Mirrors on exported disks would detach as the nodes leave. */
+    @Override
+    public boolean hasDataAtStake(String node, Set<String> absent) {
+        return hosts.disks().isExported();
     }
 
     @Override

@@ -57,4 +57,10 @@ class FindingTest {
 
         assertThat(Finding.sentences(sorted, 3)).isEqualTo("n1: B. n1: C. n2: A.");
     }
+
+    @Test
+    void anotherSubjectChangesNothingElse() {
+        assertThat(Finding.blocks("n1", SampleCode.TEXT, "A disk is full.").withSubject("n2"))
+                .isEqualTo(Finding.blocks("n2", SampleCode.TEXT, "A disk is full."));
+    }
 }

@@ -141,12 +141,8 @@ public final class ShutdownFindings {
             return Optional.of(Finding.needsConsent(node, ShutdownCode.NEVER_SEEDS));
         }
         int needed = start.seedsWith().getAsInt();
-        int present = Math.max(
-                start.seededNodes(),
-                cluster.nodeNames().stream()
-                        .filter(name -> !leftOut.contains(name))
-                        .toList()
-                        .size());
+        long going = cluster.nodeNames().stream().filter(name -> !leftOut.contains(name)).count();
+        long present = Math.max(start.seededNodes(), going);
         return Optional.of(Finding.needsConsent(cluster.name(), ShutdownCode.TOO_FEW_TO_SEED, needed, present))
                 .filter(_ -> needed > present);
     }

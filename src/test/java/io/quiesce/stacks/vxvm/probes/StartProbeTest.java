@@ -100,6 +100,7 @@ class StartProbeTest {
 
         node.part("ports", SEEDED);
         assertThat(read().orElseThrow().lacksEngine()).isFalse();
+        assertThat(besideANodeThatIsOff("b").obstacles()).containsEntry("a", "I/O fencing has not opened port b");
         assertThat(besideANodeThatIsOff("b").advice()).contains("vxfenclearpre", "lost data");
     }
 
@@ -111,5 +112,27 @@ class StartProbeTest {
 
         assertThat(start.obstacles()).isEqualTo(Map.of("a", "VCS is STALE_ADMIN_WAIT"));
         assertThat(start.advice()).contains("hasys -force", "discards the configuration");
+    }
+
+    @Test
+    void gabIsGivenTimeWhileEnoughNodesAnswer() {
+        node.part("ports", NO_PORTS).part("gabtab", "/sbin/gabconfig -c -n1");
+        assertThat(besideANodeThatIsOff().needsPerson()).isFalse();
+
+        node.part("gabtab", "/sbin/gabconfig -c");
+        assertThat(besideANodeThatIsOff().obstacles()).containsEntry("a", "GAB has not seeded, and needs a person");
+    }
+
+    @Test
+    void theLogOfVcsIsNamedOnlyIfVcsIsNotReady() {
+        assertThat(besideANodeThatIsOff().advice()).isEmpty();
+
+        stopVcs();
+        assertThat(besideANodeThatIsOff().advice()).contains("engine_A.log");
+    }
+
+    @Test
+    void aClusterOfSkippedNodesHasNotFormed() {
+        assertThat(ClusterStart.of(Map.of("b", OFF), List.of("b")).obstacles()).containsOnlyKeys("b");
     }
 }

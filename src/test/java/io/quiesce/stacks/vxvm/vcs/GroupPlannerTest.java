@@ -467,4 +467,20 @@ class GroupPlannerTest {
 
         assertThat(order()).containsExactly("web", "zone", "db", "store", "mail", "files");
     }
+
+    private List<String> turnsOf(String host) {
+        return GroupPlanner.planForAll(vcs.build(), List.of("a", "b"), Set.of()).get(host).stream()
+                .map(move -> move.turn() + " " + move.group() + move.to())
+                .toList();
+    }
+
+    @Test
+    void inAShutdownAParentStopsBeforeItsChildOnEveryHostAndNothingMoves() {
+        vcs.application("share").parallel().on("a", "b");
+        vcs.application("web").firm(Location.LOCAL, "share").on("b");
+        vcs.clusterware();
+
+        assertThat(turnsOf("a")).containsExactly("2 share", "3 cvm");
+        assertThat(turnsOf("b")).containsExactly("1 web", "2 share", "3 cvm");
+    }
 }

@@ -290,4 +290,40 @@ class GroupReturnsTest {
 
         assertThat(refreshed(List.of(move))).containsExactly(move);
     }
+
+    /** Returns where the group of a stays after a shutdown, or "back" if it starts on a. */
+    private String placeAfterShutdown(String group, boolean isNeededHere) {
+        GroupMove move = GroupReturns.inPlace(
+                        List.of(new GroupMove(group, "", false)), vcs.build(), "a", _ -> isNeededHere)
+                .getFirst();
+        return move.stays() ? move.to() : "back";
+    }
+
+    @Test
+    void afterAShutdownAFailoverGroupStaysWhereItHasStartedUnlessItsNodeNeedsIt() {
+        vcs.application("web");
+        assertThat(placeAfterShutdown("web", false)).isEqualTo("back");
+
+        vcs.group("web").on("a");
+        assertThat(placeAfterShutdown("web", false)).isEqualTo("back");
+
+        vcs.group("web").on("c");
+        assertThat(placeAfterShutdown("web", false)).isEqualTo("c");
+        assertThat(placeAfterShutdown("web", true)).isEqualTo("back");
+
+        vcs.group("web").parallel();
+        assertThat(placeAfterShutdown("web", false)).isEqualTo("back");
+    }
+
+    @Test
+    void afterAShutdownAParentStartsBesideItsLocalFailoverChildOnly() {
+        vcs.application("dns").on("b");
+        vcs.application("share").parallel().on("b");
+        vcs.application("web").firm(Location.GLOBAL, "dns").firm(Location.LOCAL, "share");
+        assertThat(placeAfterShutdown("web", false)).isEqualTo("back");
+
+        vcs.application("db").on("c");
+        vcs.group("web").firm(Location.LOCAL, "db");
+        assertThat(placeAfterShutdown("web", false)).isEqualTo("c");
+    }
 }

@@ -144,4 +144,18 @@ class PlexRecordsTest {
     void refusesARecordThatIsCutOrUnknown(String record) {
         assertUnreadable(() -> read(VOLUME + record));
     }
+
+    @ParameterizedTest
+    @CsvSource({"d1, ENABLED ACTIVE, 0", "d2, ENABLED ACTIVE, 1", "d2, DISABLED NODEVICE, 0"})
+    void aVolumeIsReachedThroughOthersIfACurrentPlexIsOnARemoteDisk(String disk, String states, int volumes) {
+        Layout layout = read("""
+                dm d1 sdb auto 65536 8192 -
+                dm d2 amber_sdb auto 65536 8192 REMOTE
+                %s\
+                pl orders-01 orders %s 4096 CONCAT - RW
+                sd %3$s-01 orders-01 %3$s 0 4096 0 sdb ENA
+                """.formatted(VOLUME, states, disk));
+
+        assertThat(layout.volumesThroughOthers()).hasSize(volumes);
+    }
 }

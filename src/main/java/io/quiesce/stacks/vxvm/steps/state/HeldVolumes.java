@@ -1,6 +1,5 @@
 package io.quiesce.stacks.vxvm.steps.state;
 
-import io.quiesce.run.step.Run;
 import io.quiesce.stacks.vxvm.plan.MountOrder;
 import io.quiesce.stacks.vxvm.vcs.ServiceGroup;
 import io.quiesce.stacks.vxvm.volumes.ClusterMount;
@@ -39,10 +38,8 @@ public final class HeldVolumes {
     }
 
     /** Returns the rows as a question shows them. If the run drains several nodes, each row names its own. */
-    public static List<DrainRow> shown(Run run, List<DrainRow> rows) {
-        return Leaves.isWholeCluster(run)
-                ? rows.stream().map(HeldVolumes::withNode).toList()
-                : rows;
+    public static List<DrainRow> shown(boolean isWholeCluster, List<DrainRow> rows) {
+        return isWholeCluster ? rows.stream().map(HeldVolumes::withNode).toList() : rows;
     }
 
     static DrainRow withNode(DrainRow row) {

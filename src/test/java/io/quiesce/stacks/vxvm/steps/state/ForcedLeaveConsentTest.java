@@ -86,4 +86,13 @@ class ForcedLeaveConsentTest {
                         .isForced())
                 .isFalse();
     }
+
+    @Test
+    void inAShutdownTheSameProcessOnAnotherNodeIsNotCovered() {
+        ForcedLeaveConsent agreed =
+                ForcedLeaveConsent.of(List.of(confirmed(force(HeldVolumes.shown(true, List.of(ORACLE))))), true);
+        DrainRow twin = DrainRow.ofUser("pid 42 (oracle)", "vx-4", "dg/data", "process", "program");
+
+        assertThat(agreed.uncovered(List.of(ORACLE, twin))).containsExactly(twin);
+    }
 }

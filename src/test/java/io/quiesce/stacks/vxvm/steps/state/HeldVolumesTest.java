@@ -199,4 +199,15 @@ class HeldVolumesTest {
                         .allHolders())
                 .containsExactlyInAnyOrder(writer, other);
     }
+
+    @Test
+    void aQuestionAboutSeveralNodesNamesTheNodeOfEachHolderOnce() {
+        VolumeUsage volumeUsage = held(Map.of("oradg/oravol", List.of(ORACLE)));
+        List<DrainRow> rows = HeldVolumes.users("vx-3", volumeUsage);
+        List<DrainRow> named = HeldVolumes.onPeer("vx-3", volumeUsage);
+
+        assertThat(HeldVolumes.shown(false, rows)).isEqualTo(rows);
+        assertThat(HeldVolumes.shown(true, rows)).isEqualTo(named);
+        assertThat(HeldVolumes.shown(true, named)).isEqualTo(named);
+    }
 }
