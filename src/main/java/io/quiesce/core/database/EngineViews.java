@@ -67,5 +67,9 @@ public final class EngineViews {
             (select LOCK_OWNER_ as owner, DUEDATE_ as due_at, RETRIES_ > 0 and SUSPENSION_STATE_ = 1 as is_runnable
             from ACT_RU_JOB)""";
 
+    /** The engine has no index for the lookup of a runbook by its id. */
+    public static final String INDEX_OF_DEFINITIONS =
+            "create index if not exists definition_by_process on ACT_RE_PROCDEF (KEY_, VERSION_)";
+
     private EngineViews() {}
 }
