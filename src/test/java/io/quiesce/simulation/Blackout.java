@@ -40,6 +40,9 @@ final class Blackout {
     private static final Duration LONG_PATCH = Duration.ofMinutes(8);
     private static final Duration SHORT_BATTERY = Duration.ofMinutes(2);
     private static final Duration MIN_PAUSE = Duration.ofSeconds(15);
+    /** With longer ones, the short waits of a Veritas shutdown would add up to the whole battery. */
+    private static final Duration MAX_STRIDE = Duration.ofMinutes(1);
+
     private static final int POLLS = 3;
 
     private final Stage stage;
@@ -259,7 +262,7 @@ final class Blackout {
             poll();
             return !lasts.getAsBoolean() || stage.clock.instant().isAfter(until);
         };
-        for (Duration pause = MIN_PAUSE; !stage.time.runUntil(isOver); pause = pause.multipliedBy(2)) {
+        for (Duration pause = MIN_PAUSE; !stage.time.runUntil(isOver, MAX_STRIDE); pause = pause.multipliedBy(2)) {
             stage.clock.putForward(Collections.min(List.of(
                     pause, Duration.between(stage.clock.instant(), until).abs().plusSeconds(1))));
         }

@@ -115,10 +115,10 @@ final class HoldersModel {
         world.atRepair(() -> hosts.holders().finish(node, Backup.HUNG.program));
     }
 
-    boolean isLongBackupRunning() {
+    boolean isRunning(Backup backup) {
         return hosts.nodes().stream()
                 .flatMap(node -> mountPoints().stream().flatMap(point -> hosts.holdersOf(node, point).stream()))
-                .anyMatch(holder -> holder.program().equals(Backup.LONG.program));
+                .anyMatch(holder -> holder.program().equals(backup.program));
     }
 
     // Harm

@@ -268,7 +268,8 @@ final class Person {
             answer(question, element, "wait");
             return;
         }
-        if (trial.blows() == 0 && !isFirstPlan) {
+        // a slow service group may outlast the power failure
+        if (trial.blows() == 0 && !isFirstPlan && !failure(run, element).endsWith(" step.power-is-back")) {
             giveUp(
                     "an undisturbed run asks " + element,
                     failure(run, element) + " " + question.findValuesAsText("text"));

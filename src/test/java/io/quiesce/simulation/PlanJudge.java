@@ -1,7 +1,7 @@
 package io.quiesce.simulation;
 
-import io.quiesce.stacks.vxvm.plan.RestartCode;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.stacks.vxvm.plan.RestartCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

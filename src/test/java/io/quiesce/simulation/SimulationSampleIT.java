@@ -65,6 +65,7 @@ class SimulationSampleIT extends Simulation {
             "vcs+clusterware/leave/Task_LeaveCluster-1/launch-is-lost/vb-2",
             "site/seed/50",
             "site/seed/66",
+            "site/battery/Task_HaltServiceGroups-1/power-runs-out-and-fails-again/vb-2",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2",
             "ovs/stop-server/Task_SurveyServer-1/autostart-guest-gets-a-copy/ovs-m1",
             "ovs/shutdown/Task_PowerOffNodes-1/client-connects/ovs-e1",

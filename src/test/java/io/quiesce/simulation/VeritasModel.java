@@ -28,6 +28,15 @@ final class VeritasModel implements Model {
     private static final String MEMBERSHIP = "out of the cluster";
     private static final String MIRRORS = "mirrors";
 
+    private static final Set<Fault> HOLDING_A_LEAVE = Set.of(
+            Fault.JOURNAL_HELD,
+            Fault.KERNEL_OPENER,
+            Fault.MOUNT_HELD,
+            Fault.OTHER_RECONFIGURATION,
+            Fault.LATE_RECONFIGURATION,
+            Fault.RESYNC,
+            Fault.SLOW_RESYNC);
+
     private final ScriptedVxvm hosts;
     private final String mount;
     private final Optional<GroupsModel> groups;
@@ -183,10 +192,13 @@ final class VeritasModel implements Model {
         }
     }
 
-    /** Mirrors on exported disks would detach as the nodes leave. */
+    /** Mirrors on exported disks would detach as the nodes leave, and anything else here would have to be forced. */
     @Override
     public boolean hasDataAtStake(String node, Set<String> absent) {
-        return hosts.disks().isExported();
+        return hosts.disks().isExported()
+                || isInTransition()
+                || holders.filter(model -> model.isRunning(Backup.HUNG)).isPresent()
+                || HOLDING_A_LEAVE.stream().anyMatch(hosts::anyHas);
     }
 
     @Override
@@ -256,7 +268,7 @@ final class VeritasModel implements Model {
     @Override
     public boolean isInTransition() {
         return groups.filter(GroupsModel::isAnyMoving).isPresent()
-                || holders.filter(HoldersModel::isLongBackupRunning).isPresent();
+                || holders.filter(model -> model.isRunning(Backup.LONG)).isPresent();
     }
 
     @Override

@@ -112,6 +112,11 @@ public final class Timeline {
      * twice as much as the one before, so a timeout of ten minutes costs ten probes.
      */
     public boolean runUntil(BooleanSupplier condition) {
+        return runUntil(condition, MAX_STRIDE);
+    }
+
+    /** @param maxStride the most by which a repeated wait is lengthened. It also delays the waits of other runs */
+    public boolean runUntil(BooleanSupplier condition, Duration maxStride) {
         Instant horizon = clock.instant().plus(HORIZON);
         Map<String, Duration> strides = new HashMap<>();
         for (runWhatIsDue(); !condition.getAsBoolean(); runWhatIsDue()) {
@@ -128,7 +133,7 @@ public final class Timeline {
                     strides.getOrDefault(next.get().name(), Duration.ZERO).multipliedBy(2);
             Duration left =
                     Duration.between(clock.instant(), next.get().until()).plusMillis(1);
-            Duration stride = Collections.max(List.of(left, Collections.min(List.of(twice, MAX_STRIDE))));
+            Duration stride = Collections.max(List.of(left, Collections.min(List.of(twice, maxStride))));
             strides.put(next.get().name(), stride);
             clock.putForward(stride);
         }

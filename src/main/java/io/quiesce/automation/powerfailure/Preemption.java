@@ -112,8 +112,7 @@ record Preemption(
     /** Past its point of no return, a run ends only at a question. */
     private void abandonWhatTakesNoAbort(Yielding each) {
         for (OpenTask task : runs.findOpenTasks(each.run())) {
-            boolean staysOpen = task.run().equals(each.run())
-                    || transcript.forRun(task.run()).pointOfNoReturn().isPresent();
+            boolean staysOpen = task.run().equals(each.run()) || !aborts.canBeAborted(task.run());
             if (staysOpen && WAYS_OUT.stream().noneMatch(choice -> tryAnswer(task, choice, each))) {
                 log.info("the question of the run {} has no way out, and stays open", task.run());
             }

@@ -117,6 +117,11 @@ public final class RunAbort implements RunAborts {
         }
     }
 
+    @Override
+    public boolean canBeAborted(String runId) {
+        return obstacle(runId).isEmpty();
+    }
+
     /** Returns the stripped reason. Refuses one that is missing or too long. */
     public static String requireReason(@Nullable String given, String ifMissing) {
         if (given == null || given.isBlank()) {

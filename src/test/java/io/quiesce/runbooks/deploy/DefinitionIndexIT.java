@@ -1,11 +1,11 @@
 package io.quiesce.runbooks.deploy;
 
-import org.junit.jupiter.api.Tag;
-import io.quiesce.support.Part;
-import io.quiesce.support.InEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.core.database.EngineViews;
+import io.quiesce.support.InEngine;
+import io.quiesce.support.Part;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;

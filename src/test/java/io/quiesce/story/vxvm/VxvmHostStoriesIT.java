@@ -1,6 +1,5 @@
 package io.quiesce.story.vxvm;
 
-import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import io.quiesce.core.facts.OpenChange;
 import io.quiesce.remote.hosts.IdentityCode;
 import io.quiesce.run.step.OpenChanges;
 import io.quiesce.runbooks.folder.WholeRunbook;
+import io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import io.quiesce.story.scripted.ScriptedVxvm;
@@ -80,7 +80,8 @@ class VxvmHostStoriesIT extends Story<ScriptedVxvm> {
     }
 
     @Test
-    void aDrawnShutdownAfterALeaveWaitsUntilTheGabPortsAreClosed(@Autowired RepositoryService repository) throws IOException {
+    void aDrawnShutdownAfterALeaveWaitsUntilTheGabPortsAreClosed(@Autowired RepositoryService repository)
+            throws IOException {
         String id = "vxvm-clean-leave-off";
         String diagram = Files.readString(Path.of("processes/vxvm-clean-leave.bpmn"))
                 .replaceAll("(?s)<bpmndi:BPMNDiagram.*</bpmndi:BPMNDiagram>", "")

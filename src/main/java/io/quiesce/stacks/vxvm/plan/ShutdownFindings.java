@@ -141,7 +141,9 @@ public final class ShutdownFindings {
             return Optional.of(Finding.needsConsent(node, ShutdownCode.NEVER_SEEDS));
         }
         int needed = start.seedsWith().getAsInt();
-        long going = cluster.nodeNames().stream().filter(name -> !leftOut.contains(name)).count();
+        long going = cluster.nodeNames().stream()
+                .filter(name -> !leftOut.contains(name))
+                .count();
         long present = Math.max(start.seededNodes(), going);
         return Optional.of(Finding.needsConsent(cluster.name(), ShutdownCode.TOO_FEW_TO_SEED, needed, present))
                 .filter(_ -> needed > present);

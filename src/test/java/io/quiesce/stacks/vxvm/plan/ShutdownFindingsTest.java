@@ -1,23 +1,22 @@
 package io.quiesce.stacks.vxvm.plan;
 
-import io.quiesce.stacks.vxvm.plan.CvmCode;
-import io.quiesce.stacks.vxvm.vcs.VcsCode;
-import io.quiesce.stacks.vxvm.volumes.HolderKind;
-import io.quiesce.stacks.vxvm.volumes.Holder;
-import io.quiesce.stacks.vxvm.volumes.Layout;
-import io.quiesce.stacks.vxvm.volumes.Plex;
-import io.quiesce.stacks.vxvm.volumes.ClusterMount;
-import io.quiesce.stacks.vxvm.cluster.StartState;
-import io.quiesce.stacks.vxvm.cluster.GabPorts;
-import io.quiesce.core.command.Reading;
-import io.quiesce.core.facts.Finding;
-import io.quiesce.stacks.vxvm.cluster.Fixtures;
-import io.quiesce.stacks.vxvm.VxvmFindingAssertions;
 import static io.quiesce.core.facts.Finding.informs;
 import static io.quiesce.core.facts.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.core.command.Reading;
+import io.quiesce.core.facts.Finding;
+import io.quiesce.stacks.vxvm.VxvmFindingAssertions;
+import io.quiesce.stacks.vxvm.cluster.Fixtures;
 import io.quiesce.stacks.vxvm.cluster.Fixtures.Cvm;
+import io.quiesce.stacks.vxvm.cluster.GabPorts;
+import io.quiesce.stacks.vxvm.cluster.StartState;
+import io.quiesce.stacks.vxvm.vcs.VcsCode;
+import io.quiesce.stacks.vxvm.volumes.ClusterMount;
+import io.quiesce.stacks.vxvm.volumes.Holder;
+import io.quiesce.stacks.vxvm.volumes.HolderKind;
+import io.quiesce.stacks.vxvm.volumes.Layout;
+import io.quiesce.stacks.vxvm.volumes.Plex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.quiesce.stacks.vxvm.steps.leave;
 
-import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.Outcome;
 import io.quiesce.run.step.Run;
 import io.quiesce.run.step.Step;
 import io.quiesce.stacks.vxvm.steps.state.HeldVolumes;
 import io.quiesce.stacks.vxvm.steps.state.Leave;
+import io.quiesce.stacks.vxvm.steps.state.Leaves;
 import io.quiesce.stacks.vxvm.steps.state.MountDrain;
 import io.quiesce.stacks.vxvm.steps.state.NodeRounds;
 import io.quiesce.stacks.vxvm.volumes.VolumeUsage;
@@ -36,7 +36,8 @@ record SampleOpenVolumes(NodeRounds rounds, Drains drains) implements Step {
         List<Leave> leaves = rounds.leaves(this, run);
         List<DrainRow> holders = new ArrayList<>();
         return Leave.withVolumeUsage(run, leaves, (leave, open) -> addHolders(leave, open, holders))
-                .orElseGet(() -> drains.recordSample(run, DRAIN, "holders", HeldVolumes.shown(Leaves.isWholeCluster(run), holders)));
+                .orElseGet(() -> drains.recordSample(
+                        run, DRAIN, "holders", HeldVolumes.shown(Leaves.isWholeCluster(run), holders)));
     }
 
     private static Optional<Outcome> addHolders(Leave leave, VolumeUsage open, List<DrainRow> holders) {

@@ -87,6 +87,10 @@ record SampleMountHolders(NodeRounds rounds, Drains drains) implements Step {
 
     private Outcome record(Run run, List<DrainRow> holders, String sentence) {
         return drains.recordSample(
-                run, CallActivityInputs.phaseOf(run), "holders", HeldVolumes.shown(Leaves.isWholeCluster(run), holders), sentence);
+                run,
+                CallActivityInputs.phaseOf(run),
+                "holders",
+                HeldVolumes.shown(Leaves.isWholeCluster(run), holders),
+                sentence);
     }
 }
