@@ -2,8 +2,7 @@ package io.quiesce.runbooks.deploy;
 
 import io.quiesce.core.database.EngineViews;
 import org.camunda.bpm.engine.ProcessEngine;
-import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
-import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -12,15 +11,12 @@ import org.springframework.stereotype.Component;
  * A migration cannot create it, because the engine creates its tables later.
  */
 @Component
-final class DefinitionIndex extends AbstractProcessEnginePlugin {
+record DefinitionIndex(ProcessEngine engine, JdbcClient jdbc) implements InitializingBean {
 
     @Override
-    public void postProcessEngineBuild(ProcessEngine engine) {
-        var configuration = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
-        if (configuration.getDatabaseType().equals("h2")) {
-            JdbcClient.create(configuration.getDataSource())
-                    .sql(EngineViews.INDEX_OF_DEFINITIONS)
-                    .update();
+    public void afterPropertiesSet() {
+        if ("h2".equals(engine.getProcessEngineConfiguration().getDatabaseType())) {
+            jdbc.sql(EngineViews.INDEX_OF_DEFINITIONS).update();
         }
     }
 }
