@@ -74,6 +74,24 @@ class WholeClusterStoriesIT extends ThreeNodeStory {
     }
 
     @Test
+    void stopsTheInstancesOfAParallelGroupTogetherAndItsChildAfterAllOfThem() {
+        hosts.failoverGroup("cache").program("redis").onlineOn("vb-1");
+        hosts.parallelGroup("shop")
+                .program("shopd")
+                .requires("cache", Dependency.ONLINE_GLOBAL_FIRM)
+                .stopTakes(Duration.ofMinutes(3))
+                .onlineOn("vb-1", "vb-2", "vb-3");
+
+        StoryRun run = planShutdown().approve();
+        time.runUntil(() -> changesOf("offline shop").size() == 3);
+
+        assertThat(hosts.nodes()).allMatch(node -> hosts.stateOf("shop", node).endsWith("STOPPING"));
+        assertThat(changesOf("offline cache")).isEmpty();
+        run.endsAt(OFF);
+        assertThat(hosts.refusals()).isEmpty();
+    }
+
+    @Test
     void aBackupKeepsEveryNodeInAndAnAbandonPutsEverythingBack() {
         hosts.holders().start("vb-3", "tar", "/data/orders");
 

@@ -48,6 +48,16 @@ public record GroupWork(
         return Turns.next(requests(mounts).stream().filter(request -> !request.isDone(vcs, begun)), GroupRequest::turn);
     }
 
+    /** Whether VCS is at work on the group of this node's next request. */
+    boolean isUnderWay(Vcs vcs, boolean mounts) {
+        return requests(mounts).stream()
+                .filter(request -> !request.isDone(vcs, begun))
+                .findFirst()
+                .flatMap(request -> vcs.group(request.move().group()))
+                .filter(group -> !group.transitions(host()).isEmpty())
+                .isPresent();
+    }
+
     Stream<GroupRequest> pending(Vcs vcs) {
         return Stream.of(true, false)
                 .flatMap(mounts -> requests(mounts).stream())

@@ -24,7 +24,8 @@ public record Leave(LeavePlan plan, NodeRound round) {
 
     /**
      * Works on the nodes until one is not finished, and returns that outcome. The node whose service group is next in
-     * turn comes first.
+     * turn comes first. Within a turn, a node on which VCS is at work comes last, so that the instances of a parallel
+     * group stop together.
      *
      * @param mounts whether the step stops the groups with mounts, or the others
      */
@@ -39,11 +40,11 @@ public record Leave(LeavePlan plan, NodeRound round) {
             return each.apply(leaves.stream());
         }
         return withGroups.getFirst().round.withServiceGroups(vcs -> {
-            Map<String, Integer> turns = leaves.stream()
-                    .collect(Collectors.toMap(
-                            leave -> leave.plan.node(),
-                            leave -> leave.groupWork().nextTurn(vcs, mounts)));
-            return each.apply(leaves.stream().sorted(Comparator.comparing(leave -> turns.get(leave.plan.node()))));
+            Map<String, GroupWork> works =
+                    leaves.stream().collect(Collectors.toMap(leave -> leave.plan.node(), Leave::groupWork));
+            Comparator<GroupWork> order = Comparator.<GroupWork>comparingInt(one -> one.nextTurn(vcs, mounts))
+                    .thenComparing(one -> one.isUnderWay(vcs, mounts));
+            return each.apply(leaves.stream().sorted(Comparator.comparing(leave -> works.get(leave.plan.node()), order)));
         });
     }
 
