@@ -63,6 +63,7 @@ final class Blackout {
 
     private boolean failsAgain;
     private int struckBefore;
+    private volatile boolean hasChanged;
 
     Blackout(Stage stage, Trial trial) {
         this.stage = stage;
@@ -186,6 +187,7 @@ final class Blackout {
     }
 
     void changed(String node, String change) {
+        hasChanged = true;
         if (change.startsWith("shutdown ")) {
             shutDown.add(node);
         }
@@ -255,17 +257,24 @@ final class Blackout {
         since.ifPresent(failure -> pass(failure.plus(sinceFailure), this::isOn));
     }
 
-    /** The timers of Quiesce go on also while no step waits for a time. */
+    /**
+     * The timers of Quiesce go on also while no step waits for a time. After each change the strides are short again,
+     * or a step with many changes would use up the battery in skipped time.
+     */
     private void pass(Instant until, BooleanSupplier lasts) {
         BooleanSupplier isOver = () -> {
             trial.wire.catchUp();
             poll();
             return !lasts.getAsBoolean() || stage.clock.instant().isAfter(until);
         };
-        for (Duration pause = MIN_PAUSE; !stage.time.runUntil(isOver, MAX_STRIDE); pause = pause.multipliedBy(2)) {
-            stage.clock.putForward(Collections.min(List.of(
-                    pause, Duration.between(stage.clock.instant(), until).abs().plusSeconds(1))));
-        }
+        BooleanSupplier stops = () -> hasChanged || isOver.getAsBoolean();
+        do {
+            hasChanged = false;
+            for (Duration pause = MIN_PAUSE; !stage.time.runUntil(stops, MAX_STRIDE); pause = pause.multipliedBy(2)) {
+                stage.clock.putForward(Collections.min(List.of(
+                        pause, Duration.between(stage.clock.instant(), until).abs().plusSeconds(1))));
+            }
+        } while (hasChanged);
     }
 
     void endNow(boolean keepsLoad) {

@@ -32,6 +32,7 @@ final class VeritasModel implements Model {
             Fault.JOURNAL_HELD,
             Fault.KERNEL_OPENER,
             Fault.MOUNT_HELD,
+            Fault.MOUNT_LOCKED,
             Fault.OTHER_RECONFIGURATION,
             Fault.LATE_RECONFIGURATION,
             Fault.RESYNC,
