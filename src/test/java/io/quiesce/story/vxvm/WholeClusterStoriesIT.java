@@ -92,6 +92,25 @@ class WholeClusterStoriesIT extends ThreeNodeStory {
     }
 
     @Test
+    void stopsTheProgramsOfAParallelGroupTogetherButUnmountsNodeAfterNode() {
+        hosts.parallelGroup("shop")
+                .mount("/shop")
+                .program("shopd", "/shop/state")
+                .stopTakes(Duration.ofMinutes(3))
+                .onlineOn("vb-1", "vb-2", "vb-3");
+
+        StoryRun run = planShutdown().approve();
+        time.runUntil(() -> !changesOf("offline shop").isEmpty());
+        time.pass(Duration.ofMinutes(1));
+        time.pass(Duration.ofMinutes(1));
+
+        assertThat(changesOf("stop-resource shopd")).hasSize(3);
+        assertThat(changesOf("offline shop")).hasSize(1);
+        run.endsAt(OFF);
+        assertThat(hosts.refusals()).isEmpty();
+    }
+
+    @Test
     void aBackupKeepsEveryNodeInAndAnAbandonPutsEverythingBack() {
         hosts.holders().start("vb-3", "tar", "/data/orders");
 

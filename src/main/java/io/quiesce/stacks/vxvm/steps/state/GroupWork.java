@@ -48,13 +48,15 @@ public record GroupWork(
         return Turns.next(requests(mounts).stream().filter(request -> !request.isDone(vcs, begun)), GroupRequest::turn);
     }
 
-    /** Whether VCS is at work on the group of this node's next request. */
-    boolean isUnderWay(Vcs vcs, boolean mounts) {
+    /** Whether this node's next request can be sent now, and unmounts nothing. */
+    boolean mayGoAhead(Vcs vcs, boolean mounts) {
         return requests(mounts).stream()
                 .filter(request -> !request.isDone(vcs, begun))
                 .findFirst()
+                .filter(request ->
+                        !request.program().isEmpty() || request.move().points().isEmpty())
                 .flatMap(request -> vcs.group(request.move().group()))
-                .filter(group -> !group.transitions(host()).isEmpty())
+                .filter(group -> group.transitions(host()).isEmpty())
                 .isPresent();
     }
 

@@ -24,8 +24,8 @@ public record Leave(LeavePlan plan, NodeRound round) {
 
     /**
      * Works on the nodes until one is not finished, and returns that outcome. The node whose service group is next in
-     * turn comes first. Within a turn, a node on which VCS is at work comes last, so that the instances of a parallel
-     * group stop together.
+     * turn comes first. The programs of a parallel group stop on all nodes together. Its unmounts keep the order of the
+     * nodes, because the CFS primary must be the last.
      *
      * @param mounts whether the step stops the groups with mounts, or the others
      */
@@ -43,7 +43,7 @@ public record Leave(LeavePlan plan, NodeRound round) {
             Map<String, GroupWork> works =
                     leaves.stream().collect(Collectors.toMap(leave -> leave.plan.node(), Leave::groupWork));
             Comparator<GroupWork> order = Comparator.<GroupWork>comparingInt(one -> one.nextTurn(vcs, mounts))
-                    .thenComparing(one -> one.isUnderWay(vcs, mounts));
+                    .thenComparing(one -> !one.mayGoAhead(vcs, mounts));
             return each.apply(leaves.stream().sorted(Comparator.comparing(leave -> works.get(leave.plan.node()), order)));
         });
     }
