@@ -47,7 +47,7 @@ import org.springframework.test.context.ContextConfiguration;
             "quiesce.work.take-over=1d"
         })
 @ContextConfiguration(initializers = StoryInventory.class)
-@Import({StoryWire.class, MovableClock.AsPrimaryBean.class, DefinitionIndex.class, SwitchableRules.class})
+@Import({StoryWire.class, MovableClock.AsPrimaryBean.class, SwitchableRules.class})
 public abstract class Story<C extends ScriptedCluster> {
 
     /** Longer than a plan stays fresh. */
