@@ -178,6 +178,31 @@ class ShutdownFindingsTest extends VxvmFindingAssertions {
         cvm.silent.add("vx3");
 
         assertThat(obstaclesOf("vx2")).extracting(Finding::subject).containsExactly("vx3");
+        assertThat(obstaclesOf("vx3")).isEmpty();
+    }
+
+    @Test
+    void aMemberThatIsLeftOutButAnswersGetsNoFinding() {
+        leftOut.add("vx3");
+        cvm.node("vx3").configdIsDisabled();
+
+        assertThat(graver()).extracting(Finding::subject).doesNotContain("vx3");
+    }
+
+    @Test
+    void whatAllNodesFindAboutOneIsSaidOnce() {
+        cvm.node("vx3").configdIsDisabled();
+
+        assertThat(graver())
+                .filteredOn(finding -> finding.code().equals(CvmCode.CONFIGD_DISABLED.id()))
+                .containsExactly(Finding.blocks("vx3", CvmCode.CONFIGD_DISABLED));
+    }
+
+    @Test
+    void aNodeWhoseOpenVolumesCannotBeReadIsNamedOnce() {
+        cvm.openness = Fixtures.silent();
+
+        assertThat(graver()).extracting(Finding::subject).containsExactly("vx1", "vx2", "vx3");
     }
 
     private List<Finding> obstaclesOf(String node) {
