@@ -272,7 +272,8 @@ final class Blackout {
             hasChanged = false;
             for (Duration pause = MIN_PAUSE; !stage.time.runUntil(stops, MAX_STRIDE); pause = pause.multipliedBy(2)) {
                 stage.clock.putForward(Collections.min(List.of(
-                        pause, Duration.between(stage.clock.instant(), until).abs().plusSeconds(1))));
+                        pause,
+                        Duration.between(stage.clock.instant(), until).abs().plusSeconds(1))));
             }
         } while (hasChanged);
     }

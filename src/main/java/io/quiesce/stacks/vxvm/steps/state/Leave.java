@@ -44,7 +44,8 @@ public record Leave(LeavePlan plan, NodeRound round) {
                     leaves.stream().collect(Collectors.toMap(leave -> leave.plan.node(), Leave::groupWork));
             Comparator<GroupWork> order = Comparator.<GroupWork>comparingInt(one -> one.nextTurn(vcs, mounts))
                     .thenComparing(one -> !one.mayGoAhead(vcs, mounts));
-            return each.apply(leaves.stream().sorted(Comparator.comparing(leave -> works.get(leave.plan.node()), order)));
+            return each.apply(
+                    leaves.stream().sorted(Comparator.comparing(leave -> works.get(leave.plan.node()), order)));
         });
     }
 
