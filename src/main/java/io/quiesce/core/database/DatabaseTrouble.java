@@ -59,7 +59,12 @@ public final class DatabaseTrouble {
     private static boolean isUnusable(SQLException problem) {
         String state = problem.getSQLState();
         return problem instanceof SQLNonTransientConnectionException
-                || (state != null && state.matches("(08|53|57P|58).*"));
+                || (state == null ? isClosed(problem) : state.matches("(08|53|57P|58).*"));
+    }
+
+    /** The pool throws this error, without an SQLSTATE, when a caller keeps using a broken connection. */
+    private static boolean isClosed(SQLException problem) {
+        return "Connection is closed".equals(problem.getMessage());
     }
 
     private static String sentence(String reason, String file) {

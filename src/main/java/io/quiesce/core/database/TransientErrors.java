@@ -41,8 +41,7 @@ public final class TransientErrors {
                 || cause instanceof SQLTransientException
                 || cause instanceof SQLRecoverableException
                 || cause instanceof SQLNonTransientConnectionException
-                || hasState(cause, GONE_OR_ROLLED_BACK)
-                || (cause instanceof SQLException sql && isClosed(sql));
+                || hasState(cause, GONE_OR_ROLLED_BACK);
     }
 
     /**
@@ -53,11 +52,6 @@ public final class TransientErrors {
     public static boolean isRace(Throwable problem) {
         return DatabaseTrouble.withCauses(problem).stream()
                 .anyMatch(cause -> cause instanceof OptimisticLockingException || hasState(cause, RACE));
-    }
-
-    /** The pool throws this error, without an SQLSTATE, when a caller keeps using a broken connection. */
-    private static boolean isClosed(SQLException problem) {
-        return problem.getSQLState() == null && "Connection is closed".equals(problem.getMessage());
     }
 
     private static boolean hasState(Throwable cause, String regex) {

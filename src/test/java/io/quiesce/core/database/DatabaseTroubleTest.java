@@ -9,6 +9,7 @@ import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.ProcessEngineException;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.transaction.TransactionSystemException;
 
 class DatabaseTroubleTest {
 
@@ -40,6 +41,13 @@ class DatabaseTroubleTest {
         assertThat(DatabaseTrouble.explain(new SQLException("the connection attempt failed", "08001")))
                 .hasValueSatisfying(message ->
                         assertThat(message).startsWith("The database cannot be used: the connection attempt failed."));
+    }
+
+    @Test
+    void aRollbackOnABrokenConnectionIsAnOutage() {
+        assertThat(DatabaseTrouble.explain(new TransactionSystemException(
+                        "JDBC rollback failed", new SQLException("Connection is closed"))))
+                .isPresent();
     }
 
     @Test
