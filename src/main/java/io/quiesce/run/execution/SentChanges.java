@@ -75,7 +75,7 @@ public final class SentChanges {
      * exists. Starts the change if this try's launch never reached the node; {@link #pollLatestDelivered} does not.
      */
     public Optional<SentChange> pollLatest(Run run, Target target, Command change) {
-        List<Recorded> recorded = recorded(run, target, change);
+        List<Recorded> recorded = recorded(run, target, change.id());
         List<Recorded> own = recorded.stream().filter(Recorded::isOwn).toList();
         if (!own.isEmpty()) {
             CommandResult result = own.stream().anyMatch(Recorded::succeeded)
@@ -93,7 +93,7 @@ public final class SentChanges {
      * so that the step repeats its checks before it sends again.
      */
     public Optional<SentChange> pollLatestDelivered(Run run, Target target, Command change) {
-        List<Recorded> own = own(run, target, change);
+        List<Recorded> own = own(run, target, change.id());
         if (own.isEmpty() || own.getLast().wasAnswered()) {
             return pollLatest(run, target, change);
         }
@@ -107,13 +107,13 @@ public final class SentChanges {
     }
 
     /** Whether this try has sent the change. Asks no node. */
-    public boolean wasSent(Run run, Target target, Command change) {
-        return !own(run, target, change).isEmpty();
+    public boolean wasSent(Run run, Target target, String id) {
+        return !own(run, target, id).isEmpty();
     }
 
     /** Returns the time since this try first sent the change; zero if it has not. */
     public Duration waited(Run run, Target target, Command change) {
-        return own(run, target, change).stream()
+        return own(run, target, change.id()).stream()
                 .findFirst()
                 .map(first -> since(first.sentAt()))
                 .orElse(Duration.ZERO);
@@ -122,7 +122,7 @@ public final class SentChanges {
     /** Returns the last exit of this try's copy as the record has it, with its error output. Asks no node. */
     public Optional<Exited> recordedExit(Run run, Target target, Command change) {
         String sql = "select text from command_output where command_no = ? and stream = 'err'";
-        return own(run, target, change).stream()
+        return own(run, target, change.id()).stream()
                 .filter(line -> line.exitCode() != null)
                 .reduce((earlier, later) -> later)
                 .map(line -> new Exited(
@@ -133,8 +133,8 @@ public final class SentChanges {
                                 .orElse(""))));
     }
 
-    private List<Recorded> own(Run run, Target target, Command change) {
-        return recorded(run, target, change).stream().filter(Recorded::isOwn).toList();
+    private List<Recorded> own(Run run, Target target, String id) {
+        return recorded(run, target, id).stream().filter(Recorded::isOwn).toList();
     }
 
     /** Starts the change, once for this try. Call it only if {@link #pollLatest} shows no earlier copy that may still run. */
@@ -163,12 +163,12 @@ public final class SentChanges {
         held.release(run, target, change.id());
     }
 
-    private List<Recorded> recorded(Run run, Target target, Command change) {
+    private List<Recorded> recorded(Run run, Target target, String id) {
         return database.sql(SENT_BY_WORK)
                 .param("root", run.id())
                 .param("work", run.workId())
                 .param("node", target.node())
-                .param("id", "%." + change.id())
+                .param("id", "%." + id)
                 .list((row, index) -> new Recorded(
                         row.getLong("no"),
                         row.getString("command_id"),

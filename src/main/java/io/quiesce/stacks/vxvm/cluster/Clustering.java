@@ -36,7 +36,7 @@ public final class Clustering {
     private static final int TRIES = 150;
 
     private static final String LEAVE = "leave-cluster";
-    private static final String JOIN = "join-cluster";
+    public static final String JOIN = "join-cluster";
 
     /** Defines the shell function that starts VCS, through systemd if that has the unit. */
     private static final String START_FUNCTION = """

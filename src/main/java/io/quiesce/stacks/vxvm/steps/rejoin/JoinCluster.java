@@ -7,6 +7,7 @@ import io.quiesce.core.command.Reading;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Sample;
+import io.quiesce.run.execution.SentChanges;
 import io.quiesce.run.step.Absence;
 import io.quiesce.run.step.Described;
 import io.quiesce.run.step.InputKind;
@@ -69,7 +70,7 @@ import org.springframework.stereotype.Component;
         plan = true,
         needs = "waitForRecovery")
 @Component
-record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
+record JoinCluster(NodeRounds rounds, Cautions cautions, SentChanges changes) implements Step {
 
     private static final String DRAIN = "join";
 
@@ -143,7 +144,9 @@ record JoinCluster(NodeRounds rounds, Cautions cautions) implements Step {
         for (Joining each : nodes) {
             String node = each.plan().node();
             // the join's job may outlive the step, so its directory is not removed automatically
-            new Clustering(run.runner()).forgetJoin(each.plan().target());
+            if (changes.wasSent(run, each.plan().target(), Clustering.JOIN)) {
+                new Clustering(run.runner()).forgetJoin(each.plan().target());
+            }
             LeaveChanges.close(run, node, ChangeKind.MEMBERSHIP, "");
             cautions.clear(run.clusterName(), node, GabPortCheck.TOPIC, run.now());
             run.memory().put(RestoreLookup.JOINED, node, each.plan().host());

@@ -283,8 +283,9 @@ public final class GroupRound {
                 ? Stream.of(due)
                 : Stream.of(
                         GroupCommand.switchTo(due.name(), due.system()), GroupCommand.online(due.name(), due.system()));
-        return possible.filter(
-                        command -> round.rounds().changes().wasSent(round.run(), round.node(), command.toCommand()))
+        return possible.filter(command -> round.rounds()
+                        .changes()
+                        .wasSent(round.run(), round.node(), command.toCommand().id()))
                 .findFirst();
     }
 
