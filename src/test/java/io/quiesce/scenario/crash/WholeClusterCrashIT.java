@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine is killed in each step of a Veritas shutdown and restart that sends a change. */
+/** The engine is killed in each step of a Veritas shutdown and restart that sends a change. The nodes join unasked. */
 @Tag(Part.CRASH)
 class WholeClusterCrashIT {
 
@@ -31,7 +31,6 @@ class WholeClusterCrashIT {
             "Task_ShutDownHosts",
             "Task_SwitchOnHosts",
             "Task_FormCluster",
-            "Task_JoinCluster",
             "Task_MountFileSystems",
             "Task_BringGroupsBack");
     private static final Route ROUTE = new Route(
