@@ -4,6 +4,7 @@ import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUS
 import static io.quiesce.stacks.vxvm.steps.state.VxvmFailureReason.STALE_RECOVERY_MARK;
 
 import io.quiesce.core.command.Reading;
+import io.quiesce.core.command.Target;
 import io.quiesce.core.facts.NodeScope;
 import io.quiesce.record.transcript.Cautions;
 import io.quiesce.record.transcript.Sample;
@@ -131,7 +132,7 @@ record JoinCluster(NodeRounds rounds, Cautions cautions, SentChanges changes) im
         }
         Membership membership = node.own().orElseThrow().membership();
         if (round.run().round() > 0 && JoinProof.wasTurnedAway(membership)) {
-            new Clustering(round.runner()).forgetJoin(round.node());
+            forgetJoin(round.run(), round.node());
             return joinAfterRecovery(round, node.plan(), verdict, Recovery.of(node.others()));
         }
         return membership.state() == MembershipState.OUT
@@ -144,9 +145,7 @@ record JoinCluster(NodeRounds rounds, Cautions cautions, SentChanges changes) im
         for (Joining each : nodes) {
             String node = each.plan().node();
             // the join's job may outlive the step, so its directory is not removed automatically
-            if (changes.wasSent(run, each.plan().target(), Clustering.JOIN)) {
-                new Clustering(run.runner()).forgetJoin(each.plan().target());
-            }
+            forgetJoin(run, each.plan().target());
             LeaveChanges.close(run, node, ChangeKind.MEMBERSHIP, "");
             cautions.clear(run.clusterName(), node, GabPortCheck.TOPIC, run.now());
             run.memory().put(RestoreLookup.JOINED, node, each.plan().host());
@@ -156,6 +155,13 @@ record JoinCluster(NodeRounds rounds, Cautions cautions, SentChanges changes) im
                     run, node, record -> record.isPastReturn() ? record : record.withLeave(LeaveProgress.BACK));
         }
         return Outcome.done();
+    }
+
+    /** A node that joins by itself has no such job. */
+    private void forgetJoin(Run run, Target node) {
+        if (changes.wasSent(run, node, Clustering.JOIN)) {
+            new Clustering(run.runner()).forgetJoin(node);
+        }
     }
 
     private Outcome joinAfterRecovery(NodeRound round, RejoinPlan plan, NotJoined verdict, Recovery recovery) {
