@@ -17,41 +17,49 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine is killed in each step of a Veritas shutdown and restart that sends a change. The nodes join unasked. */
+/** The engine is killed in each step of a Veritas shutdown and restart that sends a change. */
 @Tag(Part.CRASH)
 class WholeClusterCrashIT {
 
-    private static final String CLUSTER = "vx-lab";
-    private static final List<String> STEPS = List.of(
-            "Task_HaltServiceGroups",
-            "Task_HaltOtherApplications",
-            "Task_UnmountFileSystems",
-            "Task_LeaveCluster",
-            "Task_CloseGabPorts",
-            "Task_ShutDownHosts",
-            "Task_SwitchOnHosts",
-            "Task_FormCluster",
-            "Task_MountFileSystems",
-            "Task_BringGroupsBack");
-    private static final Route ROUTE = new Route(
-            CLUSTER,
-            List.of(
-                    usual(CLUSTER, "vxvm-shutdown", Map.of(), "End_ClusterIsOff"),
-                    usual(CLUSTER, "vxvm-restart", Map.of(), "End_ClusterIsBack")));
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path first;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path second;
 
     @Test
-    void theHostsSeeTheSameAsWithoutAKill(
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path first,
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path second) {
-        Result unharmed = run(first, Plan.unharmed(Store.H2));
+    void underVcsTheHostsSeeTheSameAsWithoutAKill() {
+        assertSameEffects(
+                "vx-lab",
+                List.of(
+                        "Task_HaltServiceGroups",
+                        "Task_HaltOtherApplications",
+                        "Task_UnmountFileSystems",
+                        "Task_LeaveCluster",
+                        "Task_CloseGabPorts",
+                        "Task_ShutDownHosts",
+                        "Task_SwitchOnHosts",
+                        "Task_FormCluster",
+                        "Task_MountFileSystems",
+                        "Task_BringGroupsBack"));
+    }
+
+    /** Only here must the nodes be asked to join. */
+    @Test
+    void withoutAMonitorTheHostsSeeTheSameAsWithoutAKill() {
+        assertSameEffects("vx-lab-bare", List.of("Task_LeaveCluster", "Task_JoinCluster"));
+    }
+
+    private void assertSameEffects(String cluster, List<String> steps) {
+        Result unharmed = run(first, cluster, Plan.unharmed(Store.H2));
         assertThat(unharmed.faults()).isEmpty();
 
-        Result result = run(second, new Plan(STEPS.size(), Store.H2, 0, STEPS));
+        Result result = run(second, cluster, new Plan(steps.size(), Store.H2, 0, steps));
 
         assertThat(result.faults()).as("after kills at %s", result.killed()).isEmpty();
         assertThat(result.killed())
                 .map(step -> step.substring(step.lastIndexOf('/') + 1))
-                .containsAll(STEPS);
+                .containsAll(steps);
         assertThat(withoutElections(result)).containsExactlyInAnyOrderEntriesOf(withoutElections(unharmed));
     }
 
@@ -62,8 +70,13 @@ class WholeClusterCrashIT {
         return effects;
     }
 
-    private static Result run(Path directory, Plan plan) {
-        try (CrashScenario scenario = new CrashScenario(directory, List.of(ROUTE), plan)) {
+    private static Result run(Path directory, String cluster, Plan plan) {
+        Route route = new Route(
+                cluster,
+                List.of(
+                        usual(cluster, "vxvm-shutdown", Map.of(), "End_ClusterIsOff"),
+                        usual(cluster, "vxvm-restart", Map.of(), "End_ClusterIsBack")));
+        try (CrashScenario scenario = new CrashScenario(directory, List.of(route), plan)) {
             return scenario.go();
         }
     }
