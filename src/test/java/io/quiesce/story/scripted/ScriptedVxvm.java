@@ -429,11 +429,11 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     private String ports(String node) {
         String ids = nodes().stream()
-                .map(other -> seenBy(node).contains(other) ? Integer.toString(lltId(other)) : " ")
+                .map(other -> seenBy(node).contains(other) ? Integer.toString(lltId(other) % 10) : " ")
                 .collect(Collectors.joining());
         String ofCvm = "Port v gen 967916 membership %1$s\nPort w gen 967917 membership %1$s".formatted(ids);
         String all = nodes().stream()
-                .map(other -> isSeeded(other) ? Integer.toString(lltId(other)) : " ")
+                .map(other -> isSeeded(other) ? Integer.toString(lltId(other) % 10) : " ")
                 .collect(Collectors.joining("", "", "\n"));
         String header = "GAB Port Memberships\n" + "=".repeat(63);
         if (!isSeeded(node)) {
