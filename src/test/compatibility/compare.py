@@ -15,7 +15,8 @@ Answers = dict[str, set[str]]
 
 # The accepted differences from 1.4.0: a pattern of requests, and one of the facts that they have lost.
 ACCEPTED = {
-    'a stored plan no longer marks its format': (r'GET /runs/\{run}/record\.json ', r'\$\.plan\.body\.listsEveryCommand: bool')}
+    'a stored plan no longer marks its format': (r'GET /runs/\{run}/record\.json ', r'\$\.plan\.body\.listsEveryCommand: bool'),
+    "a cluster's remedy follows its button": (r'\w+ /api/v1/clusters/\{cluster}', r'\$\.remedy(\.\w+)?: \w+')}
 
 
 def answers(jar: str) -> Answers:
