@@ -39,7 +39,12 @@ class StopNodeStoriesIT extends ThreeNodeStory {
         assertThat(leave.page("live").path("cluster").findValuesAsText("label"))
                 .contains("Bring vb-2 back", "Stop vb-2");
 
-        plan("vxvm-stop-node", "vb-2").approve().endsAt(OFF);
+        StoryRun stop = plan("vxvm-stop-node", "vb-2");
+        stop.asks("Task_ApprovePlan");
+        assertThat(stop.page("questions").toString())
+                .doesNotContain("While vb-2 leaves")
+                .contains("nobody aborts the run before the leave; the leave is clean");
+        stop.approve().endsAt(OFF);
 
         assertThat(hosts.changes().stream().skip(before))
                 .containsExactly("stop-vcs vb-2", "stop-cfs vb-2", "shutdown vb-2");

@@ -25,13 +25,14 @@ public final class LeaveWording {
         String goingDown = preflightResult.reboots() ? "reboot %s of %s" : "stop %s of %s";
         String title = (preflightResult.closesPorts() ? goingDown : "take %s out of %s")
                 .formatted(plan.node(), plan.cluster());
+        String pause = "While %s %s, no node can use the shared disks. That usually takes seconds."
+                .formatted(plan.node(), preflightResult.reboots() ? "leaves or joins" : "leaves");
         return PlanView.of(
                         lock,
                         title,
                         PlanRow.numbered(preflightResult.actions(cluster.applications())),
                         preflightResult.findings())
-                .withOthers("While %s %s, no node can use the shared disks. That usually takes seconds."
-                        .formatted(plan.node(), preflightResult.reboots() ? "leaves or joins" : "leaves"))
+                .withOthers(preflightResult.resumes() && preflightResult.powersOff() ? "" : pause)
                 .withVolumes(volumes(volumeUsage, ""));
     }
 
