@@ -46,6 +46,9 @@ class StopNodeStoriesIT extends ThreeNodeStory {
                 .contains("nobody aborts the run before the leave; the leave is clean");
         stop.approve().endsAt(OFF);
 
+        assertThat(stop.page("live").path("cluster").findValuesAsText("label"))
+                .contains("Bring vb-2 back")
+                .doesNotContain("Stop vb-2");
         assertThat(hosts.changes().stream().skip(before))
                 .containsExactly("stop-vcs vb-2", "stop-cfs vb-2", "shutdown vb-2");
         assertThat(bringBack("vb-2").openChanges()).isEmpty();

@@ -64,6 +64,9 @@ class WholeClusterStoriesIT extends ThreeNodeStory {
         assertThat(changes.subList(changes.size() - 3, changes.size()))
                 .allMatch(change -> change.startsWith("shutdown "));
         assertThat(hosts.nodes()).allMatch(hosts::hasLeftCleanly).isEqualTo(hosts.off());
+        assertThat(shutdown.page("live").path("cluster").findValuesAsText("label"))
+                .contains("Restart vx")
+                .noneMatch(label -> label.contains("stop one node"));
 
         StoryRun restart = shutdown.next("vxvm-restart").approve();
         restart.endsWithoutLossAt(UP);
