@@ -5,16 +5,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The read-only runs that Quiesce starts by itself on a cluster.
+ * The runs that Quiesce starts by itself on a cluster.
  *
  * @param state how often the cluster's state is checked
  */
-public record Schedule(Optional<Timing> state, List<PlanOnly> readiness) {
+public record Schedule(Optional<Timing> state, List<PlanOnly> readiness, List<MaintenanceWindow> windows) {
 
-    public static final Schedule NONE = new Schedule(Optional.empty(), List.of());
+    public static final Schedule NONE = new Schedule(Optional.empty(), List.of(), List.of());
 
     public Schedule {
         readiness = List.copyOf(readiness);
+        windows = List.copyOf(windows);
     }
 
     /**

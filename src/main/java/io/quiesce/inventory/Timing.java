@@ -1,5 +1,9 @@
 package io.quiesce.inventory;
 
+import java.time.LocalDateTime;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -53,10 +57,18 @@ public sealed interface Timing {
                     .filter(cron -> !cron.next(Instant.EPOCH, ZoneOffset.UTC).equals(Instant.MAX));
         }
 
+        /**
+         * Counts by the wall clock. A time that daylight saving skips is due an hour later, and one that it repeats
+         * only once. With a zone, Spring would leave out the former and double the latter.
+         */
         @Override
         public Instant next(Instant last, ZoneId zone) {
-            ZonedDateTime next = expression.next(last.atZone(zone));
-            return next == null ? Instant.MAX : next.toInstant();
+            return Stream.iterate(LocalDateTime.ofInstant(last, zone), Objects::nonNull, expression::next)
+                    .skip(1)
+                    .map(time -> time.atZone(zone).toInstant())
+                    .filter(last::isBefore)
+                    .findFirst()
+                    .orElse(Instant.MAX);
         }
     }
 }

@@ -67,6 +67,7 @@ public abstract class Story<C extends ScriptedCluster> {
             "cluster_state",
             "status_request",
             "series",
+            "maintenance_window",
             "run_time",
             "power_failure",
             "yielding_run",

@@ -46,6 +46,7 @@ public final class Scheduler {
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final ZoneId zone;
+    private final MaintenanceWindows windows;
     private final ClusterStatus status;
 
     Scheduler(
@@ -59,6 +60,7 @@ public final class Scheduler {
             TransactionTemplate transaction,
             Clock clock,
             ZoneId zone,
+            MaintenanceWindows windows,
             ClusterStatus status) {
         this.inventory = inventory;
         this.rows = rows;
@@ -70,6 +72,7 @@ public final class Scheduler {
         this.transaction = transaction;
         this.clock = clock;
         this.zone = zone;
+        this.windows = windows;
         this.status = status;
     }
 
@@ -94,6 +97,7 @@ public final class Scheduler {
 
     /** Starts the due entries, the longest overdue first, as far as the limit of active runs allows. */
     public void startWhatIsDue() {
+        windows.startWhatIsDue();
         answers.removeOrphans();
         List<Entry> entries = entries();
         if (entries.isEmpty()) {
@@ -149,14 +153,20 @@ public final class Scheduler {
         try {
             ifClaimed(claim, () -> starts.planOnly(scheduleKey.runbook(), variables, Starter.SCHEDULE));
         } catch (RuntimeException problem) {
-            if (TransientErrors.isTransient(problem)) {
-                throw problem;
-            }
-            String why = RequestRefused.findInCauses(problem)
-                    .map(RequestRefused::getMessage)
-                    .orElse(String.valueOf(problem.getMessage()));
-            ifClaimed(claim, () -> answers.startFailed(scheduleKey, "The run could not be started. " + why));
+            String why = whyNotStarted(problem);
+            ifClaimed(claim, () -> answers.startFailed(scheduleKey, why));
         }
+    }
+
+    /** Rethrows a problem that passes, so that the entry stays due. */
+    static String whyNotStarted(RuntimeException problem) {
+        if (TransientErrors.isTransient(problem)) {
+            throw problem;
+        }
+        return "The run could not be started. "
+                + RequestRefused.findInCauses(problem)
+                        .map(RequestRefused::getMessage)
+                        .orElse(String.valueOf(problem.getMessage()));
     }
 
     private void ifClaimed(BooleanSupplier claim, Runnable action) {

@@ -42,4 +42,6 @@ public record ClusterEntry(
         @Schema(description = "The run that holds the cluster lock.") @Nullable
         String heldBy,
 
-        @Nullable HoldEntry hold) {}
+        @Nullable HoldEntry hold,
+
+        @Nullable NextWindow nextWindow) {}

@@ -10,16 +10,18 @@ import java.util.List;
  */
 public record DueReboots(List<String> needed, List<String> unknown) {
 
+    private static final int NAMED = 3;
+
     public DueReboots {
         needed = List.copyOf(needed);
         unknown = List.copyOf(unknown);
     }
 
-    /** Such as {@code 2 hosts need a reboot}; empty if none does. */
-    public String count() {
+    /** Such as {@code db-1 and db-2 need a reboot}; empty if none does. */
+    public String text() {
         return needed.isEmpty()
                 ? ""
                 : "%s %s a reboot"
-                        .formatted(Naming.counted(needed.size(), "host"), Naming.verb(needed.size(), "needs", "need"));
+                        .formatted(Naming.firstFew(needed, NAMED), Naming.verb(needed.size(), "needs", "need"));
     }
 }

@@ -1,5 +1,9 @@
 package io.quiesce.inventory.yaml;
 
+import java.time.Duration;
+import io.quiesce.inventory.MaintenanceWindow;
+import io.quiesce.inventory.WrittenDuration;
+
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Schedule.PlanOnly;
@@ -16,7 +20,13 @@ import java.util.function.Function;
 final class ScheduleReader {
 
     private static final int MAX_RUNBOOK = 255;
-    private static final Set<String> RESERVED = Set.of("cluster", "reason", "planOnly", "node");
+    private static final int MAX_REASON = 2000;
+    private static final Duration ASK_BEFORE = Duration.ofHours(12);
+    private static final Duration MAX_TIME = Duration.ofDays(30);
+    private static final String EXPECTED_TIME = "a time such as 4h, from 1 minute to 30 days";
+    private static final List<String> RESERVED = List.of("cluster", "reason", "planOnly", "node");
+    private static final List<String> RESERVED_IN_WINDOW =
+            List.of("cluster", "reason", "planOnly", "node", "notBefore", "notAfter");
 
     private final Optional<Stack> stack;
     private final List<String> nodes;
@@ -28,32 +38,69 @@ final class ScheduleReader {
     }
 
     Schedule read(Fields cluster) {
-        Fields fields = cluster.under("schedule", "state", "readiness");
-        List<YamlValue> entries = fields.get("readiness")
-                .map(at -> at.items("a list of runbooks, each with cron or every"))
-                .orElse(List.of());
+        Fields fields = cluster.under("schedule", "state", "readiness", "windows");
         return new Schedule(
                 timing(fields, "state", Timing.Every.EXPECTED, Timing.Every::parse),
-                entries.stream().flatMap(at -> entry(at).stream()).toList());
+                fields.get("readiness").stream()
+                        .flatMap(list -> list.items("a list of runbooks, each with cron or every").stream())
+                        .flatMap(at -> planOnly(at).stream())
+                        .toList(),
+                fields.get("windows").stream()
+                        .flatMap(list -> list.items("a list of runbooks, each with cron and lasts").stream())
+                        .flatMap(at -> window(at).stream())
+                        .toList());
     }
 
-    private Optional<PlanOnly> entry(YamlValue at) {
+    private Optional<PlanOnly> planOnly(YamlValue at) {
         Fields fields = at.fields("runbook", "node", "variables", "cron", "every");
+        Optional<String> runbook = runbook(fields);
+        String node = node(fields);
+        Map<String, String> variables = variables(fields, RESERVED);
+        Optional<Timing> timing = timing(fields);
+        runbook.ifPresent(id -> requireUnique(at, List.of(id, node), "runbook and node"));
+        return runbook.flatMap(id -> timing.map(when -> new PlanOnly(id, node, variables, when)));
+    }
+
+    private Optional<MaintenanceWindow> window(YamlValue at) {
+        Fields fields = at.fields("runbook", "node", "variables", "cron", "lasts", "ask-before", "reason");
+        Optional<String> runbook = runbook(fields);
+        String node = node(fields);
+        Map<String, String> variables = variables(fields, RESERVED_IN_WINDOW);
+        Optional<Timing.Cron> cron = fields.readRequired("cron", Timing.Cron.EXPECTED, Timing.Cron::parse);
+        Optional<Duration> lasts = fields.readRequired("lasts", EXPECTED_TIME, ScheduleReader::time);
+        Duration askBefore = fields.readOptional("ask-before", EXPECTED_TIME, ScheduleReader::time)
+                .orElse(ASK_BEFORE);
+        String reason = fields.get("reason")
+                .flatMap(text -> text.text("a reason of up to 2,000 characters", its -> its.length() <= MAX_REASON))
+                .orElse("Maintenance window");
+        Optional<MaintenanceWindow> window = runbook.flatMap(id -> cron.flatMap(
+                when -> lasts.map(time -> new MaintenanceWindow(id, node, variables, reason, when, time, askBefore))));
+        window.ifPresent(its -> requireUnique(at, List.of(its.digest("")), "window"));
+        return window;
+    }
+
+    private static Optional<Duration> time(String text) {
+        return WrittenDuration.parse(text).filter(time -> time.toMinutes() >= 1 && time.compareTo(MAX_TIME) <= 0);
+    }
+
+    private void requireUnique(YamlValue at, List<String> entry, String what) {
+        String other = pathsByEntry.putIfAbsent(entry, at.path());
+        if (other != null) {
+            at.reportFault("the same %s as %s".formatted(what, other), "each of them once");
+        }
+    }
+
+    private Optional<String> runbook(Fields fields) {
         String ofStack = "the id of a runbook with a plan"
                 + stack.map(it -> ", which begins with " + it.id() + "-").orElse("");
-        Optional<String> runbook = fields.require("runbook", ofStack).flatMap(id -> id.text(ofStack, this::isRunbook));
+        return fields.require("runbook", ofStack).flatMap(id -> id.text(ofStack, this::isRunbook));
+    }
+
+    private String node(Fields fields) {
         String ofCluster = "the name of a node of this cluster";
-        String node = fields.requireIfPresent("node", ofCluster)
+        return fields.requireIfPresent("node", ofCluster)
                 .flatMap(name -> name.text(ofCluster, nodes::contains))
                 .orElse("");
-        Map<String, String> variables = variables(fields);
-        Optional<Timing> timing = timing(fields);
-        String other = runbook.map(id -> pathsByEntry.putIfAbsent(List.of(id, node), at.path()))
-                .orElse(null);
-        if (other != null) {
-            at.reportFault("the same runbook and node as " + other, "each of them once");
-        }
-        return runbook.flatMap(id -> timing.map(when -> new PlanOnly(id, node, variables, when)));
     }
 
     private boolean isRunbook(String id) {
@@ -62,16 +109,16 @@ final class ScheduleReader {
                         .orElse(true);
     }
 
-    private static Map<String, String> variables(Fields fields) {
+    private static Map<String, String> variables(Fields fields, List<String> reserved) {
         Map<String, String> variables = new HashMap<>();
         fields.get("variables")
                 .map(at -> at.entries("a map of start variables, such as leaveOut: node3"))
                 .orElse(Map.of())
                 .forEach((name, value) -> {
-                    if (RESERVED.contains(name)) {
+                    if (reserved.contains(name)) {
                         value.reportFault(
                                 "the name " + YamlValue.quoted(name),
-                                "none of cluster, reason, planOnly and node, which the schedule sets");
+                                "none of %s, which the schedule sets".formatted(String.join(", ", reserved)));
                     } else {
                         value.text("a single value").ifPresent(text -> variables.put(name, text));
                     }

@@ -1,5 +1,11 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.run.lock.ChildRun;
+import io.quiesce.run.lock.ChildRuns;
+import io.quiesce.run.lock.ClusterLock;
+import io.quiesce.record.transcript.Decision;
+import io.quiesce.core.basics.Starter;
+
 import io.quiesce.core.basics.Administrators;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.record.transcript.Decisions;
@@ -12,18 +18,36 @@ import org.camunda.bpm.engine.history.HistoricIdentityLinkLog;
 import org.camunda.bpm.engine.task.IdentityLinkType;
 import org.springframework.stereotype.Component;
 
-/** Tells whether the person who has approved a plan could still do so. Thread-safe. */
+/** Tells who stands behind a run, and whether the person who has approved its plan could still do so. Thread-safe. */
 @Component
 public final class Approvers {
 
     private final Decisions decisions;
     private final ClusterRules rules;
     private final Engine engine;
+    private final ChildRuns children;
 
-    Approvers(Decisions decisions, ClusterRules rules, Engine engine) {
+    Approvers(Decisions decisions, ClusterRules rules, Engine engine, ChildRuns children) {
         this.decisions = decisions;
         this.rules = rules;
         this.engine = engine;
+        this.children = children;
+    }
+
+    /**
+     * Returns who counts as the first of two people: the starter. Nobody has started the run of a maintenance window,
+     * so there it is its first approver, and {@link Starter#SCHEDULE} until it has one.
+     */
+    public String requester(ClusterLock lock) {
+        if (!lock.person().equals(Starter.SCHEDULE)) {
+            return lock.person();
+        }
+        String rootId = children.find(lock.runId()).map(ChildRun::parentId).orElse(lock.runId());
+        return decisions.forRun(rootId).all().stream()
+                .filter(decision -> decision.is(DrawnQuestion.APPROVE))
+                .map(Decision::person)
+                .findFirst()
+                .orElse(Starter.SCHEDULE);
     }
 
     /** Returns empty while the approval holds. */

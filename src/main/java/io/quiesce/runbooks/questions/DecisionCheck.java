@@ -176,7 +176,7 @@ public final class DecisionCheck {
             String runId, TaskEntity task, String choice, DecisionScope scope, Respondent person, boolean isAlone) {
         Question question = question(task);
         Optional<ClusterLock> lock = locks.findByRun(runId);
-        SecondPerson second = new SecondPerson(task.getName(), lock.map(ClusterLock::person), same);
+        SecondPerson second = new SecondPerson(task.getName(), secondApprover.requester(runId), same);
         String runbook = lock.map(ClusterLock::runbook).orElse("");
         for (DecisionRule rule : rules) {
             if (rule.isFor(question, runbook)) {

@@ -12,11 +12,16 @@ import java.util.Optional;
  * The same holds if a power supply's report started it, because the battery leaves no time to find two people.
  *
  * @param login with an empty name if nobody was logged in, as in a batch of the engine
+ * @param isOfWindow whether the schedule has started the run. The first person to approve it then counts as its starter
  */
-public record RunStarter(Respondent login) {
+public record RunStarter(Respondent login, boolean isOfWindow) {
 
     private static final String POWER_SUPPLY = "powersupply";
     private static final String RULE = "This cluster needs a second person. ";
+
+    public RunStarter(Respondent login) {
+        this(login, false);
+    }
 
     /** Returns why nobody could approve a plan of this starter; empty if somebody can. */
     public Optional<String> whyNobody() {
@@ -38,7 +43,7 @@ public record RunStarter(Respondent login) {
             return Optional.of(ServiceAccounts.NO_PERSON);
         }
         if (same.isSame(login.name(), person.name())) {
-            return Optional.of(RULE + "%s started the run, so another person must approve.".formatted(login.name()));
+            return Optional.of(RULE + "%s, so another person must approve.".formatted(deed()));
         }
         return isPowerSupply() ? Optional.empty() : whyNobody();
     }
@@ -46,9 +51,13 @@ public record RunStarter(Respondent login) {
     /** Tells every reader of the question who cannot approve; empty if no person is ruled out. */
     String sentence() {
         if (Starter.isAutomatic(login.name()) || isPowerSupply()) {
-            return "";
+            return isOfWindow ? "Two people must approve, one after the other." : "";
         }
-        return whyNobody().orElse("%s started the run, and cannot approve it.".formatted(login.name()));
+        return whyNobody().orElse(deed() + (isOfWindow ? ", and cannot give the second." : ", and cannot approve it."));
+    }
+
+    private String deed() {
+        return login.name() + (isOfWindow ? " gave the first approval" : " started the run");
     }
 
     private boolean isPowerSupply() {

@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.core.basics.Starter;
+
 import io.quiesce.core.basics.SamePerson;
 import io.quiesce.run.Engine;
 import io.quiesce.run.lock.ClusterLocks;
@@ -15,11 +17,20 @@ import org.springframework.stereotype.Component;
  */
 @Component
 record SecondApprover(
-        ClusterRules rules, ClusterLocks locks, SamePerson same, Engine engine, List<StandingApproval> standing) {
+        ClusterRules rules,
+        ClusterLocks locks,
+        SamePerson same,
+        Engine engine,
+        Approvers approvers,
+        List<StandingApproval> standing) {
 
     /** Returns a sentence on who cannot approve the run's plan; an empty one if the rule excludes no person. */
     String sentence(String runId) {
         return starter(runId).map(RunStarter::sentence).orElse("");
+    }
+
+    Optional<String> requester(String runId) {
+        return locks.findByRun(runId).map(approvers::requester);
     }
 
     /** Returns why this person may not approve; empty if the person may. */
@@ -51,6 +62,8 @@ record SecondApprover(
     private Optional<RunStarter> starter(String runId) {
         return locks.findByRun(runId)
                 .filter(lock -> rules.find(lock.cluster()).secondPerson())
-                .map(lock -> new RunStarter(Respondent.named(lock.person(), engine.identity())));
+                .map(lock -> new RunStarter(
+                        Respondent.named(approvers.requester(lock), engine.identity()),
+                        lock.person().equals(Starter.SCHEDULE)));
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.steps.children;
 
+import io.quiesce.run.lock.WaitingRuns;
+
 import io.quiesce.core.basics.Json;
 import io.quiesce.core.basics.Starter;
 import io.quiesce.core.facts.Finding;
@@ -44,7 +46,8 @@ record SiteTurns(
         DeployedDiagram diagrams,
         ClusterLocks locks,
         ShutdownNodes nodes,
-        OpenChanges changes) {
+        OpenChanges changes,
+        WaitingRuns waiting) {
 
     Listing list(Run run, SeriesOrder order) {
         ClusterLock lock = run.lock();
@@ -128,8 +131,8 @@ record SiteTurns(
         }
         if (!starts.isDeployed(runbook)) {
             // only a note in a scheduled readiness check, where a permanent warning would hide new ones
-            FindingSeverity severity =
-                    lock.person().equals(Starter.SCHEDULE) ? FindingSeverity.INFORMS : FindingSeverity.NEEDS_CONSENT;
+            boolean isRoutine = lock.person().equals(Starter.SCHEDULE) && waiting.find(lock.runId()).isEmpty();
+            FindingSeverity severity = isRoutine ? FindingSeverity.INFORMS : FindingSeverity.NEEDS_CONSENT;
             return Optional.of(
                     runbook.equals(cluster.stack().shutdownRunbook())
                             ? Finding.of(severity, cluster.name(), SiteCode.STAYS_ON, runbook)

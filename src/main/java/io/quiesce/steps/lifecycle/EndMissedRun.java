@@ -1,5 +1,7 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.runbooks.questions.Approvers;
+
 import io.quiesce.core.database.TransientErrors;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.Plans;
@@ -14,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Ends a {@link WaitingRun} that has not begun in time, wherever it waits. No diagram uses this step. */
 @Component
-record EndMissedRun(TimedStart timed, Plans plans) implements Step {
+record EndMissedRun(TimedStart timed, Plans plans, Approvers approvers) implements Step {
 
     @Override
     public Outcome run(Run run) {
@@ -35,6 +37,10 @@ record EndMissedRun(TimedStart timed, Plans plans) implements Step {
 
     private String why(WaitingRun waiting) {
         String late = StartWindow.tooLate(waiting.missedAt());
+        if (!approvers.requester(waiting.lock()).equals(waiting.lock().person())
+                && plans.find(waiting.lock().runId()).flatMap(StoredPlan::lastAgreed).isEmpty()) {
+            return late + " No second person approved its plan.";
+        }
         if (plans.find(waiting.lock().runId()).map(StoredPlan::approvedBy).isEmpty()) {
             return late
                     + (waiting.hasLock()

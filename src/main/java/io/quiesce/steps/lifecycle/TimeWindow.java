@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param notAfter empty if the person has given none
  */
-record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
+public record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
 
     private static final Duration MAX_AHEAD = Duration.ofDays(31);
     private static final Duration USUAL_LENGTH = Duration.ofHours(1);
@@ -57,7 +57,7 @@ record TimeWindow(Instant notBefore, Optional<Instant> notAfter) {
     }
 
     /** Reads a time in the zone of the pages, unless it has an offset. */
-    static Instant read(String variable, String text, Instant after) {
+    public static Instant read(String variable, String text, Instant after) {
         try {
             return instant(text, after);
         } catch (DateTimeException unreadable) {

@@ -139,8 +139,8 @@ record TimedStart(
         });
     }
 
-    /** Ends the run and tells people, unless it has begun or ended meanwhile. */
-    void endAsMissed(String runId, Function<WaitingRun, String> why) {
+    @Override
+    public void endAsMissed(String runId, Function<WaitingRun, String> why) {
         transaction.executeWithoutResult(
                 status -> waiting.findForUpdate(runId).ifPresent(timed -> end(timed.lock(), why.apply(timed), true)));
     }

@@ -1,5 +1,10 @@
 package io.quiesce.steps.planning;
 
+import io.quiesce.runbooks.questions.Approvers;
+import io.quiesce.run.lock.ClusterLocks;
+import io.quiesce.run.lock.ClusterRules;
+import io.quiesce.core.basics.Starter;
+
 import io.quiesce.core.facts.Finding;
 import io.quiesce.core.facts.FindingSeverity;
 import io.quiesce.core.refusal.RequestRefused;
@@ -14,7 +19,7 @@ import org.springframework.stereotype.Component;
 
 /** Refuses to approve a plan with a blocking finding. An approval covers the plan exactly as it was shown. */
 @Component
-record ApprovePlanRule(Plans plans, NodeMachines machines) implements DecisionRule {
+record ApprovePlanRule(Plans plans, NodeMachines machines, ClusterLocks locks, ClusterRules rules, Approvers approvers) implements DecisionRule {
 
     private static final String APPROVE = "approve";
     private static final int NAMED = 5;
@@ -66,7 +71,16 @@ record ApprovePlanRule(Plans plans, NodeMachines machines) implements DecisionRu
                                     .formatted(Finding.sentences(blocking, NAMED)))
                     .withBrief("The plan cannot be approved while it is blocked.");
         }
-        plans.approve(runId, person);
-        machines.approve(runId);
+        if (!isFirstOfTwo(runId)) {
+            plans.approve(runId, person);
+            machines.approve(runId);
+        }
+    }
+
+    /** The plan then stays unapproved, and {@link RenewOldPlan} leads back to the question. */
+    private boolean isFirstOfTwo(String runId) {
+        return locks.findByRun(runId).map(approvers::requester).equals(Optional.of(Starter.SCHEDULE))
+                && (rules.findByRun(runId).secondPerson()
+                        || needsSecondPerson(runId, APPROVE).isPresent());
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.steps.planning;
 
+import java.util.function.Function;
+
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.plan.PlanChange;
 import io.quiesce.run.step.Outcome;
@@ -23,6 +25,9 @@ public interface LateStart {
 
     /** Returns the events during the wait that need a new approval even if the plan is unchanged. */
     List<PlanChange> eventsSinceStart(WaitingRun waiting);
+
+    /** Ends the run and tells people, unless it has begun or ended meanwhile. */
+    void endAsMissed(String runId, Function<WaitingRun, String> why);
 
     /** Ends the waiting state, so that the run may send changes. */
     void begin(WaitingRun waiting);

@@ -63,6 +63,9 @@ record RenewOldPlan(
         if (waiting.isEmpty()) {
             return check(run, storedPlan(run), Optional.empty());
         }
+        if (storedPlan(run).lastAgreed().isEmpty()) {
+            return Outcome.failed(failure(PLAN_NOT_APPROVED, "The plan needs the approval of a second person."));
+        }
         if (lateStart.asksAgainNow(run, waiting.get())) {
             return check(run, storedPlan(run), waiting);
         }

@@ -1,5 +1,8 @@
 package io.quiesce.web.control;
 
+import java.time.Clock;
+import io.quiesce.steps.lifecycle.TimeWindow;
+
 import io.quiesce.run.lock.ClusterLock;
 import io.quiesce.run.lock.WaitingRun;
 import io.quiesce.run.row.RunState;
@@ -38,18 +41,21 @@ public final class RepeatedRun {
     private final IdentityService identity;
     private final RunSearch search;
     private final StartableRunbooks startable;
+    private final Clock clock;
 
     RepeatedRun(
             JdbcClient jdbc,
             HistoryService history,
             IdentityService identity,
             RunSearch search,
-            StartableRunbooks startable) {
+            StartableRunbooks startable,
+            Clock clock) {
         this.jdbc = jdbc;
         this.history = history;
         this.identity = identity;
         this.search = search;
         this.startable = startable;
+        this.clock = clock;
     }
 
     /** Returns empty if the runbook is gone, or if a power failure started the run. */
@@ -111,11 +117,11 @@ public final class RepeatedRun {
     public Map<String, String> texts(String runId) {
         Map<String, String> texts = new HashMap<>();
         values(runId).forEach((name, value) -> texts.put(name, Objects.toString(((TypedValue) value).getValue(), "")));
-        texts.keySet().removeAll(Set.of(NOT_AFTER, ClusterLock.LEAVE_OUT));
+        texts.keySet().removeAll(Set.of(WaitingRun.NOT_BEFORE, NOT_AFTER, ClusterLock.LEAVE_OUT));
         return texts;
     }
 
-    /** Returns the variables that the run was started with, without a time window: that has passed. */
+    /** Returns the variables that the run was started with, without a time window that has opened. */
     public Map<String, Object> values(String runId) {
         Map<String, Object> values = new HashMap<>();
         var query = history.createHistoricDetailQuery()
@@ -123,13 +129,23 @@ public final class RepeatedRun {
                 .variableUpdates()
                 .initial()
                 .disableCustomObjectDeserialization();
-        Visitor.bypassingRights(identity, query::list).stream()
+        List<HistoricVariableUpdate> given = Visitor.bypassingRights(identity, query::list).stream()
                 .map(HistoricVariableUpdate.class::cast)
-                .forEach(given -> values.put(given.getVariableName(), given.getTypedValue()));
-        if (values.remove(WaitingRun.NOT_BEFORE) instanceof TypedValue start
-                && !Objects.toString(start.getValue(), "").isBlank()) {
-            values.remove(NOT_AFTER);
+                .toList();
+        given.forEach(each -> values.put(each.getVariableName(), each.getTypedValue()));
+        if (given.stream().anyMatch(this::isPastStart)) {
+            values.keySet().removeAll(Set.of(WaitingRun.NOT_BEFORE, NOT_AFTER));
         }
         return values;
+    }
+
+    private boolean isPastStart(HistoricVariableUpdate given) {
+        if (!given.getVariableName().equals(WaitingRun.NOT_BEFORE)) {
+            return false;
+        }
+        String time = Objects.toString(given.getValue(), "").strip();
+        return !time.isEmpty()
+                && TimeWindow.read(WaitingRun.NOT_BEFORE, time, given.getTime().toInstant())
+                        .isBefore(clock.instant());
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.web.pages;
 
+import io.quiesce.automation.status.MaintenanceWindows;
+
 import io.quiesce.core.refusal.RequestRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
@@ -15,7 +17,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 
 /** The page of one cluster. It shows stored results, and contacts no host. */
 @Controller
-record ClusterPage(Inventory inventory, Overview overview, ClusterPrivileges privileges, Holds holds) {
+record ClusterPage(Inventory inventory, Overview overview, ClusterPrivileges privileges, Holds holds, MaintenanceWindows windows) {
 
     /** A run may name a site as its cluster. A site has no state of its own, so its link leads to the front page. */
     @GetMapping("/clusters/{name}")
@@ -27,6 +29,7 @@ record ClusterPage(Inventory inventory, Overview overview, ClusterPrivileges pri
         model.addAttribute("detail", overview.cluster(cluster));
         model.addAttribute("privileges", privileges);
         model.addAttribute("hold", holds.findAll().get(name));
+        model.addAttribute("windows", windows.findNext());
         model.addAttribute("mayAudit", visitor.has(Privilege.SEE_AUDIT));
         return "cluster";
     }

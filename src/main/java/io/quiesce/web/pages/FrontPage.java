@@ -1,5 +1,7 @@
 package io.quiesce.web.pages;
 
+import io.quiesce.automation.status.MaintenanceWindows;
+
 import io.quiesce.automation.notifications.MissingAddresses;
 import io.quiesce.automation.powerfailure.Approvals;
 import io.quiesce.automation.powerfailure.Outlooks;
@@ -32,7 +34,8 @@ record FrontPage(
         Holds holds,
         Outlooks outlooks,
         StoredRunbooks stored,
-        ReportObstacles obstacles) {
+        ReportObstacles obstacles,
+        MaintenanceWindows windows) {
 
     /**
      * Shows the front page. A user who may not view runs sees only what is not deployed or released.
@@ -48,6 +51,7 @@ record FrontPage(
             model.addAttribute("now", overview.frontPage(all));
             model.addAttribute("privileges", privileges);
             model.addAttribute("holds", holds.findAll());
+            model.addAttribute("windows", windows.findNext());
             model.addAttribute("refusedTimers", refused.findRecentTimerStarts());
             model.addAttribute("toSetUp", addresses.sentences());
             model.addAttribute("canFail", !failures.clusters().isEmpty());

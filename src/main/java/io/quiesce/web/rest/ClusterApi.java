@@ -1,5 +1,8 @@
 package io.quiesce.web.rest;
 
+import io.quiesce.automation.status.MaintenanceWindows;
+import io.quiesce.core.api.NextWindow;
+
 import io.quiesce.automation.status.ClusterStatus;
 import io.quiesce.core.api.Check;
 import io.quiesce.core.api.ClusterEntry;
@@ -40,7 +43,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The state of clusters, and their holds. */
 @RestController
-record ClusterApi(Inventory inventory, ClusterStatus status, Holds holds, HoldRequests holdRequests, ClusterRows rows) {
+record ClusterApi(Inventory inventory, ClusterStatus status, Holds holds, HoldRequests holdRequests, ClusterRows rows, MaintenanceWindows windows) {
 
     @Operation(summary = "List the clusters with their last known state. Contacts no host.")
     @GetMapping(Routes.CLUSTERS)
@@ -84,12 +87,13 @@ record ClusterApi(Inventory inventory, ClusterStatus status, Holds holds, HoldRe
     private List<ClusterEntry> entries(List<Cluster> clusters) {
 
         Map<String, Hold> held = holds.findAll();
+        Map<String, NextWindow> next = windows.findNext();
         return rows.find(clusters.stream().map(Cluster::name).toList()).stream()
-                .map(row -> entry(row, holdEntry(held.get(row.name()))))
+                .map(row -> entry(row, holdEntry(held.get(row.name())), next.get(row.name())))
                 .toList();
     }
 
-    private static ClusterEntry entry(ClusterRow row, @Nullable HoldEntry hold) {
+    private static ClusterEntry entry(ClusterRow row, @Nullable HoldEntry hold, @Nullable NextWindow window) {
         Optional<ClusterState> state = row.lastState();
         return new ClusterEntry(
                 row.name(),
@@ -115,7 +119,8 @@ record ClusterApi(Inventory inventory, ClusterStatus status, Holds holds, HoldRe
                 RunBodies.nodes(row.nodes()),
                 state.map(ClusterState::reboots).map(DueReboots::needed).orElse(List.of()),
                 row.heldBy().orElse(null),
-                hold);
+                hold,
+                window);
     }
 
     private @Nullable HoldEntry holdEntry(@Nullable Hold hold) {

@@ -39,7 +39,13 @@ class ScheduleReaderTest extends InventoryFolder {
     @CsvSource({
         "0 6 * * mon-fri, 2026-03-27T05:00:00Z, 2026-03-30T04:00:00Z",
         "0 6 * * 0, 2026-01-01T00:00:00Z, 2026-01-04T05:00:00Z",
-        "*/15 * * * *, 2026-01-01T00:01:00Z, 2026-01-01T00:15:00Z"
+        "*/15 * * * *, 2026-01-01T00:01:00Z, 2026-01-01T00:15:00Z",
+        "0 2 * * TUE#2, 2027-01-12T01:00:00Z, 2027-02-09T01:00:00Z",
+        // 02:30 does not exist on 28 March, and comes twice on 31 October
+        "30 2 * * SUN, 2027-03-27T00:00:00Z, 2027-03-28T01:30:00Z",
+        "30 2 * * SUN, 2027-10-30T00:00:00Z, 2027-10-31T00:30:00Z",
+        "30 2 * * SUN, 2027-10-31T00:30:00Z, 2027-11-07T01:30:00Z",
+        "30 2 * * SUN, 2027-10-31T01:10:00Z, 2027-11-07T01:30:00Z"
     })
     void aCronLineCountsInTheZoneOfTheSettings(String line, Instant last, Instant next) {
         Timing timing = schedule("{ readiness: [{ %s, cron: '%s' }] }".formatted(SHUTDOWN, line))
@@ -68,7 +74,12 @@ class ScheduleReaderTest extends InventoryFolder {
                 "readiness: [{ runbook: open-vstorage-status, every: 1h }] | readiness[0].runbook | with a plan",
                 "readiness: [{ @, every: 1h, node: ovs-m9 }] | readiness[0].node | a node of this cluster",
                 "readiness: [{ @, every: 1h, variables: { planOnly: no } }] | readiness[0].variables.planOnly | none of",
-                "readiness: [{ @, every: 1h }, { @, every: 2h }] | readiness[1] | each of them once"
+                "readiness: [{ @, every: 1h }, { @, every: 2h }] | readiness[1] | each of them once",
+                "windows: [{ @, cron: '0 2 * * *' }] | windows[0].lasts | such as 4h",
+                "windows: [{ @, lasts: 1h }] | windows[0].cron | five cron fields",
+                "windows: [{ @, cron: '0 2 * * *', lasts: 1h, ask-before: 31d }] | windows[0].ask-before | 30 days",
+                "windows: [{ @, cron: '0 2 * * *', lasts: 1h, variables: { notAfter: x } }] | windows[0].variables.notAfter | none of",
+                "windows: [{ @, cron: '0 2 * * *', lasts: 1h }, { @, cron: '0 2 * * *', lasts: 1h }] | windows[1] | once"
             })
     void aFaultNamesItsPlaceAndWhatWasExpected(String schedule, String path, String expected) {
         InventoryFault fault = onlyFault(yaml("{ " + schedule.replace("@", SHUTDOWN) + " }"));

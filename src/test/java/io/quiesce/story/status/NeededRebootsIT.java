@@ -41,7 +41,7 @@ class NeededRebootsIT extends StatusStory<ScriptedCluster> {
         hosts.patchByHand("web-2");
 
         assertThat(checkNow().reboots()).isEqualTo(new DueReboots(List.of("web-2"), List.of()));
-        assertThat(page("/")).contains("1 host needs a reboot");
+        assertThat(page("/")).contains("web-2 needs a reboot");
         assertThat(page("/api/v1/clusters/web")).contains("\"needReboot\":[\"web-2\"]");
 
         StoryRun run = start("hosts-reboot-host", Map.of("node", "web-2")).approve();

@@ -212,7 +212,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
 
     private Scheduler withDailyState() {
         Cluster its = beans.getBean(Inventory.class).require("hosts");
-        Schedule daily = new Schedule(Optional.of(new Timing.Every(Duration.ofDays(1))), List.of());
+        Schedule daily = new Schedule(Optional.of(new Timing.Every(Duration.ofDays(1))), List.of(), List.of());
         Cluster scheduled = new Cluster(
                 its.name(),
                 its.stack(),

@@ -1,5 +1,7 @@
 package io.quiesce.app.cli.client;
 
+import io.quiesce.core.api.NextWindow;
+
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
 import io.quiesce.app.cli.Table;
@@ -73,6 +75,7 @@ public final class StatusCommand implements Callable<Integer> {
             if (each.heldBy() != null) {
                 console.line(each.cluster(), " is locked by the run ", each.heldBy());
             }
+            printMaintenance(each);
         }
         if (name != null && !console.json()) {
             printChecks(clusters.get(0).checks());
@@ -80,6 +83,22 @@ public final class StatusCommand implements Callable<Integer> {
         }
         console.document(clusters);
         return clusters.stream().allMatch(each -> each.state().equals("serves-data")) ? Exit.OK : Exit.FAULT;
+    }
+
+    private void printMaintenance(ClusterEntry cluster) {
+        if (!cluster.needReboot().isEmpty()) {
+            console.line("In need of a reboot in ", cluster.cluster(), ": ", String.join(", ", cluster.needReboot()));
+        }
+        NextWindow window = cluster.nextWindow();
+        if (window != null) {
+            console.line("Next window of %s: %s, %s (%s%s)"
+                    .formatted(
+                            cluster.cluster(),
+                            TerminalLabels.dayAndTime(window.from()),
+                            window.reason(),
+                            window.runbook(),
+                            window.run() == null ? "" : ", run " + window.run()));
+        }
     }
 
     private List<ClusterEntry> read(QuiesceClient quiesceClient) {

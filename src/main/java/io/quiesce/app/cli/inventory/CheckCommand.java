@@ -1,5 +1,10 @@
 package io.quiesce.app.cli.inventory;
 
+import java.time.format.DateTimeFormatter;
+import java.time.Instant;
+import java.util.Locale;
+import java.time.ZoneId;
+
 import io.quiesce.app.cli.CliException;
 import io.quiesce.app.cli.Console;
 import io.quiesce.app.cli.Exit;
@@ -37,7 +42,10 @@ public final class CheckCommand implements Callable<Integer> {
     private @Nullable String cluster;
 
     /** @param nodes empty without {@code --connect} */
-    record Report(boolean ok, List<InventoryFault> faults, List<String> warnings, List<NodeHealth> nodes) {}
+    record Report(boolean ok, List<InventoryFault> faults, List<String> warnings, List<NodeHealth> nodes, List<Window> windows) {}
+
+    /** @param next by the wall clock of the server's zone, which this command does not know */
+    record Window(String cluster, String runbook, List<String> next) {}
 
     CheckCommand(Console console) {
         this.console = console;
@@ -53,7 +61,7 @@ public final class CheckCommand implements Callable<Integer> {
             inventory = InventoryFile.read(file, BuiltInStacks.stacks());
         } catch (InvalidInventoryException faulty) {
             console.lines(String.valueOf(faulty.getMessage()));
-            console.document(new Report(false, faulty.faults(), List.of(), List.of()));
+            console.document(new Report(false, faulty.faults(), List.of(), List.of(), List.of()));
             return Exit.FAULT;
         }
         Inventory chosen = AllNodes.narrowed(inventory, cluster);
@@ -63,6 +71,9 @@ public final class CheckCommand implements Callable<Integer> {
                 " is valid: ",
                 size(inventory.clusters().size(), AllNodes.byTarget(inventory).size()),
                 ".");
+        List<Window> windows = windows(inventory);
+        windows.forEach(window -> console.line(
+                "Next windows of %s on %s: %s".formatted(window.runbook(), window.cluster(), String.join(", ", window.next()))));
         List<String> warnings = new ArrayList<>(stacksWithoutRunbook(inventory));
         inventory.clusters().forEach(each -> warnings.addAll(ShippedRoles.warnings(each)));
         List<NodeHealth> nodes = List.of();
@@ -75,8 +86,24 @@ public final class CheckCommand implements Callable<Integer> {
         }
         warnings.forEach(warning -> console.line(Text.warning("Warning: "), warning));
         boolean ok = nodes.stream().noneMatch(NodeHealth::hasFailed);
-        console.document(new Report(ok, List.of(), warnings, nodes));
+        console.document(new Report(ok, List.of(), warnings, nodes, windows));
         return ok ? Exit.OK : Exit.FAULT;
+    }
+
+    private static List<Window> windows(Inventory inventory) {
+        ZoneId zone = ZoneId.systemDefault();
+        DateTimeFormatter format =
+                DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm", Locale.ENGLISH).withZone(zone);
+        return inventory.clustersAndSites().stream()
+                .flatMap(each -> each.schedule().windows().stream()
+                        .map(window -> new Window(
+                                each.name(),
+                                window.runbook(),
+                                window.openings(Instant.now(), zone)
+                                        .limit(3)
+                                        .map(opening -> format.format(opening.from()))
+                                        .toList())))
+                .toList();
     }
 
     static String size(int clusters, int nodes) {

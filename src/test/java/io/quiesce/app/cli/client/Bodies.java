@@ -166,6 +166,6 @@ final class Bodies {
     static ClusterEntry cluster(String state, boolean checking, HoldEntry hold) {
         return new ClusterEntry(
                 "racks", "hosts", state, false, "", AT, AT, checking, null, List.of(), List.of(), List.of(), List.of(),
-                null, hold);
+                null, hold, null);
     }
 }
